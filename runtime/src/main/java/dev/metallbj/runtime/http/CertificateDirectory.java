@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * Provides the certificate in a directory, and reloads it when its files change. They are checked on demand, at most
  * every 2 s. If a new certificate is invalid, the previous one stays in use and one warning is logged. Thread-safe.
  */
-final class CertificateDirectory implements Supplier<Optional<TlsIdentity>> {
+public final class CertificateDirectory implements Supplier<Optional<TlsIdentity>> {
 
     private static final Logger LOG = LoggerFactory.getLogger(CertificateDirectory.class);
 
@@ -37,7 +37,7 @@ final class CertificateDirectory implements Supplier<Optional<TlsIdentity>> {
      * @throws IOException if a file cannot be read
      * @throws GeneralSecurityException if a file is invalid
      */
-    CertificateDirectory(Path directory) throws IOException, GeneralSecurityException {
+    public CertificateDirectory(Path directory) throws IOException, GeneralSecurityException {
         this.directory = directory;
         this.fallback = Optional::empty;
         this.loaded = Optional.of(load());
@@ -48,7 +48,7 @@ final class CertificateDirectory implements Supplier<Optional<TlsIdentity>> {
      *
      * @param fallback provides the certificate until the directory has a valid one
      */
-    CertificateDirectory(Path directory, Supplier<Optional<TlsIdentity>> fallback) {
+    public CertificateDirectory(Path directory, Supplier<Optional<TlsIdentity>> fallback) {
         this.directory = directory;
         this.fallback = fallback;
         reloadIfChanged();

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * Provides a self-signed certificate for this host's name and addresses. It is created at the first handshake, so that
  * it does not delay a CPU-limited startup. Thread-safe.
  */
-final class SelfSignedCertificate implements Supplier<Optional<TlsIdentity>> {
+public final class SelfSignedCertificate implements Supplier<Optional<TlsIdentity>> {
 
     private static final Logger LOG = LoggerFactory.getLogger(SelfSignedCertificate.class);
 

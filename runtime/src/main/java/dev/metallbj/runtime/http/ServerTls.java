@@ -57,7 +57,7 @@ public final class ServerTls {
      *
      * @param consumed the bytes that have already been read from it
      */
-    SSLSocket accept(Socket connection, InputStream consumed) throws IOException {
+    public SSLSocket accept(Socket connection, InputStream consumed) throws IOException {
         SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(connection, consumed, true);
         socket.setUseClientMode(false);
         socket.setSSLParameters(settings.parameters());

@@ -1,5 +1,5 @@
 /**
- * Serves the metrics, health, webhook and status page ports, including TLS and the state behind the health probes.
+ * Serves the metrics, health, webhook and status page ports, and holds the state behind the health probes.
  *
  * <p>A port must respond regardless of what other clients do. The health port has one non-blocking thread. The other
  * ports have one virtual thread per connection, and up to four threads each that run the handlers. This package does

@@ -8,56 +8,55 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Events that are written one after the other, in the order in which they came. Has a thread only while there are some; the thread owns the
- * {@link EventLog}.
+ * Writes Events one at a time, in the order of their arrival. Its thread owns the {@link EventLog}, and exits when the
+ * queue is empty.
  */
 final class EventLane implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventLane.class);
 
-    // One request every 5 s burdens nobody, and people who look after an outage expect its events soon.
+    // One request every 5 s is little load, and users expect the Events of an outage soon after it ends.
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(5));
 
-    /** Is told what came of an Event, on the lane's thread. Not called for those that still wait when the lane is closed. */
+    /** Receives an Event's outcome on the queue's thread. It is not called for Events that are pending at shutdown. */
     interface Listener {
         void ended(boolean written);
     }
 
     private final ThreadPoolExecutor thread;
-    private final EventLog log;
+    private final EventLog writer;
 
-    EventLane(EventLog log) {
-        this.log = log;
-        // One thread at most: a next one begins after the end of the last.
+    EventLane(EventLog writer) {
+        this.writer = writer;
         this.thread = WorkThreads.onDemand("kubernetes-events", 1);
-        // Nobody is to be told that an Event came after the end.
+        // Silently drop the Events that arrive after close().
         thread.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
     }
 
-    /** Puts the Event into line; returns at once. Called by any thread. */
+    /** Queues an Event without blocking. Thread-safe. */
     void write(PendingEvent event, Listener listener) {
         thread.execute(() -> {
             try {
-                listener.ended(log.admits(event) && tryUntilEnded(event));
-            } catch (InterruptedException closed) {
+                listener.ended(writer.admits(event) && writeWithRetries(event));
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-            } catch (RuntimeException unexpected) {
+            } catch (RuntimeException e) {
                 LOG.atError()
                         .addKeyValue(
                                 "object",
                                 event.about().namespace() + "/" + event.about().name())
-                        .setCause(unexpected)
+                        .setCause(e)
                         .log("unexpected failure while writing an Event");
                 listener.ended(false);
             }
         });
     }
 
-    /** Whether the Event was written in the end, and not refused for good. */
-    private boolean tryUntilEnded(PendingEvent event) throws InterruptedException {
-        String name = log.newName(event);
+    /** Retries until the Event is written or permanently rejected, and returns whether it was written. */
+    private boolean writeWithRetries(PendingEvent event) throws InterruptedException {
+        String name = writer.newName(event);
         for (int failures = 1; ; failures++) {
-            switch (log.write(event, name)) {
+            switch (writer.write(event, name)) {
                 case WRITTEN -> {
                     return true;
                 }
@@ -71,7 +70,7 @@ final class EventLane implements AutoCloseable {
         }
     }
 
-    /** Stops at once; what still waits is not written. */
+    /** Stops immediately, and drops the pending Events. */
     @Override
     public void close() {
         thread.shutdownNow();

@@ -16,31 +16,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The Events this process has written lately, and the writing of one: a new object, or a higher count on the one that says the same. Owned by the
- * thread of an {@link EventLane}. Form and fields as client-go's recorder makes them (core/v1 Event).
+ * Writes core/v1 Events in the same form as client-go's recorder. It remembers recent Events, so that a repetition
+ * increments a count instead of creating an object. Owned by the thread of one {@link EventLane}.
  */
 final class EventLog {
 
-    /** What came of one attempt. */
+    /** The outcome of one attempt. */
     enum Outcome {
         WRITTEN,
-        /** The API server says that this can never be written, for example in a namespace that is being deleted. */
+        /** The Event can never be written, for example because its namespace is being deleted. */
         REFUSED,
-        /** To be tried again. */
+        /** The failure is temporary. */
         UNREACHABLE
     }
 
-    /** The API server keeps Events for an hour by default; a count on an older one would be lost. */
+    /** How long an Event is reused for repetitions. By default, the API server deletes it after an hour. */
     static final Duration WINDOW = Duration.ofMinutes(50);
 
-    /** By each lane; about 400 bytes each; the least recently used one goes. */
-    private static final int REMEMBERED = 64;
+    /** The size of the LRU cache of recent Events. An entry takes about 400 bytes. */
+    private static final int MAX_RECENT_EVENTS = 64;
 
-    /** Characters; the newer Events API refuses more. */
-    private static final int MAX_MESSAGE = 1024;
+    /** The events.k8s.io API rejects longer messages. */
+    private static final int MAX_MESSAGE_LENGTH = 1024;
 
-    /** A node may have a name of 253 characters, which is what the Event may have: with the point and the time in hex. */
-    private static final int MAX_NAME_START = 253 - 17;
+    /** An Event's name has at most 253 characters, of which a dot and the hexadecimal time take 17. */
+    private static final int MAX_NAME_PREFIX_LENGTH = 253 - 17;
 
     private static final Logger LOG = LoggerFactory.getLogger(EventLog.class);
 
@@ -57,7 +57,7 @@ final class EventLog {
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<PendingEvent.Identity, Written> eldest) {
-            return size() > REMEMBERED;
+            return size() > MAX_RECENT_EVENTS;
         }
     };
 
@@ -73,56 +73,56 @@ final class EventLog {
     }
 
     /**
-     * The name that the Event's object is to have if it needs one of its own: client-go's form, the object's name and the time in hex, unique in
-     * practice and sorted by time. Asked once per Event: an attempt whose answer was lost may have made the object, and the next one must meet it.
+     * Returns a name for a new Event in client-go's form: the object's name and the hexadecimal time. Call it once per
+     * Event, so that a retry after a lost response does not create a duplicate.
      */
     String newName(PendingEvent event) {
         String about = event.about().name();
-        String start = Truncation.prefix(about, MAX_NAME_START);
+        String start = Truncation.prefix(about, MAX_NAME_PREFIX_LENGTH);
         while (start.endsWith(".") || start.endsWith("-")) {
-            start = start.substring(0, start.length() - 1); // a part of a name may not end so
+            start = start.substring(0, start.length() - 1); // A name segment must not end with these.
         }
-        return start + "." + Long.toHexString(unique(event.at()));
+        return start + "." + Long.toHexString(uniqueNanos(event.at()));
     }
 
     /**
-     * Tries once.
+     * Makes one attempt to write an Event.
      *
-     * @param name the same in each attempt, from {@link #newName}
+     * @param name the result of {@link #newName}, which must be the same for each attempt
      */
     Outcome write(PendingEvent event, String name) {
         Written before = recent.get(event.identity());
         boolean repeats = before != null && before.first().plus(WINDOW).isAfter(event.at());
         try {
-            if (repeats && before != null && count(event, before)) {
+            if (repeats && before != null && incrementCount(event, before)) {
                 return Outcome.WRITTEN;
             }
             create(event, name);
             return Outcome.WRITTEN;
-        } catch (KubernetesClientException failed) {
-            return outcome(failed, event);
+        } catch (KubernetesClientException e) {
+            return outcome(e, event);
         }
     }
 
-    /** As plain JSON: the client's classes for Events would be loaded and their answers read for nothing. */
+    /** Sends plain JSON, which avoids loading fabric8's Event classes and parsing the response. */
     private void create(PendingEvent event, String name) {
         try {
             client.raw("/api/v1/namespaces/" + namespace(event) + "/events", "POST", object(event, name));
-        } catch (KubernetesClientException failed) {
-            // It exists: made by an attempt before, the answer to which was lost.
-            if (Failure.of(failed) != Failure.CONFLICT) {
-                throw failed;
+        } catch (KubernetesClientException e) {
+            // A conflict means that an earlier attempt created the Event, but its response was lost.
+            if (Failure.of(e) != Failure.CONFLICT) {
+                throw e;
             }
         }
         recent.put(event.identity(), new Written(name, event.at(), 1));
     }
 
-    /** Raises the count; false when the Event is gone and has to be made anew. */
-    private boolean count(PendingEvent event, Written before) {
+    /** Increments the count of an earlier Event. Returns false if that Event no longer exists. */
+    private boolean incrementCount(PendingEvent event, Written before) {
         int count = before.count() + 1;
         String patch = "{\"count\":" + count + ",\"lastTimestamp\":\"" + SECONDS.format(event.at()) + "\"}";
         try {
-            // An object in place of its name: of a name the client would read the object first, with a request more.
+            // Given only a name, fabric8 would first read the object.
             client.resource(new EventBuilder()
                             .withNewMetadata()
                             .withNamespace(namespace(event))
@@ -130,11 +130,11 @@ final class EventLog {
                             .endMetadata()
                             .build())
                     .patch(PatchContext.of(PatchType.JSON_MERGE), patch);
-        } catch (KubernetesClientException failed) {
-            if (Failure.of(failed) == Failure.GONE) {
+        } catch (KubernetesClientException e) {
+            if (Failure.of(e) == Failure.GONE) {
                 return false;
             }
-            throw failed;
+            throw e;
         }
         recent.put(event.identity(), new Written(before.name(), before.first(), count));
         return true;
@@ -162,7 +162,7 @@ final class EventLog {
                         "resourceVersion", about.resourceVersion()));
         object.put("type", event.type().text());
         object.put("reason", event.reason());
-        object.put("message", bounded(event.message()));
+        object.put("message", Truncation.fit(event.message(), MAX_MESSAGE_LENGTH));
         object.put("source", Map.of("component", component, "host", host));
         object.put("reportingComponent", component);
         object.put("reportingInstance", host);
@@ -172,32 +172,28 @@ final class EventLog {
         return object;
     }
 
-    private static Outcome outcome(KubernetesClientException failed, PendingEvent event) {
-        Failure failure = Failure.of(failed);
-        // Forbidden passes when rights are given.
+    private static Outcome outcome(KubernetesClientException e, PendingEvent event) {
+        Failure failure = Failure.of(e);
+        // A 403 is temporary, because the RBAC permission can still be granted.
         if (failure != Failure.SERVER && failure != Failure.FORBIDDEN) {
             LOG.atDebug()
                     .addKeyValue(
                             "object",
                             event.about().namespace() + "/" + event.about().name())
                     .addKeyValue("reason", event.reason())
-                    .addKeyValue("cause", Causes.line(failed))
-                    .log("event refused");
+                    .addKeyValue("cause", Causes.line(e))
+                    .log("the API server rejected an Event");
             return Outcome.REFUSED;
         }
         return Outcome.UNREACHABLE;
-    }
-
-    private static String bounded(String message) {
-        return Truncation.fit(message, MAX_MESSAGE);
     }
 
     private static String namespace(PendingEvent event) {
         return event.about().namespace().isEmpty() ? "default" : event.about().namespace();
     }
 
-    /** Nanoseconds of the time, moved on where two Events have the same. */
-    private long unique(Instant at) {
+    /** Returns the time in nanoseconds, increased if necessary so that no two Events have the same value. */
+    private long uniqueNanos(Instant at) {
         lastNanos = Math.max(lastNanos + 1, at.getEpochSecond() * 1_000_000_000L + at.getNano());
         return lastNanos;
     }

@@ -13,14 +13,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes Kubernetes Events, so that {@code kubectl describe} answers "why". Callers never wait: an Event goes into the line of one of a few
- * {@link EventLane}s, always the same one for the same object, so that what is said about an object stays in order while others are written beside it.
- * The same thing said again within {@link EventLog#WINDOW} raises a count instead of making a new Event. While the API server is away the lines wait;
- * when so many wait as are allowed, new Events are dropped and counted.
+ * Writes Kubernetes Events without blocking the caller. Each object's Events go through the same {@link EventLane}, so
+ * they stay in order. An Event that is repeated within {@link EventLog#WINDOW} increments the count of the first one.
+ * While the API server is unreachable, Events are queued up to a limit, and then dropped and counted. Thread-safe.
  */
 public final class EventRecorder implements AutoCloseable {
 
-    /** What an Event is: something that went as it should, or something a person should look at. */
+    /** The type of an Event. */
     public enum Type {
         NORMAL("Normal"),
         WARNING("Warning");
@@ -31,86 +30,82 @@ public final class EventRecorder implements AutoCloseable {
             this.text = text;
         }
 
-        /** As the API writes it. */
+        /** Returns the value of the Event's {@code type} field. */
         public String text() {
             return text;
         }
     }
 
-    /** Requests at the same time: enough to keep two cores of an API server busy, and fewer than write statuses, which are waited for. */
-    private static final int LANES = 2;
+    /** Enough concurrent requests for an API server with two cores, but fewer than for the more urgent statuses. */
+    private static final int QUEUES = 2;
 
-    /** Enough for the failover of a node with thousands of addresses; a waiting Event holds about 300 bytes. */
-    private static final int WAITING = 8_192;
+    /** Enough for the failover of a node with thousands of IPs. A pending Event takes about 300 bytes. */
+    private static final int MAX_PENDING = 8_192;
 
     private static final Logger LOG = LoggerFactory.getLogger(EventRecorder.class);
 
-    private final List<EventLane> lanes = new ArrayList<>();
-    private final AtomicInteger waiting = new AtomicInteger();
-    private final int mostWaiting;
+    private final List<EventLane> queues = new ArrayList<>();
+    private final AtomicInteger pending = new AtomicInteger();
+    private final int maxPending;
     private final Counter dropped;
     private final Clock clock;
 
     /**
-     * Without a thread until there is something to write.
+     * Creates a recorder, which starts no thread until the first Event.
      *
      * @param component the source, {@code metallb-controller} or {@code metallb-speaker}
-     * @param host the node or Pod it runs on
+     * @param host the node or Pod that the component runs on
      */
     public EventRecorder(KubernetesClient client, String component, String host, Metrics metrics, Clock clock) {
-        this(client, component, host, metrics, clock, WAITING);
+        this(client, component, host, metrics, clock, MAX_PENDING);
     }
 
-    /** @param mostWaiting how many Events may wait; about 300 bytes each */
+    /** Creates a recorder with the given limit on pending Events. */
     public EventRecorder(
-            KubernetesClient client, String component, String host, Metrics metrics, Clock clock, int mostWaiting) {
+            KubernetesClient client, String component, String host, Metrics metrics, Clock clock, int maxPending) {
         this.dropped = metrics.counter(
                         "metallb_k8s_events_dropped_total", "Number of Kubernetes Events that were not written.")
                 .series();
         this.clock = clock;
-        this.mostWaiting = mostWaiting;
-        for (int i = 0; i < LANES; i++) {
-            lanes.add(new EventLane(new EventLog(client, component, host)));
+        this.maxPending = maxPending;
+        for (int i = 0; i < QUEUES; i++) {
+            queues.add(new EventLane(new EventLog(client, component, host)));
         }
     }
 
     /**
-     * Queues an Event; returns at once. Called by any thread.
+     * Queues an Event.
      *
-     * @param reason one word in camel case, for example {@code IPAllocated}
-     * @param message for a person; names object, field and value. Characters that cannot be seen are written as escapes
+     * @param reason a CamelCase word, for example {@code IPAllocated}
+     * @param message names the object, field and value; invisible characters are escaped
      */
     public void record(ObjectRef about, Type type, String reason, String message) {
         record(about, type, reason, message, Map.of());
     }
 
-    /**
-     * As {@link #record(ObjectRef, Type, String, String)}.
-     *
-     * @param annotations of the Event, for programs; with others it is another Event
-     */
+    /** Queues an Event with annotations. Events with different annotations do not count as repetitions. */
     public void record(ObjectRef about, Type type, String reason, String message, Map<String, String> annotations) {
-        if (waiting.incrementAndGet() > mostWaiting) {
-            waiting.decrementAndGet();
+        if (pending.incrementAndGet() > maxPending) {
+            pending.decrementAndGet();
             dropped.increment();
             return;
         }
         PendingEvent event = new PendingEvent(
                 about, type, reason, Unseen.escaped(message), Map.copyOf(annotations), clock.instant());
-        lanes.get(Math.floorMod(about.key().hashCode(), LANES)).write(event, this::ended);
+        queues.get(Math.floorMod(about.key().hashCode(), QUEUES)).write(event, this::onCompleted);
     }
 
-    private void ended(boolean written) {
-        waiting.decrementAndGet();
+    private void onCompleted(boolean written) {
+        pending.decrementAndGet();
         if (!written) {
             dropped.increment();
         }
     }
 
-    /** Stops at once; what still waits is not written. */
+    /** Stops immediately, and drops the pending Events. */
     @Override
     public void close() {
-        LOG.atDebug().addKeyValue("waiting", waiting.get()).log("events end");
-        lanes.forEach(EventLane::close);
+        LOG.atDebug().addKeyValue("waiting", pending.get()).log("stopping the Event recorder");
+        queues.forEach(EventLane::close);
     }
 }

@@ -19,8 +19,8 @@ public enum Failure {
     private static final int TOO_MANY_REQUESTS = 429;
 
     /** Classifies an exception by its status code. A code of 0 or less means that there was no response. */
-    public static Failure of(KubernetesClientException failed) {
-        int code = failed.getCode();
+    public static Failure of(KubernetesClientException e) {
+        int code = e.getCode();
         return switch (code) {
             case HttpURLConnection.HTTP_NOT_FOUND -> GONE;
             case HttpURLConnection.HTTP_CONFLICT -> CONFLICT;

@@ -29,9 +29,9 @@ final class InstallationHints {
     private InstallationHints() {}
 
     /** Returns a message that names what is missing and how to install it, or empty for any other failure. */
-    static Optional<String> of(KubernetesClientException failed) {
-        String message = Objects.requireNonNullElse(failed.getMessage(), "");
-        return switch (failed.getCode()) {
+    static Optional<String> of(KubernetesClientException e) {
+        String message = Objects.requireNonNullElse(e.getMessage(), "");
+        return switch (e.getCode()) {
             case HttpURLConnection.HTTP_FORBIDDEN -> missingPermission(message);
             case HttpURLConnection.HTTP_NOT_FOUND -> missingCrd(message);
             default -> Optional.empty();

@@ -3,7 +3,7 @@ package dev.metallbj.runtime.kubernetes;
 import java.time.Instant;
 import java.util.Map;
 
-/** An Event that waits to be written. */
+/** An Event that has not been written yet. */
 record PendingEvent(
         ObjectRef about,
         EventRecorder.Type type,
@@ -12,12 +12,11 @@ record PendingEvent(
         Map<String, String> annotations,
         Instant at) {
 
-    /** What makes two Events the same thing said twice. The uid, not the name: a Service made anew has a story of its own. */
+    /** Returns a key that is equal for repetitions. It includes the UID, so a recreated Service gets its own Events. */
     Identity identity() {
         return new Identity(about.uid(), about.namespace(), about.name(), type, reason, message, annotations);
     }
 
-    /** Equal for repetitions. */
     record Identity(
             String uid,
             String namespace,

@@ -1,6 +1,5 @@
 package dev.metallbj.runtime.kubernetes;
 
-import dev.metallbj.runtime.kubernetes.model.LoadBalancerIngress;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -18,14 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One write to a Service: its addresses, its annotations and its conditions together, as a strategic merge patch of the {@code status} subresource.
- * What is not named here stays as it is, so that fields we do not model are never lost; in such a patch the API server merges conditions by their
- * type, so that those of others stay, and replaces the list of addresses (behaviour 4.9).
+ * Updates a Service's IPs, annotations and conditions in one strategic merge patch of its {@code status} subresource
+ * (behaviour 4.9). Fields that are not named stay unchanged, including those that the slim model omits. The API server
+ * merges conditions by type, and replaces the list of IPs.
  *
- * @param resourceVersion of the state the decision was made from; a Service changed since then is refused with 409
- * @param addresses the whole list, in order; an empty list clears it; nothing = leave it alone
- * @param annotations key to new value, empty = remove the key; keys not named stay
- * @param conditions the conditions to change; all others stay
+ * @param resourceVersion the version from which the patch was computed; if the Service has changed, the response is 409
+ * @param addresses all IPs in order; an empty list clears them, and an absent list leaves them unchanged
+ * @param annotations the new values by key, where an absent value removes the annotation
+ * @param conditions the conditions to change
  */
 public record ServiceStatusPatch(
         String namespace,
@@ -54,20 +53,19 @@ public record ServiceStatusPatch(
                 condition.stream().toList());
     }
 
-    /** A change of one condition. */
+    /** A change to one condition. */
     public sealed interface ConditionEdit {
 
-        /** {@code type} of the condition. */
+        /** Returns the condition's type. */
         String type();
 
         /**
-         * Adds the condition, or changes the one of this type.
+         * Adds the condition, or updates the one of the same type.
          *
          * @param status {@code True}, {@code False} or {@code Unknown}
-         * @param reason one word in camel case
-         * @param message for a person
-         * @param since when the status became this one, written in whole seconds; nothing = the time that is there already stays
-         * @param observedGeneration {@code metadata.generation} that was looked at; 0 = the Service has none
+         * @param reason a CamelCase word
+         * @param since the transition time, written in whole seconds; if absent, the stored time is kept
+         * @param observedGeneration the Service's {@code metadata.generation}, or 0 if it has none
          */
         record Put(
                 String type,
@@ -78,15 +76,16 @@ public record ServiceStatusPatch(
                 long observedGeneration)
                 implements ConditionEdit {}
 
-        /** Removes the condition of this type, if it is there. */
+        /** Removes the condition of this type, if it exists. */
         record Remove(String type) implements ConditionEdit {}
     }
 
     /**
-     * Writes, once, on the calling thread.
+     * Sends the patch once, on the calling thread.
      *
-     * @return the Service after the write
-     * @throws KubernetesClientException with code 409 when it has changed, 404 when it is gone, others when the API server cannot be used
+     * @return the patched Service
+     * @throws KubernetesClientException with code 409 if the Service has changed, 404 if it is gone, or any other
+     *     failure
      */
     public Service write(KubernetesClient client) {
         return client.resources(Service.class)
@@ -96,7 +95,7 @@ public record ServiceStatusPatch(
                 .patch(PatchContext.of(PatchType.STRATEGIC_MERGE), json());
     }
 
-    /** An object in place of a name: of a name the client would read the object first, with a request more. */
+    /** Given only a name, fabric8 would first read the object. */
     private Service target() {
         Service target = new Service();
         target.setMetadata(
@@ -104,16 +103,11 @@ public record ServiceStatusPatch(
         return target;
     }
 
-    /** Whether a Service with this status needs no write: compared by address, because the API server adds {@code ipMode} on its own. */
-    public static boolean isSame(List<LoadBalancerIngress> written, List<String> wanted) {
-        return written.stream().map(LoadBalancerIngress::ip).toList().equals(wanted);
-    }
-
     String json() {
         Map<String, Object> metadata = new LinkedHashMap<>();
         metadata.put("resourceVersion", resourceVersion);
         if (!annotations.isEmpty()) {
-            // In a merge patch null removes the member.
+            // In a merge patch, null removes a field.
             Map<String, String> members = new HashMap<>();
             annotations.forEach((key, value) -> members.put(key, value.orElse(null)));
             metadata.put("annotations", members);

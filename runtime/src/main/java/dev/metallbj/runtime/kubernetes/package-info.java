@@ -1,8 +1,7 @@
 /**
- * Provides access to the API server: the client, informer caches, Events and Service status patches.
+ * Provides access to the API server: the client, request timeouts, error classification and patches.
  *
- * <p>This package does I/O. Listeners run on the client's callback thread and must not block. Further threads write
- * Events and check permissions on demand. The package does not know about pools, allocation or the election.
+ * <p>This package does I/O. It does not know about pools, allocation or the election.
  *
  * <p>Sources: behaviour 4, and Kubernetes API concepts (pagination, watches, 410 Gone).
  */

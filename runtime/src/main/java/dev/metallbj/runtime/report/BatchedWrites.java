@@ -22,48 +22,49 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes that may wait a little, in rounds: changes that come together are one round, and there is at most one round a second. A round asks what
- * differs now, so what was changed and changed back is never written. What fails comes again, later each time, with one log line.
+ * Batches writes that can be delayed, and sends at most one batch per second. Each batch is computed from the current
+ * state, so a change that is reverted in time is never written. A failed write is logged once and retried with backoff.
  *
- * <p>Owned by one thread; only {@link Write#send} may run on another. Nothing is sent outside of a term ({@link #begin}, {@link #end}).
+ * <p>One thread owns an instance; only {@link Write#send} may run on another. Nothing is sent outside a term, which
+ * lasts from {@link #begin} to {@link #end}.
  */
 public final class BatchedWrites {
 
-    /** From the first change to its round: changes seldom come alone. */
-    static final Duration GATHER = Duration.ofMillis(200);
+    /** The delay from the first change to its batch. Changes usually arrive in groups. */
+    static final Duration BATCH_DELAY = Duration.ofMillis(200);
 
-    /** From one round to the next, at least. */
-    static final Duration PERIOD = Duration.ofSeconds(1);
+    /** The minimum time between two batches. */
+    static final Duration BATCH_INTERVAL = Duration.ofSeconds(1);
 
     private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(60));
 
     private static final Logger LOG = LoggerFactory.getLogger(BatchedWrites.class);
 
-    /** One change of one object. */
+    /** A pending change to one object. */
     public interface Write {
-        /** Kind, namespace and name, as the log names it. */
+        /** Returns the kind, namespace and name, for the log. */
         String object();
 
         /**
-         * Makes its requests, on a request thread and through the licence, with the resource version of the object that it was decided from.
+         * Sends the write on a request thread, with the resourceVersion from which it was computed.
          *
-         * @return false when the licence does not allow it now
-         * @throws KubernetesClientException when it failed; 404 and 409 mean that the watch will show something else
+         * @return false if the permit does not allow a write now
+         * @throws KubernetesClientException if the write fails; after 404 or 409, the watch will deliver a newer state
          */
-        boolean send(Licence licence);
+        boolean send(Licence permit);
     }
 
     /**
-     * What the rounds run on.
+     * The threads, clock and randomness that the batches use.
      *
-     * @param owner the thread that owns this
-     * @param timer runs on the same
-     * @param requests runs what blocks
+     * @param owner runs tasks on the owning thread
+     * @param timer runs delayed tasks on the owning thread
+     * @param requests runs blocking requests
      * @param nanos a monotonic clock
      * @param random from 0 (inclusive) to 1 (exclusive), for the jitter of retries
      */
     public record Machine(Executor owner, Timer timer, Executor requests, LongSupplier nanos, DoubleSupplier random) {
-        /** All on one thread, which is there only while there is something to write. */
+        /** Runs everything on one thread, which exits when there is nothing to write. */
         public static Machine onOneThread(String name) {
             ScheduledThreadPoolExecutor thread = WorkThreads.scheduledOnDemand(name);
             return new Machine(
@@ -77,100 +78,99 @@ public final class BatchedWrites {
         }
     }
 
-    /** Runs something later. */
+    /** Runs a task after a delay. */
     @FunctionalInterface
     public interface Timer {
         void after(Duration delay, Runnable task);
     }
 
-    private final String what;
-    private final Machine machine;
+    private final String description;
+    private final Machine executors;
     private final Supplier<? extends List<? extends Write>> due;
     private final Map<String, Failing> failing = new HashMap<>();
-    private Optional<Licence> licence = Optional.empty();
-    /** Begun and ended: what an earlier one started is told by its number. */
-    private long terms;
+    private Optional<Licence> permit = Optional.empty();
+    /** Changes whenever a term begins or ends, so that the tasks of an earlier term can be ignored. */
+    private long termNumber;
 
     private boolean scheduled;
-    private boolean underWay;
-    private boolean again;
-    private int unreachable;
-    private long lastRound;
+    private boolean inFlight;
+    private boolean dirty;
+    private int unreachableCount;
+    private long lastBatch;
 
-    /** A write that failed {@code count} times in a row and waits until {@code notBefore}, in nanoseconds of the clock. */
+    /** A write that has failed {@code count} times in a row, and waits until {@code notBefore} in nanoseconds. */
     private record Failing(int count, long notBefore) {}
 
     private record Result(Write write, WriteOutcome outcome) {}
 
     /**
-     * Outside of a term.
+     * Creates an instance that sends nothing until {@link #begin}.
      *
-     * @param what is written, for the log, such as {@code status of a pool}
-     * @param due everything that differs from what the watch shows; asked on the owner's thread
+     * @param description describes the written data in the log, for example {@code status of a pool}
+     * @param due returns a write for each object that differs from its cached state; called on the owning thread
      */
-    public BatchedWrites(String what, Machine machine, Supplier<? extends List<? extends Write>> due) {
-        this.what = what;
-        this.machine = machine;
+    public BatchedWrites(String description, Machine executors, Supplier<? extends List<? extends Write>> due) {
+        this.description = description;
+        this.executors = executors;
         this.due = due;
-        this.lastRound = now() - PERIOD.toNanos();
+        this.lastBatch = now() - BATCH_INTERVAL.toNanos();
     }
 
-    /** From now on it is this program that writes. */
-    public void begin(Licence licence) {
-        terms++;
-        this.licence = Optional.of(licence);
+    /** Begins a term, in which this component is allowed to write. */
+    public void begin(Licence permit) {
+        termNumber++;
+        this.permit = Optional.of(permit);
         failing.clear();
         scheduled = false;
-        underWay = false;
-        again = false;
-        unreachable = 0;
+        inFlight = false;
+        dirty = false;
+        unreachableCount = 0;
         changed();
     }
 
-    /** Nothing new is sent; a request that is under way ends by itself. */
+    /** Ends the term. A request in flight is not cancelled. */
     public void end() {
-        licence = Optional.empty();
-        terms++;
+        permit = Optional.empty();
+        termNumber++;
     }
 
-    /** Something may differ now: what is wanted, or what the watch shows. */
+    /** Schedules a batch, because the desired state or the cached state may have changed. */
     public void changed() {
-        if (underWay) {
-            again = true;
-        } else if (licence.isPresent() && !scheduled) {
-            long untilNext = lastRound + PERIOD.toNanos() - now();
-            roundAfter(Duration.ofNanos(Math.max(GATHER.toNanos(), untilNext)));
+        if (inFlight) {
+            dirty = true;
+        } else if (permit.isPresent() && !scheduled) {
+            long untilNext = lastBatch + BATCH_INTERVAL.toNanos() - now();
+            scheduleBatch(Duration.ofNanos(Math.max(BATCH_DELAY.toNanos(), untilNext)));
         }
     }
 
-    private void roundAfter(Duration delay) {
+    private void scheduleBatch(Duration delay) {
         scheduled = true;
-        afterInThisTerm(delay, this::round);
+        scheduleInTerm(delay, this::sendBatch);
     }
 
-    private void afterInThisTerm(Duration delay, Runnable task) {
-        if (licence.isPresent()) {
-            long mine = terms;
-            machine.timer().after(delay, () -> runIn(mine, task));
+    private void scheduleInTerm(Duration delay, Runnable task) {
+        if (permit.isPresent()) {
+            long current = termNumber;
+            executors.timer().after(delay, () -> runIfCurrent(current, task));
         }
     }
 
-    /** What an earlier term has started means nothing in the next. */
-    private void runIn(long term, Runnable task) {
-        if (term == terms) {
+    private void runIfCurrent(long term, Runnable task) {
+        if (term == termNumber) {
             task.run();
         }
     }
 
-    private void round() {
+    private void sendBatch() {
         scheduled = false;
-        lastRound = now();
+        lastBatch = now();
         List<? extends Write> differing = due.get();
-        forgetAllBut(differing);
+        retainFailuresOf(differing);
         List<Write> writes = new ArrayList<>(differing.size());
         for (Write write : differing) {
             Failing before = failing.get(write.object());
-            if (before == null || before.notBefore() - lastRound <= 0) {
+            if (before == null || before.notBefore() - lastBatch <= 0) {
                 writes.add(write);
             }
         }
@@ -179,26 +179,26 @@ public final class BatchedWrites {
         }
     }
 
-    private void forgetAllBut(List<? extends Write> differing) {
+    private void retainFailuresOf(List<? extends Write> differing) {
         Set<String> objects = new HashSet<>();
         differing.forEach(write -> objects.add(write.object()));
         failing.keySet().retainAll(objects);
     }
 
     private void send(List<Write> writes) {
-        underWay = true;
-        long mine = terms;
-        licence.ifPresent(now -> machine.requests().execute(() -> {
-            List<Result> results = attempt(writes, now);
-            machine.owner().execute(() -> runIn(mine, () -> ended(writes, results)));
+        inFlight = true;
+        long current = termNumber;
+        permit.ifPresent(held -> executors.requests().execute(() -> {
+            List<Result> results = attempt(writes, held);
+            executors.owner().execute(() -> runIfCurrent(current, () -> onResults(writes, results)));
         }));
     }
 
-    /** Stops at the first write that tells that none would get through. */
-    private static List<Result> attempt(List<Write> writes, Licence mine) {
+    /** Sends the writes in order, and stops at a failure that would affect the remaining ones too. */
+    private static List<Result> attempt(List<Write> writes, Licence current) {
         List<Result> results = new ArrayList<>(writes.size());
         for (Write write : writes) {
-            WriteOutcome outcome = WriteOutcome.of(() -> write.send(mine));
+            WriteOutcome outcome = WriteOutcome.of(() -> write.send(current));
             results.add(new Result(write, outcome));
             if (outcome instanceof WriteOutcome.Unreachable || outcome instanceof WriteOutcome.NotAllowed) {
                 break;
@@ -207,69 +207,69 @@ public final class BatchedWrites {
         return results;
     }
 
-    private void ended(List<Write> writes, List<Result> results) {
-        underWay = false;
-        again |= results.size() < writes.size(); // What was not tried is still due.
-        List<Result> newlyRefused = new ArrayList<>();
+    private void onResults(List<Write> writes, List<Result> results) {
+        inFlight = false;
+        dirty |= results.size() < writes.size(); // The skipped writes are still due.
+        List<Result> newlyRejected = new ArrayList<>();
         for (Result result : results) {
             switch (result.outcome()) {
                 case WriteOutcome.Done _ -> {
-                    unreachable = 0;
+                    unreachableCount = 0;
                     failing.remove(result.write().object());
                 }
-                // The watch usually comes first; the timer is for everything else.
+                // A watch event usually triggers the retry. The timer is a fallback.
                 case WriteOutcome.Overtaken _ -> retry(result.write());
                 case WriteOutcome.Refused _ -> {
                     if (retry(result.write()) == 1) {
-                        newlyRefused.add(result);
+                        newlyRejected.add(result);
                     }
                 }
                 case WriteOutcome.Unreachable(String cause) -> pause(result.write(), cause);
-                case WriteOutcome.NotAllowed _ -> again = true;
+                case WriteOutcome.NotAllowed _ -> dirty = true;
             }
         }
-        complain(newlyRefused);
-        if (again) {
-            again = false;
+        logRejections(newlyRejected);
+        if (dirty) {
+            dirty = false;
             changed();
         }
     }
 
-    /** Returns how many times in a row it has failed now. */
+    /** Schedules a retry, and returns the number of consecutive failures. */
     private int retry(Write write) {
         Failing before = failing.get(write.object());
         int count = before == null ? 1 : before.count() + 1;
-        Duration delay = BACKOFF.delay(count, machine.random().getAsDouble());
+        Duration delay = BACKOFF.delay(count, executors.random().getAsDouble());
         failing.put(write.object(), new Failing(count, now() + delay.toNanos()));
-        afterInThisTerm(delay, this::changed);
+        scheduleInTerm(delay, this::changed);
         return count;
     }
 
-    /** All wait together; changes that come meanwhile wait as well. */
+    /** Delays all writes, including those of later changes. */
     private void pause(Write write, String cause) {
-        unreachable++;
-        if (unreachable == 1) {
+        unreachableCount++;
+        if (unreachableCount == 1) {
             LOG.atWarn()
                     .addKeyValue("event", "writeFailed")
                     .addKeyValue("object", write.object())
                     .addKeyValue("cause", cause)
-                    .log("cannot write the " + what + " to the API server, trying again");
+                    .log("cannot write the " + description + " to the API server, trying again");
         }
-        roundAfter(BACKOFF.delay(unreachable, machine.random().getAsDouble()));
+        scheduleBatch(BACKOFF.delay(unreachableCount, executors.random().getAsDouble()));
     }
 
-    private void complain(List<Result> refused) {
-        if (!refused.isEmpty() && refused.getFirst().outcome() instanceof WriteOutcome.Refused(String cause)) {
+    private void logRejections(List<Result> rejected) {
+        if (!rejected.isEmpty() && rejected.getFirst().outcome() instanceof WriteOutcome.Refused(String cause)) {
             LOG.atWarn()
                     .addKeyValue("event", "writeFailed")
-                    .addKeyValue("object", refused.getFirst().write().object())
-                    .addKeyValue("others", refused.size() - 1)
+                    .addKeyValue("object", rejected.getFirst().write().object())
+                    .addKeyValue("others", rejected.size() - 1)
                     .addKeyValue("cause", cause)
-                    .log("the API server rejected the " + what + ", trying again");
+                    .log("the API server rejected the " + description + ", trying again");
         }
     }
 
     private long now() {
-        return machine.nanos().getAsLong();
+        return executors.nanos().getAsLong();
     }
 }

@@ -7,17 +7,17 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Cuts texts that users may have made long to what an object of the API may well hold. Pure. */
+/** Shortens messages and names to the lengths that API objects allow. Pure. */
 public final class BoundedText {
 
-    /** Characters: ten problems of usual length fit, and a condition's message may have four times as many. */
+    /** The maximum message length. It fits ten typical problems, and is a quarter of a condition's limit. */
     public static final int LIMIT = 8192;
 
     private BoundedText() {}
 
-    /** The text with escapes for what cannot be seen, or its beginning and how much is missing; never longer than {@link #LIMIT}. */
-    public static String of(String users) {
-        String text = Unseen.escaped(users);
+    /** Escapes invisible characters, and truncates the result to {@link #LIMIT} with a note of the omitted length. */
+    public static String of(String message) {
+        String text = Unseen.escaped(message);
         if (text.length() <= LIMIT) {
             return text;
         }
@@ -25,37 +25,31 @@ public final class BoundedText {
         return start + "... and " + (text.length() - start.length()) + " more characters";
     }
 
-    /** Characters of the value of a label. */
+    /** The maximum length of a label value. */
     public static final int MAX_LABEL = 63;
 
-    /** Characters of the name of an object. */
+    /** The maximum length of an object name. */
     public static final int MAX_NAME = 253;
 
     private static final int HASH_DIGITS = 12;
 
     /**
-     * The name of an object, cut to a length that is allowed somewhere else: one that is too long ends with a hash of all of it instead, so that two
-     * stay two.
+     * Shortens an object name. A truncated name ends with a hash of the full name, so that names stay distinct.
      *
-     * @param name lower-case letters, digits, points and hyphens, as Kubernetes allows them
-     * @param most characters, {@value #HASH_DIGITS} and a few more at least
+     * @param maxLength the maximum length, which must exceed {@value #HASH_DIGITS} by a few characters
      */
-    public static String name(String name, int most) {
-        if (name.length() <= most) {
+    public static String name(String name, int maxLength) {
+        if (name.length() <= maxLength) {
             return name;
         }
-        String start = name.substring(0, most - HASH_DIGITS - 1);
+        String start = name.substring(0, maxLength - HASH_DIGITS - 1);
         while (start.endsWith(".") || start.endsWith("-")) {
             start = start.substring(0, start.length() - 1);
         }
         return start + "-" + hash(name, HASH_DIGITS);
     }
 
-    /**
-     * Hexadecimal digits that are as good as unique for a text.
-     *
-     * @param digits 1 to 64
-     */
+    /** Returns the first 1 to 64 hexadecimal digits of a string's SHA-256 hash. */
     public static String hash(String text, int digits) {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));

@@ -17,27 +17,28 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Says in the ConfigurationState of one program whether the configuration can be used, and if not, why. The object is made when it is missing and put
- * right when somebody edits it: a watch of this one object, open while this program may write, tells of both. On the thread that owns the writes.
+ * Reports in a component's ConfigurationState whether the configuration is valid, and if not, why. While the component
+ * may write, it watches that object, recreates it if it is deleted, and reverts edits. All methods must be called on
+ * the thread that owns the writes.
  */
 public final class ConfigurationReport {
 
     /**
-     * Who reports, as MetalLB 0.16 names it, where users and dashboards read it.
+     * Identifies the reporting component. The values are those of MetalLB 0.16, which users and dashboards rely on.
      *
-     * @param name of the object
-     * @param labels of the object: users select by them
-     * @param condition type of the condition about the configuration
+     * @param name the object's name
+     * @param labels the object's labels
+     * @param condition the type of the condition that describes the configuration
      */
     public record Component(String name, Map<String, String> labels, String condition) {
         private static final String TYPE_LABEL = "metallb.io/component-type";
         private static final String NODE_LABEL = "metallb.io/node-name";
 
-        /** The controller that leads. */
+        /** The controller that holds the Lease. */
         public static final Component CONTROLLER =
                 new Component("controller", Map.of(TYPE_LABEL, "controller"), "poolReconcilerValid");
 
-        /** The speaker of a node. */
+        /** Returns the speaker of a node. */
         public static Component speaker(String node) {
             return new Component(
                     BoundedText.name("speaker-" + node, BoundedText.MAX_NAME),
@@ -60,83 +61,81 @@ public final class ConfigurationReport {
     private record Watch(Informers informers, ObjectCache<ConfigurationState> objects, AtomicBoolean listed) {}
 
     /**
-     * Outside of a term, without a watch.
+     * Creates an instance that neither watches nor writes until {@link #begin}.
      *
-     * @param client for the watch
-     * @param namespace the operator's
-     * @param machine what it runs on, and every call has to
+     * @param namespace the component's namespace
+     * @param executors provides the owning thread
      * @param clock for {@code lastTransitionTime}
      */
     public ConfigurationReport(
             KubernetesClient client,
             String namespace,
             Component component,
-            BatchedWrites.Machine machine,
+            BatchedWrites.Machine executors,
             InstantSource clock) {
         this.client = client;
         this.namespace = namespace;
         this.component = component;
-        this.owner = machine.owner();
+        this.owner = executors.owner();
         this.clock = clock;
-        this.writes = new BatchedWrites("configuration state", machine, this::due);
+        this.writes = new BatchedWrites("configuration state", executors, this::pendingWrites);
     }
 
-    /** From now on it is this program that writes. */
-    public void begin(Licence licence) {
-        // In the controller not one of JOSDK's caches: all of those must be read before an address is assigned, and a
-        // role from before an
-        // upgrade may not allow this one.
+    /** Starts watching and writing the object. */
+    public void begin(Licence permit) {
+        // The controller does not use a JOSDK cache for this. All of those must sync before an IP is assigned, and a
+        // role from before an upgrade may not allow this watch.
         AtomicBoolean listed = new AtomicBoolean();
         Informers informers = new Informers(client);
         ObjectCache<ConfigurationState> objects = informers.add(
                 Selection.one(namespace, component.name(), ConfigurationState.class),
                 change -> owner.execute(writes::changed));
         watch = Optional.of(new Watch(informers, objects, listed));
-        // The watch says nothing when it has read that there is no such object.
+        // The listener is not called if the object does not exist.
         informers.start(() -> {
             listed.set(true);
             owner.execute(writes::changed);
         });
-        writes.begin(licence);
+        writes.begin(permit);
     }
 
-    /** Nothing new is written. */
+    /** Stops watching and writing. */
     public void end() {
         writes.end();
         watch.ifPresent(open -> open.informers().close());
         watch = Optional.empty();
     }
 
-    /** The configuration has been read, and means this. */
-    public void read(ParsedConfig meaning) {
-        verdict = Optional.of(ConfigurationVerdict.of(component.condition(), meaning));
+    /** Reports the result of parsing the configuration. */
+    public void read(ParsedConfig parsed) {
+        verdict = Optional.of(ConfigurationVerdict.of(component.condition(), parsed));
         writes.changed();
     }
 
     /**
-     * Of a speaker: these are announced here, away from their homes.
+     * Reports the Services that this speaker announces although it is not their home node.
      *
-     * @param services namespace/name of each; read before each write, so that they may go on changing
+     * @param services the namespace/name of each; the collection is read before each write, so it may keep changing
      */
     public void awayFromHome(Collection<String> services) {
         awayFromHome = services;
         writes.changed();
     }
 
-    /** Of a speaker: this is the case at its node now. */
-    public void node(NodeReport seen) {
-        node = seen;
+    /** Reports the current state of this speaker's node. */
+    public void node(NodeReport report) {
+        node = report;
         writes.changed();
     }
 
-    private List<StateWrite> due() {
+    private List<StateWrite> pendingWrites() {
         if (verdict.isEmpty() || watch.isEmpty()) {
             return List.of();
         }
         ObjectCache<ConfigurationState> objects = watch.get().objects();
         if (!objects.synced()) {
             if (watch.get().listed().get()) {
-                writes.changed(); // The object is on its way from the client to the cache.
+                writes.changed(); // The object has been listed but is not in the cache yet.
             }
             return List.of();
         }
@@ -148,7 +147,7 @@ public final class ConfigurationReport {
         return same ? List.of() : List.of(new StateWrite(all, present));
     }
 
-    /** Makes the object if it is missing, and writes its status. */
+    /** Creates the object if it is missing, and writes its status. */
     private final class StateWrite implements BatchedWrites.Write {
 
         private final ConfigurationVerdict verdict;
@@ -165,27 +164,27 @@ public final class ConfigurationReport {
         }
 
         @Override
-        public boolean send(Licence term) {
-            Optional<ConfigurationState> object = present.or(() -> term.write(this::create));
+        public boolean send(Licence permit) {
+            Optional<ConfigurationState> object = present.or(() -> permit.write(this::create));
             return object.isPresent()
-                    && term.write(allowed -> patch(allowed, object.get())).isPresent();
+                    && permit.write(writer -> patch(writer, object.get())).isPresent();
         }
 
-        private ConfigurationState create(KubernetesClient allowed) {
+        private ConfigurationState create(KubernetesClient writer) {
             ConfigurationState object = new ConfigurationState();
             object.getMetadata().setNamespace(namespace);
             object.getMetadata().setName(component.name());
             object.getMetadata().setLabels(component.labels());
-            return allowed.resource(object).create();
+            return writer.resource(object).create();
         }
 
-        /** The conditions are replaced as a whole: the object is this program's alone. */
-        private ConfigurationState patch(KubernetesClient allowed, ConfigurationState object) {
+        /** Replaces all conditions, because only this component writes the object. */
+        private ConfigurationState patch(KubernetesClient writer, ConfigurationState object) {
             Map<String, Object> status = new HashMap<>();
             status.put("result", verdict.result());
             status.put("errorSummary", verdict.summary().isEmpty() ? null : verdict.summary());
             status.put("conditions", verdict.conditions(object.getStatus(), clock.instant()));
-            return StatusPatch.write(allowed, ConfigurationState.class, object, status);
+            return StatusPatch.write(writer, ConfigurationState.class, object, status);
         }
     }
 }

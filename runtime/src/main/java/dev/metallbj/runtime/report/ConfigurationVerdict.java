@@ -11,14 +11,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a ConfigurationState is to say, apart from times. Pure.
+ * The desired status of a ConfigurationState, without timestamps. Pure.
  *
- * @param summary every problem with object, field, value and what would be right, bounded; empty when the pools can be used
- * @param statements first the summary as a condition, or the warnings about pools that can be used; then what else there is to say
+ * @param summary the problems with their object, field, value and fix; empty if the configuration is valid
+ * @param statements the configuration's condition, with the summary or the warnings, followed by any other conditions
  */
 record ConfigurationVerdict(Result result, String summary, List<Statement> statements) {
 
-    // Reasons as in MetalLB 0.16, where dashboards read them.
+    // The reasons are those of MetalLB 0.16, which dashboards rely on.
     private static final String REASON_VALID = "Reconciled";
     private static final String REASON_INVALID = "ConfigError";
 
@@ -26,9 +26,9 @@ record ConfigurationVerdict(Result result, String summary, List<Statement> state
         statements = List.copyOf(statements);
     }
 
-    /** @param type of the condition */
-    static ConfigurationVerdict of(String type, ParsedConfig read) {
-        return switch (read) {
+    /** Describes a parsed configuration with a condition of the given type. */
+    static ConfigurationVerdict of(String type, ParsedConfig parsed) {
+        return switch (parsed) {
             case ParsedConfig.Valid valid -> {
                 String warnings = BoundedText.of(String.join("; ", valid.warnings()));
                 yield new ConfigurationVerdict(
@@ -44,28 +44,26 @@ record ConfigurationVerdict(Result result, String summary, List<Statement> state
         };
     }
 
-    /** The same, and these. */
+    /** Returns a copy with additional conditions. */
     ConfigurationVerdict with(List<Statement> others) {
         List<Statement> all = new ArrayList<>(statements);
         all.addAll(others);
         return new ConfigurationVerdict(result, summary, all);
     }
 
-    /** Whether the status says this, whatever its times; null = there is none. */
-    boolean isIn(ConfigurationState.@Nullable Status shown) {
-        return shown != null
-                && shown.result() == result
-                && shown.errorSummary().equals(summary)
-                && shown.conditions().size() == statements.size()
-                && statements.stream().allMatch(one -> one.isIn(shown));
+    /** Returns whether the stored status is equal to this one, ignoring timestamps. */
+    boolean isIn(ConfigurationState.@Nullable Status stored) {
+        return stored != null
+                && stored.result() == result
+                && stored.errorSummary().equals(summary)
+                && stored.conditions().size() == statements.size()
+                && statements.stream().allMatch(statement -> statement.isIn(stored));
     }
 
-    /**
-     * The conditions to write.
-     *
-     * @param shown the present status; null = there is none
-     */
-    List<Condition> conditions(ConfigurationState.@Nullable Status shown, Instant now) {
-        return statements.stream().map(one -> one.condition(shown, now)).toList();
+    /** Returns the conditions to write, which keep the transition times of the stored status if it exists. */
+    List<Condition> conditions(ConfigurationState.@Nullable Status stored, Instant now) {
+        return statements.stream()
+                .map(statement -> statement.condition(stored, now))
+                .toList();
     }
 }

@@ -4,16 +4,16 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The right to write, which may end: one that has ended never comes back. Any thread. */
+/** The permission to write to the API server. Once it has ended, it never becomes valid again. Thread-safe. */
 public interface Licence {
     /**
-     * Makes one request on the calling thread, if it is allowed at this moment.
+     * Sends one request on the calling thread, if the permission is still valid.
      *
-     * @return what the request returned; empty when it was not allowed and nothing was sent
+     * @return the request's result, or empty if nothing was sent
      */
     <T> Optional<T> write(Function<KubernetesClient, T> request);
 
-    /** Of a program that need not lead to write. */
+    /** Returns a permission that never ends, for a component that needs no Lease. */
     static Licence always(KubernetesClient client) {
         return new Licence() {
             @Override

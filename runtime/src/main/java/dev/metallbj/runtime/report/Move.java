@@ -7,36 +7,36 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How a Service came to the node that announces it, as annotations of the Event {@code nodeAssigned} say it (behaviour 4.10). The Event itself tells the
- * Service, the node and the time. Pure.
+ * Describes how a Service moved to its announcing node, in the annotations of the {@code nodeAssigned} Event (behaviour
+ * 4.10). The Event itself has the Service, the node and the time. Pure.
  *
- * @param from the node that announced it before; empty = none did, or it is not known
- * @param silent how long nobody answered, in whole milliseconds; zero when the old node answered until the new one did
+ * @param from the previous node, or empty if there was none or it is unknown
+ * @param silent how long no node replied, in whole milliseconds; zero for a handover without a gap
  */
 public record Move(Optional<String> from, Cause cause, Duration silent) {
     private static final String FROM = "metallb.io/moved-from";
     private static final String CAUSE = "metallb.io/move-cause";
     private static final String SILENT = "metallb.io/silent-millis";
 
-    /** Why it came; the annotation has the name in lower case. */
+    /** The reason for a move. The annotation has the name in lower case. */
     public enum Cause {
-        /** Nobody has announced the Service, or these addresses of it, before. */
+        /** The Service or its IPs have not been announced before. */
         NEW,
-        /** The speaker of this node has started; who announced the Service meanwhile is not known. */
+        /** This node's speaker has started, and the previous node is unknown. */
         START,
-        /** The node before is dead. */
+        /** The previous node has failed. */
         FAILOVER,
-        /** The speaker of the node before has stopped, as when the node is drained, or the node may not announce any more. */
+        /** The previous node's speaker has stopped, as in a drain, or that node is no longer eligible. */
         DRAIN,
-        /** Home again. */
+        /** The Service has returned to its home node. */
         RETURN,
-        /** Somebody has asked for this node. */
+        /** A user has requested this node. */
         ASKED,
-        /** By the rules for another reason, such as a label, an advertisement or endpoints that have changed; also what is not known here. */
+        /** Another election input has changed, such as a label or the endpoints. Unknown causes also map to this. */
         RULES
     }
 
-    /** The annotations to write. */
+    /** Returns the annotations for the Event. */
     public Map<String, String> annotations() {
         Map<String, String> all = new LinkedHashMap<>();
         from.ifPresent(node -> all.put(FROM, node));
@@ -45,7 +45,7 @@ public record Move(Optional<String> from, Cause cause, Duration silent) {
         return all;
     }
 
-    /** Reads those of an Event; empty when it has none, as those of MetalLB and of earlier versions. */
+    /** Parses an Event's annotations. Returns empty for the Events of MetalLB and earlier versions, which have none. */
     public static Optional<Move> of(Map<String, String> annotations) {
         String cause = annotations.get(CAUSE);
         if (cause == null) {
@@ -57,16 +57,16 @@ public record Move(Optional<String> from, Cause cause, Duration silent) {
                 Duration.ofMillis(millis(annotations.getOrDefault(SILENT, "")))));
     }
 
-    private static Cause cause(String word) {
-        for (Cause one : Cause.values()) {
-            if (one.name().toLowerCase(Locale.ROOT).equals(word)) {
-                return one;
+    private static Cause cause(String text) {
+        for (Cause candidate : Cause.values()) {
+            if (candidate.name().toLowerCase(Locale.ROOT).equals(text)) {
+                return candidate;
             }
         }
         return Cause.RULES;
     }
 
-    /** Anybody may edit an Event. */
+    /** Accepts any string, because users can edit Events. */
     private static long millis(String text) {
         try {
             return Math.max(0, Long.parseLong(text));

@@ -19,12 +19,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The facts that only a node's speaker knows, as conditions of its ConfigurationState (behaviour 1.4): the version, the
- * interfaces, the election inputs, and one condition per kind of problem. All conditions are True, because MetalLB treats
- * a False condition as an invalid configuration. Immutable.
+ * interfaces, the election inputs, and one condition per kind of problem. All conditions are True, because MetalLB
+ * treats a False condition as an invalid configuration. Immutable.
  *
  * @param version the speaker's version; empty if not reported
  * @param links the interfaces that the speaker may announce on, whether up or down
- * @param problems the current problems
  * @param election empty for a speaker that does not report its election inputs
  */
 public record NodeReport(String version, List<Link> links, List<Problem> problems, Optional<ElectionReport> election) {
@@ -35,20 +34,20 @@ public record NodeReport(String version, List<Link> links, List<Problem> problem
     private static final String LINKS_TYPE = "nodeLinks";
     private static final String REPORTED = "Reported";
 
-    /** More than a node has that announces; a network plugin may make an interface for each Pod. */
-    private static final int MOST_LINKS = 64;
+    /** No node announces on this many interfaces, but a network plugin may create one for each Pod. */
+    private static final int MAX_LINKS = 64;
 
-    /** Of one kind: a node that is cut off misses all the others. */
-    private static final int MOST_SUBJECTS = 20;
+    /** Applies to each kind of problem. An isolated node has one problem for every other node. */
+    private static final int MAX_SUBJECTS = 20;
 
-    /** Suffix of the condition that lists the subjects beyond {@link #MOST_SUBJECTS}, without their messages. */
+    /** Suffix of the condition that lists the subjects beyond {@link #MAX_SUBJECTS}, without their messages. */
     private static final String SUBJECTS_SUFFIX = "Subjects";
 
     private static final int MAX_SUBJECTS_LENGTH = 32_000;
     private static final String OTHERS = "others";
-    private static final int MOST_CHARACTERS = 500;
-    private static final String AFTER_SUBJECT = ": ";
-    private static final String BEFORE_REMEDY = "\n  ";
+    private static final int MAX_TEXT_LENGTH = 500;
+    private static final String SUBJECT_SEPARATOR = ": ";
+    private static final String REMEDY_SEPARATOR = "\n  ";
     private static final Pattern LINK = Pattern.compile("(\\S+) ([0-9a-f:]{17}) (up|down)(?:, |$)");
 
     public NodeReport {
@@ -73,13 +72,13 @@ public record NodeReport(String version, List<Link> links, List<Problem> problem
         }
     }
 
-    /** How bad a problem is; its name is the reason of the condition. */
+    /** The severity of a problem, which is the reason of its condition. */
     public enum Severity {
-        /** Nobody answers for some address, or two do, or it may be so at any moment. */
+        /** An IP is announced by no node or by two nodes, or that can happen at any moment. */
         ERROR("Error"),
-        /** It costs reliability or time, or will when something else fails. */
+        /** Reliability or failover time is worse than it should be, or will be after another failure. */
         WARNING("Warning"),
-        /** It may be meant. */
+        /** The situation may be intentional. */
         HINT("Hint");
 
         private final String reason;
@@ -89,9 +88,9 @@ public record NodeReport(String version, List<Link> links, List<Problem> problem
         }
 
         private static Optional<Severity> of(String reason) {
-            for (Severity one : values()) {
-                if (one.reason.equals(reason)) {
-                    return Optional.of(one);
+            for (Severity severity : values()) {
+                if (severity.reason.equals(reason)) {
+                    return Optional.of(severity);
                 }
             }
             return Optional.empty();
@@ -99,41 +98,42 @@ public record NodeReport(String version, List<Link> links, List<Problem> problem
     }
 
     /**
-     * Something that is wrong at this node.
+     * A problem on this node, which is identified by its kind and subject.
      *
-     * @param kind one word in camel case, the same as in Events where there is one: {@code GossipUdpBlocked}; all of a kind are equally bad
-     * @param subject what it is about, such as another node, an interface or an address; one kind and subject are one problem
-     * @param text what is wrong, for a person; without numbers that change while it lasts, since each change is written
-     * @param remedy what helps
+     * @param kind a CamelCase word such as {@code GossipUdpBlocked}, which is also the reason of any related Event; all
+     *     problems of one kind have the same severity
+     * @param subject the affected node, interface or address
+     * @param text the description; it must not contain changing numbers, because each change causes a write
+     * @param remedy the suggested fix
      */
     public record Problem(Severity severity, String kind, String subject, String text, String remedy) {
         private String line() {
-            return bounded(subject) + AFTER_SUBJECT + bounded(text) + BEFORE_REMEDY + bounded(remedy);
+            return truncate(subject) + SUBJECT_SEPARATOR + truncate(text) + REMEDY_SEPARATOR + truncate(remedy);
         }
     }
 
-    /** What there is to write. */
+    /** Returns the conditions to write. */
     List<Statement> statements() {
         List<Statement> all = new ArrayList<>();
         if (!version.isEmpty()) {
-            all.add(reported(VERSION_TYPE, bounded(version)));
+            all.add(reported(VERSION_TYPE, truncate(version)));
         }
         if (!links.isEmpty()) {
             String names = String.join(
-                    ", ", links.stream().limit(MOST_LINKS).map(Link::text).toList());
+                    ", ", links.stream().limit(MAX_LINKS).map(Link::text).toList());
             all.add(reported(LINKS_TYPE, names));
         }
         election.ifPresent(report -> all.addAll(report.statements()));
-        // In one order, whatever the order of finding: what is the same is not written again.
+        // Sort the problems, so that an unchanged report is not written again.
         Map<String, TreeMap<String, Problem>> kinds = new TreeMap<>();
-        for (Problem one : problems) {
-            kinds.computeIfAbsent(one.kind(), _ -> new TreeMap<>()).put(one.subject(), one);
+        for (Problem problem : problems) {
+            kinds.computeIfAbsent(problem.kind(), _ -> new TreeMap<>()).put(problem.subject(), problem);
         }
         kinds.forEach((kind, bySubject) -> {
             all.add(statement(kind, bySubject.values()));
             String rest = bySubject.keySet().stream()
-                    .skip(MOST_SUBJECTS)
-                    .map(NodeReport::bounded)
+                    .skip(MAX_SUBJECTS)
+                    .map(NodeReport::truncate)
                     .collect(Collectors.joining("\n"));
             if (!rest.isEmpty() && rest.length() <= MAX_SUBJECTS_LENGTH) {
                 all.add(reported(kind + SUBJECTS_SUFFIX, rest));
@@ -146,38 +146,34 @@ public record NodeReport(String version, List<Link> links, List<Problem> problem
         return new Statement(type, ConditionStatus.TRUE, REPORTED, message);
     }
 
-    private static Statement statement(String kind, Collection<Problem> some) {
-        Problem first = some.iterator().next();
+    private static Statement statement(String kind, Collection<Problem> sameKind) {
+        Problem first = sameKind.iterator().next();
         List<String> lines = new ArrayList<>(
-                some.stream().limit(MOST_SUBJECTS).map(Problem::line).toList());
-        if (some.size() > MOST_SUBJECTS) {
-            String more = (some.size() - MOST_SUBJECTS) + " more with the same problem";
+                sameKind.stream().limit(MAX_SUBJECTS).map(Problem::line).toList());
+        if (sameKind.size() > MAX_SUBJECTS) {
+            String more = (sameKind.size() - MAX_SUBJECTS) + " more with the same problem";
             lines.add(new Problem(first.severity(), kind, OTHERS, more, first.remedy()).line());
         }
         return new Statement(kind, ConditionStatus.TRUE, first.severity().reason, String.join("\n", lines));
     }
 
-    /**
-     * Reads what a speaker has written. Conditions of others are passed over, and so is what is not understood.
-     *
-     * @param status null = there is none yet
-     */
+    /** Parses a speaker's status, which is null until it is first written. Unknown conditions are ignored. */
     public static NodeReport of(ConfigurationState.@Nullable Status status) {
         String version = "";
         List<Link> links = List.of();
         List<Problem> problems = new ArrayList<>();
         Map<String, String> messages = new HashMap<>();
-        for (Condition one : status == null ? List.<Condition>of() : status.conditions()) {
-            if (one.status() != ConditionStatus.TRUE) {
+        for (Condition entry : status == null ? List.<Condition>of() : status.conditions()) {
+            if (entry.status() != ConditionStatus.TRUE) {
                 continue;
             }
-            messages.put(one.type(), one.message());
-            switch (one.type()) {
-                case VERSION_TYPE -> version = one.message();
-                case LINKS_TYPE -> links = links(one.message());
+            messages.put(entry.type(), entry.message());
+            switch (entry.type()) {
+                case VERSION_TYPE -> version = entry.message();
+                case LINKS_TYPE -> links = links(entry.message());
                 default ->
-                    Severity.of(one.reason())
-                            .ifPresent(severity -> problems.addAll(problems(severity, one.type(), one.message())));
+                    Severity.of(entry.reason())
+                            .ifPresent(severity -> problems.addAll(problems(severity, entry.type(), entry.message())));
             }
         }
         return new NodeReport(
@@ -198,32 +194,33 @@ public record NodeReport(String version, List<Link> links, List<Problem> problem
 
     private static List<Link> links(String message) {
         List<Link> links = new ArrayList<>();
-        Matcher each = LINK.matcher(message);
-        while (each.find()) {
-            links.add(new Link(each.group(1), each.group(2), each.group(3).equals("up")));
+        Matcher matcher = LINK.matcher(message);
+        while (matcher.find()) {
+            links.add(new Link(
+                    matcher.group(1), matcher.group(2), matcher.group(3).equals("up")));
         }
         return links;
     }
 
     private static List<Problem> problems(Severity severity, String kind, String message) {
         List<Problem> problems = new ArrayList<>();
-        for (String one : message.split("\n(?! )", -1)) {
-            int text = one.indexOf(AFTER_SUBJECT);
-            int remedy = one.indexOf(BEFORE_REMEDY);
+        for (String entry : message.split("\n(?! )", -1)) {
+            int text = entry.indexOf(SUBJECT_SEPARATOR);
+            int remedy = entry.indexOf(REMEDY_SEPARATOR);
             if (text > 0 && remedy > text) {
                 problems.add(new Problem(
                         severity,
                         kind,
-                        one.substring(0, text),
-                        one.substring(text + AFTER_SUBJECT.length(), remedy),
-                        one.substring(remedy + BEFORE_REMEDY.length())));
+                        entry.substring(0, text),
+                        entry.substring(text + SUBJECT_SEPARATOR.length(), remedy),
+                        entry.substring(remedy + REMEDY_SEPARATOR.length())));
             }
         }
         return problems;
     }
 
-    /** One line that fits: a condition's message holds {@value #MOST_SUBJECTS} problems of this length. */
-    private static String bounded(String text) {
-        return Truncation.escapeAndTruncate(text, MOST_CHARACTERS);
+    /** Escapes and truncates a string, so that {@value #MAX_SUBJECTS} problems fit into one condition. */
+    private static String truncate(String text) {
+        return Truncation.escapeAndTruncate(text, MAX_TEXT_LENGTH);
     }
 }

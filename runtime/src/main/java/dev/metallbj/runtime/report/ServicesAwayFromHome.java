@@ -6,29 +6,29 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * The condition by which a speaker asks the controller to make its node the home of Services that it has announced for a while (behaviour 5.9). There is none while it
- * has nothing to ask. Pure.
+ * The condition with which a speaker asks the controller to make its node the home node of the Services that it has
+ * been announcing for a while (behaviour 5.9). The condition is absent if there are none. Pure.
  */
 public final class ServicesAwayFromHome {
-    /** Type of the condition, in the ConfigurationState of the speaker; its status is always True. */
+    /** The condition's type in the speaker's ConfigurationState. Its status is always True. */
     public static final String TYPE = "servicesAwayFromHome";
 
     private static final String ANNOUNCED_HERE = "AnnouncedHere";
 
-    /** Between two Services in the message, each of which is namespace/name. */
+    /** Separates the namespace/name entries in the message. */
     public static final String SEPARATOR = ", ";
 
-    /** Characters that the message of a condition may have. */
-    private static final int LIMIT = 32_768;
+    /** The maximum length of a condition's message. */
+    private static final int MAX_MESSAGE_LENGTH = 32_768;
 
     private ServicesAwayFromHome() {}
 
-    /** Names them in their order, as many as there is room for: the others follow when these are done. */
+    /** Lists as many Services as fit, in sorted order. The rest are listed once these have been handled. */
     static Optional<Statement> of(Collection<String> services) {
         StringBuilder message = new StringBuilder();
         for (String service : new TreeSet<>(services)) {
             int length = message.isEmpty() ? 0 : SEPARATOR.length();
-            if (message.length() + length + service.length() > LIMIT) {
+            if (message.length() + length + service.length() > MAX_MESSAGE_LENGTH) {
                 break;
             }
             message.append(SEPARATOR, 0, length).append(service);

@@ -7,14 +7,14 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
-/** What one condition of a ConfigurationState is to say, apart from its time. Pure. */
+/** The desired state of one ConfigurationState condition, without its timestamp. Pure. */
 record Statement(String type, ConditionStatus status, String reason, String message) {
 
-    /** Whether the status says this, whenever since; null = there is none. */
-    boolean isIn(ConfigurationState.@Nullable Status shown) {
-        if (shown != null) {
-            for (Condition condition : shown.conditions()) {
-                if (isOf(condition)
+    /** Returns whether the stored status has this condition, ignoring its timestamp. */
+    boolean isIn(ConfigurationState.@Nullable Status stored) {
+        if (stored != null) {
+            for (Condition condition : stored.conditions()) {
+                if (hasSameStatus(condition)
                         && condition.reason().equals(reason)
                         && condition.message().equals(message)
                         && condition.observedGeneration() == null) {
@@ -25,24 +25,20 @@ record Statement(String type, ConditionStatus status, String reason, String mess
         return false;
     }
 
-    private boolean isOf(Condition shown) {
-        return shown.type().equals(type) && shown.status() == status;
+    private boolean hasSameStatus(Condition stored) {
+        return stored.type().equals(type) && stored.status() == status;
     }
 
-    /**
-     * The condition to write.
-     *
-     * @param shown the present status; null = there is none
-     */
-    Condition condition(ConfigurationState.@Nullable Status shown, Instant now) {
-        return new Condition(type, status, null, since(shown, now), reason, message);
+    /** Returns the condition to write, given the stored status if it exists. */
+    Condition condition(ConfigurationState.@Nullable Status stored, Instant now) {
+        return new Condition(type, status, null, transitionTime(stored, now), reason, message);
     }
 
-    /** Another message is no transition, so it leaves the time as it is. */
-    private String since(ConfigurationState.@Nullable Status shown, Instant now) {
-        if (shown != null) {
-            for (Condition condition : shown.conditions()) {
-                if (isOf(condition)) {
+    /** Returns the transition time, which a change of only the message does not affect. */
+    private String transitionTime(ConfigurationState.@Nullable Status stored, Instant now) {
+        if (stored != null) {
+            for (Condition condition : stored.conditions()) {
+                if (hasSameStatus(condition)) {
                     return condition.lastTransitionTime();
                 }
             }

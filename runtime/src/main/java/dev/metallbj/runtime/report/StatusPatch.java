@@ -7,24 +7,24 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.Map;
 
-/** The write of the {@code status} subresource of one of our resources: a merge patch (RFC 7396). */
+/** Writes the {@code status} subresource of a custom resource with a merge patch (RFC 7396). */
 public final class StatusPatch {
     private StatusPatch() {}
 
     /**
-     * Writes, once, on the calling thread.
+     * Sends the patch once, on the calling thread.
      *
-     * @param object as it was when the status was decided: changed since then, the API server refuses with 409
-     * @param status what it is to say; a member that is not named stays, one that is null goes, lists are replaced as a whole
-     * @return the object after the write
-     * @throws KubernetesClientException when it failed
+     * @param object the version from which the status was computed; if it has changed, the API server responds with 409
+     * @param status omitted fields are kept, null fields are removed, and lists are replaced
+     * @return the patched object
+     * @throws KubernetesClientException if the request fails
      */
     public static <T extends HasMetadata> T write(KubernetesClient client, Class<T> type, T object, Object status) {
         Map<String, Object> resourceVersion =
                 Map.of("resourceVersion", object.getMetadata().getResourceVersion());
         return client.resources(type)
                 .inNamespace(object.getMetadata().getNamespace())
-                // The object, because of a name the client would read it first.
+                // Given only a name, fabric8 would first read the object.
                 .resource(object)
                 .subresource("status")
                 .patch(

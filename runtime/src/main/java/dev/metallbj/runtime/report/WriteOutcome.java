@@ -5,40 +5,40 @@ import dev.metallbj.runtime.kubernetes.Failure;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.function.BooleanSupplier;
 
-/** What came of one attempt to write. */
+/** The outcome of one attempt to write. */
 sealed interface WriteOutcome {
 
-    /** The API server has taken it. */
+    /** The API server accepted the write. */
     record Done() implements WriteOutcome {}
 
-    /** The object is not what it was when the write was decided, or is gone; the watch will show it. */
+    /** The object has changed or been deleted since the write was computed. The watch will deliver that change. */
     record Overtaken() implements WriteOutcome {}
 
-    /** The licence did not allow it at that moment; nothing was sent. */
+    /** The permit did not allow the write, so nothing was sent. */
     record NotAllowed() implements WriteOutcome {}
 
-    /** About this object only, such as 403 or 422. */
+    /** The API server rejected this object, for example with 403 or 422. */
     record Refused(String cause) implements WriteOutcome {}
 
-    /** About the server or our credentials, or no answer at all: the next write would meet the same. */
+    /** A failure that would affect every write: a server error, rejected credentials, or no response. */
     record Unreachable(String cause) implements WriteOutcome {}
 
     /**
-     * Runs a request, once, on the calling thread.
+     * Runs a request once, on the calling thread.
      *
-     * @param request false = not sent
+     * @param request returns false if it sent nothing
      */
     static WriteOutcome of(BooleanSupplier request) {
         try {
             return request.getAsBoolean() ? new Done() : new NotAllowed();
-        } catch (KubernetesClientException failed) {
-            return switch (Failure.of(failed)) {
+        } catch (KubernetesClientException e) {
+            return switch (Failure.of(e)) {
                 case GONE, CONFLICT -> new Overtaken();
-                case FORBIDDEN, BAD_REQUEST -> new Refused(Causes.line(failed));
-                case SERVER -> new Unreachable(Causes.line(failed));
+                case FORBIDDEN, BAD_REQUEST -> new Refused(Causes.line(e));
+                case SERVER -> new Unreachable(Causes.line(e));
             };
-        } catch (RuntimeException unexpected) {
-            return new Refused(unexpected.toString());
+        } catch (RuntimeException e) {
+            return new Refused(e.toString());
         }
     }
 }

@@ -1,10 +1,9 @@
 /**
- * What the programs tell users in objects of the API, beside Events: statuses that may wait a little and are written only when they differ, and the
- * ConfigurationState of each program.
+ * Writes statuses that can be delayed, and each component's ConfigurationState (behaviour 1.3 and 1.4).
  *
- * <p>Owns: when something is written (in rounds, never what is shown already), and what becomes of what fails. An edge; each object here belongs to
- * the thread of its {@link dev.metallbj.runtime.report.BatchedWrites.Machine}. Must not know what is reported, but for the ConfigurationState. Source:
- * behaviour 1.3 and 1.4.
+ * <p>This package decides when a status is written, skips writes that would change nothing, and retries failures. It
+ * does I/O, and each instance belongs to the thread of its {@link dev.metallbj.runtime.report.BatchedWrites.Machine}.
+ * Except for the ConfigurationState, it does not know what is reported.
  */
 @NullMarked
 package dev.metallbj.runtime.report;

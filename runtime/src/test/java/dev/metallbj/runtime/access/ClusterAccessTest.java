@@ -22,7 +22,7 @@ class ClusterAccessTest {
     private final Map<String, Review> known = new HashMap<>(Map.of("prometheus", new Review.Granted()));
     private final List<String> asked = new ArrayList<>();
     private Optional<KubernetesClientException> failure = Optional.empty();
-    private long now = Long.MAX_VALUE - 1_000; // it overflows within the test
+    private long now = Long.MAX_VALUE - 1_000; // overflows during the test
     private final ClusterAccess access = new ClusterAccess(this::review, "/metrics", () -> now);
 
     private Review review(String token) {
@@ -34,61 +34,61 @@ class ClusterAccessTest {
     }
 
     @Test
-    void whoMayIsAskedAboutOnceAMinute() {
+    void anAllowedTokenIsReviewedOncePerMinute() {
         for (int second = 0; second < 120; second++) {
             assertAllowed("prometheus");
-            pass(Duration.ofSeconds(1));
+            advanceClock(Duration.ofSeconds(1));
         }
         assertEquals(2, asked.size());
     }
 
     @Test
-    void eachRefusalSaysWhatWouldBeRight() {
+    void eachDenialSuggestsAFix() {
         known.put("guest", new Review.Denied("system:serviceaccount:shop:guest"));
-        assertRefused(401, "send the header \"Authorization: Bearer TOKEN\"", Optional.empty());
-        assertRefused(401, "rejected this token (token is made up): use an unexpired token", Optional.of("other"));
-        assertRefused(
+        assertDenied(401, "send the header \"Authorization: Bearer TOKEN\"", Optional.empty());
+        assertDenied(401, "rejected this token (token is made up): use an unexpired token", Optional.of("other"));
+        assertDenied(
                 403,
                 "user \"system:serviceaccount:shop:guest\" is not allowed to get /metrics: bind the user to a ClusterRole with the rule nonResourceURLs",
                 Optional.of("guest"));
-        assertEquals(List.of("other", "guest"), asked, "nothing is asked without a token");
+        assertEquals(List.of("other", "guest"), asked, "a request without a token is not reviewed");
     }
 
     @Test
-    void aRefusalIsForgottenSoonSoThatRightsGivenAfterwardsCount() {
+    void aDenialExpiresSoonSoThatNewPermissionsApply() {
         known.put("guest", new Review.Denied("guest"));
-        assertRefused(403, "is not allowed to", Optional.of("guest"));
+        assertDenied(403, "is not allowed to", Optional.of("guest"));
         known.put("guest", new Review.Granted());
-        pass(Duration.ofSeconds(9));
-        assertRefused(403, "is not allowed to", Optional.of("guest"));
-        pass(Duration.ofSeconds(1));
+        advanceClock(Duration.ofSeconds(9));
+        assertDenied(403, "is not allowed to", Optional.of("guest"));
+        advanceClock(Duration.ofSeconds(1));
         assertAllowed("guest");
     }
 
     @Test
-    void rightsTakenAwayCountAfterAMinute() {
+    void revokedPermissionsApplyAfterAMinute() {
         assertAllowed("prometheus");
         known.put("prometheus", new Review.Denied("prometheus"));
-        pass(Duration.ofSeconds(61));
-        assertRefused(403, "is not allowed to", Optional.of("prometheus"));
+        advanceClock(Duration.ofSeconds(61));
+        assertDenied(403, "is not allowed to", Optional.of("prometheus"));
     }
 
     @Test
-    void whileTheApiServerIsAwayWhoWasLetInStaysSoForTenMinutes() {
+    void aGrantLastsTenMinutesWhileTheApiServerIsUnreachable() {
         assertAllowed("prometheus");
         failure = Optional.of(new KubernetesClientException("connection refused"));
         for (int second = 0; second < 599; second++) {
-            pass(Duration.ofSeconds(1));
+            advanceClock(Duration.ofSeconds(1));
             assertAllowed("prometheus");
         }
         assertTrue(asked.size() <= 1 + 540 / 5, "asked again every 5 s at most: " + asked.size());
-        pass(Duration.ofSeconds(6));
-        assertRefused(503, "cannot verify the token with the API server, try again", Optional.of("prometheus"));
-        assertRefused(503, "cannot verify the token", Optional.of("other"));
+        advanceClock(Duration.ofSeconds(6));
+        assertDenied(503, "cannot verify the token with the API server, try again", Optional.of("prometheus"));
+        assertDenied(503, "cannot verify the token", Optional.of("other"));
     }
 
     @Test
-    void whileOneWaitsForTheApiServerOthersAreLetIn() throws Exception {
+    void aPendingReviewDoesNotBlockOtherClients() throws Exception {
         assertAllowed("prometheus");
         CountDownLatch asking = new CountDownLatch(1);
         CountDownLatch answered = new CountDownLatch(1);
@@ -114,23 +114,23 @@ class ClusterAccessTest {
     }
 
     @Test
-    void aProgramThatMayNotAskSaysWhichRightsItLacks() {
+    void aComponentThatCannotCreateReviewsNamesTheMissingPermission() {
         failure = Optional.of(new KubernetesClientException("tokenreviews is forbidden", 403, null));
-        assertRefused(503, "allow the verb create on tokenreviews (authentication.k8s.io)", Optional.of("prometheus"));
+        assertDenied(503, "allow the verb create on tokenreviews (authentication.k8s.io)", Optional.of("prometheus"));
     }
 
     @Test
-    void aFloodOfMadeUpTokensCostsFewQuestionsAndKeepsNobodyOut() {
+    void invalidTokensAreRateLimitedWithoutBlockingKnownClients() {
         assertAllowed("prometheus");
         for (int second = 0; second < 120; second++) {
             for (int i = 0; i < 100; i++) {
                 access.decide(Optional.of("made-up-" + second + "-" + i));
             }
-            pass(Duration.ofSeconds(1));
+            advanceClock(Duration.ofSeconds(1));
             assertAllowed("prometheus");
         }
         assertTrue(asked.size() < 20 + 5 * 121, "questions: " + asked.size());
-        assertRefused(429, "use the same token for every scrape", exhausted());
+        assertDenied(429, "use the same token for every scrape", exhausted());
     }
 
     private Optional<String> exhausted() {
@@ -141,7 +141,7 @@ class ClusterAccessTest {
     }
 
     @Test
-    void aBoundedNumberIsRemembered() {
+    void theDecisionCacheIsBounded() {
         DecisionCache<String> tokens = new DecisionCache<>(3);
         for (int i = 0; i < 100; i++) {
             tokens.put(TokenHash.of("token-" + i), "d", 0, 10, 10);
@@ -152,7 +152,7 @@ class ClusterAccessTest {
         assertEquals(Optional.empty(), tokens.get(TokenHash.of("token-1"), 1));
     }
 
-    private void pass(Duration time) {
+    private void advanceClock(Duration time) {
         now += time.toNanos();
     }
 
@@ -160,7 +160,7 @@ class ClusterAccessTest {
         assertEquals(new Decision.Allowed(), access.decide(Optional.of(token)));
     }
 
-    private void assertRefused(int status, String words, Optional<String> token) {
+    private void assertDenied(int status, String words, Optional<String> token) {
         Decision.Refused refused = assertInstanceOf(Decision.Refused.class, access.decide(token));
         assertEquals(status, refused.status());
         assertTrue(refused.message().contains(words), refused.message());

@@ -37,23 +37,23 @@ class CommandLineTest {
 
     @ParameterizedTest
     @CsvSource({"--port=0", "-port=0", "--port 0", "-port 0", "--port=1 --port=0"})
-    void everyFormOfGoIsRead(String line) throws UsageException {
+    void parsesEveryGoFlagSyntax(String line) throws UsageException {
         assertEquals(0, parse(line).get(CommonFlags.PORT));
     }
 
     @ParameterizedTest
     @CsvSource({"--ignore-exclude-lb,true", "--ignore-exclude-lb=false,false", "--ignore-exclude-lb=T,true", "'',false"
     })
-    void booleansStandAlone(String line, boolean expected) throws UsageException {
+    void booleansNeedNoValue(String line, boolean expected) throws UsageException {
         assertEquals(expected, parse(line).get(BOOL));
     }
 
     @ParameterizedTest
     @CsvSource({"10s,10000", "1m30s,90000", "0,0", "0s,0", "1.5h,5400000", "250ms,250"})
-    void durationsAreThoseOfGo(String text, long millis) throws UsageException {
+    void parsesGoDurations(String text, long millis) throws UsageException {
         Duration duration = parse("--garp-interval=" + text).get(DURATION);
         assertEquals(millis, duration.toMillis());
-        assertEquals(duration, GoDuration.parse(GoDuration.print(duration)), "what help prints is read back");
+        assertEquals(duration, GoDuration.parse(GoDuration.print(duration)), "a printed duration can be parsed");
     }
 
     @ParameterizedTest
@@ -74,7 +74,7 @@ class CommandLineTest {
                 "--ignore-exclude-lb true ~ unexpected argument \"true\": flags have the form --name=value",
                 "-- ~ unexpected argument \"--\": flags have the form --name=value",
             })
-    void whatIsWrongIsSaidInOneLine(String line, String message) {
+    void reportsEachUsageErrorInOneLine(String line, String message) {
         Run run = run(line);
         assertEquals(CommandLine.MISUSED, run.code());
         assertEquals("metallb-test: " + message + "\n", run.err());
@@ -82,7 +82,7 @@ class CommandLineTest {
     }
 
     @Test
-    void helpListsEveryFlagAndEndsWell() {
+    void helpListsEveryFlagAndExitsWithZero() {
         for (String form : List.of("--help", "-help", "-h", "--port=1 --help")) {
             Run run = run(form);
             assertEquals(CommandLine.OK, run.code());
@@ -105,18 +105,18 @@ class CommandLineTest {
     }
 
     @Test
-    void aFlagBeatsItsVariableAndTheVariableTheDefault() throws UsageException {
+    void aFlagOverridesItsVariableWhichOverridesTheDefault() throws UsageException {
         Map<String, String> environment = Map.of("METALLB_NAMESPACE", "from-env");
         assertEquals("from-env", LINE.parse(List.of(), environment).get(CommonFlags.NAMESPACE));
         Arguments both = LINE.parse(List.of("--namespace=from-flag"), environment);
         assertEquals("from-flag", both.get(CommonFlags.NAMESPACE));
         assertTrue(both.isGiven(CommonFlags.NAMESPACE));
         Arguments empty = LINE.parse(List.of(), Map.of("METALLB_NAMESPACE", ""));
-        assertFalse(empty.isGiven(CommonFlags.NAMESPACE), "an empty variable is an unset one");
+        assertFalse(empty.isGiven(CommonFlags.NAMESPACE), "an empty variable counts as unset");
     }
 
     @Test
-    void aBadVariableIsNamed() {
+    void theErrorNamesAnInvalidVariable() {
         Flag<Integer> port = Flag.of("ml-bindport", ValueType.port(), 7946, "").orElseFrom("METALLB_ML_BIND_PORT");
         CommandLine line = new CommandLine("p", "s", List.of(port), List.of());
         UsageException wrong =

@@ -12,51 +12,52 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Makes self-signed certificates with the JDK's keytool, in the forms in which users have them. */
+/** Creates self-signed certificates with the JDK's keytool, in the formats that users provide. */
 final class Certificates {
 
     private static final String PASSWORD = "not-secret";
 
-    private static final Map<String, Pair> MADE = new ConcurrentHashMap<>();
+    private static final Map<String, Pair> CACHE = new ConcurrentHashMap<>();
 
     private Certificates() {}
 
     /**
-     * Writes tls.crt and tls.key; the subject is the algorithm's name, and there is one certificate of each algorithm per test run.
+     * Writes tls.crt and tls.key. The subject is the algorithm's name, and each algorithm's certificate is created
+     * once.
      *
      * @param algorithm {@code RSA} or {@code EC}
      * @param format {@code pkcs8}, or {@code traditional} for PKCS #1 and SEC 1
      */
-    static void write(Path folder, String algorithm, String format) throws IOException {
-        write(folder, MADE.computeIfAbsent(algorithm, one -> make(one, one)), algorithm, format);
+    static void write(Path directory, String algorithm, String format) throws IOException {
+        write(directory, CACHE.computeIfAbsent(algorithm, one -> make(one, one)), algorithm, format);
     }
 
-    /** A new identity with an EC key. */
-    static TlsIdentity make(Path folder, String name) throws IOException, GeneralSecurityException {
-        write(folder, make("EC", name), "EC", "pkcs8");
-        return new CertificateDirectory(folder).get().orElseThrow();
+    /** Creates a new identity with an EC key. */
+    static TlsIdentity make(Path directory, String name) throws IOException, GeneralSecurityException {
+        write(directory, make("EC", name), "EC", "pkcs8");
+        return new CertificateDirectory(directory).get().orElseThrow();
     }
 
-    private static void write(Path folder, Pair pair, String algorithm, String format) throws IOException {
-        pem(folder.resolve("tls.crt"), "CERTIFICATE", pair.certificate());
+    private static void write(Path directory, Pair pair, String algorithm, String format) throws IOException {
+        pem(directory.resolve("tls.crt"), "CERTIFICATE", pair.certificate());
         if (format.equals("pkcs8")) {
-            pem(folder.resolve("tls.key"), "PRIVATE KEY", pair.pkcs8());
+            pem(directory.resolve("tls.key"), "PRIVATE KEY", pair.pkcs8());
         } else {
-            pem(folder.resolve("tls.key"), algorithm + " PRIVATE KEY", inner(pair.pkcs8()));
+            pem(directory.resolve("tls.key"), algorithm + " PRIVATE KEY", unwrapPkcs8(pair.pkcs8()));
         }
     }
 
     private static Pair make(String algorithm, String name) {
         try {
-            Path folder = Files.createTempDirectory("certificates");
-            Path store = folder.resolve("store.p12");
+            Path directory = Files.createTempDirectory("certificates");
+            Path store = directory.resolve("store.p12");
             keytool(algorithm, name, store);
             KeyStore keys = KeyStore.getInstance("PKCS12");
             try (InputStream in = Files.newInputStream(store)) {
                 keys.load(in, PASSWORD.toCharArray());
             }
             Files.delete(store);
-            Files.delete(folder);
+            Files.delete(directory);
             return new Pair(
                     keys.getCertificate("it").getEncoded(),
                     keys.getKey("it", PASSWORD.toCharArray()).getEncoded());
@@ -92,8 +93,8 @@ final class Certificates {
         }
     }
 
-    /** The key inside PKCS #8: the last OCTET STRING that fills the rest (RFC 5208: version, algorithm, key). */
-    private static byte[] inner(byte[] pkcs8) {
+    /** Returns the key from a PKCS #8 structure, which consists of version, algorithm and key (RFC 5208). */
+    private static byte[] unwrapPkcs8(byte[] pkcs8) {
         int at = content(pkcs8, 0);
         at = next(pkcs8, at);
         at = next(pkcs8, at);
@@ -123,7 +124,7 @@ final class Certificates {
         Files.writeString(file, "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n");
     }
 
-    // Never compared.
+    // The arrays are never compared.
     @SuppressWarnings("ArrayRecordComponent")
     private record Pair(byte[] certificate, byte[] pkcs8) {}
 }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLSocket;
 
-/** The process of {@link DeadDnsIT}: prints how long a look-up of the system takes, and calls of a port of ours. Milliseconds. */
+/** The child process of {@link DeadDnsIT}. It prints the milliseconds that a DNS lookup and HTTPS requests take. */
 final class DeadDnsCalls {
 
     private static final InetAddress OUTSIDE = address(198, 51, 100, 1);
@@ -25,13 +25,13 @@ final class DeadDnsCalls {
         long begin = System.nanoTime();
         Process lookUp = new ProcessBuilder("getent", "hosts", OUTSIDE.getHostAddress()).start();
         lookUp.waitFor();
-        System.out.println("lookUp " + ms(begin));
+        System.out.println("lookUp " + millisSince(begin));
 
         TlsSettings settings = new TlsSettings(List.of("TLSv1.3"), List.of(), List.of());
         ServerTls tls = ServerTls.of(Path.of(args[0]), settings);
         Flag<Integer> flag = Flag.of("webhook-port", ValueType.port(), 0, "");
-        try (HttpPort port = HttpPort.openForPosts(flag, 0, Map.of("/echo", DeadDnsCalls::answer), tls)) {
-            // Classes are loaded; the loopback address is in /etc/hosts.
+        try (HttpPort port = HttpPort.openForPosts(flag, 0, Map.of("/echo", DeadDnsCalls::respond), tls)) {
+            // Warm up with the loopback address, which is in /etc/hosts.
             for (int i = 0; i < 3; i++) {
                 call(LOOPBACK, port.port());
             }
@@ -39,7 +39,7 @@ final class DeadDnsCalls {
             for (int i = 0; i < took.length; i++) {
                 begin = System.nanoTime();
                 call(OUTSIDE, port.port());
-                took[i] = ms(begin);
+                took[i] = millisSince(begin);
             }
             Arrays.sort(took);
             System.out.println("median " + took[took.length / 2]);
@@ -47,7 +47,7 @@ final class DeadDnsCalls {
         }
     }
 
-    private static void answer(HttpExchange exchange) throws IOException {
+    private static void respond(HttpExchange exchange) throws IOException {
         exchange.getRequestBody().readAllBytes();
         exchange.sendResponseHeaders(200, -1);
     }
@@ -59,14 +59,14 @@ final class DeadDnsCalls {
             socket.getOutputStream()
                     .write("POST /echo HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: 2\r\n\r\n{}"
                             .getBytes(StandardCharsets.US_ASCII));
-            String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-            if (!answer.startsWith("HTTP/1.1 200 ")) {
-                throw new IOException(answer);
+            String respond = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+            if (!respond.startsWith("HTTP/1.1 200 ")) {
+                throw new IOException(respond);
             }
         }
     }
 
-    private static long ms(long begin) {
+    private static long millisSince(long begin) {
         return (System.nanoTime() - begin) / 1_000_000;
     }
 

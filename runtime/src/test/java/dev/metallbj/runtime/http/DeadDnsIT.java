@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A process whose name server swallows every question: in a network of its own, where what is sent to it goes nowhere.
- * The clients have an address that is in no hosts file.
+ * Runs the HTTPS server in a network namespace whose DNS server never responds. The clients' address is not in
+ * /etc/hosts.
  */
 @Tag("netns")
 class DeadDnsIT {
@@ -39,9 +39,9 @@ class DeadDnsIT {
     Path folder = Path.of("");
 
     @Test
-    void theWebhooksPortAnswersAtOnce() throws Exception {
-        String missing = missing();
-        assumeTrue(missing.isEmpty(), missing);
+    void theWebhookPortRespondsWithoutWaitingForDns() throws Exception {
+        String skipReason = skipReason();
+        assumeTrue(skipReason.isEmpty(), skipReason);
         Files.writeString(folder.resolve("resolv.conf"), "nameserver 198.51.100.53\noptions timeout:2 attempts:1\n");
         Certificates.write(folder, "EC", "pkcs8");
 
@@ -54,7 +54,7 @@ class DeadDnsIT {
         assertTrue(ms.getOrDefault("longest", Long.MAX_VALUE) < lookUp, ms::toString);
     }
 
-    /** The child's lines, {@code name ms}. */
+    /** Runs the child, and returns its {@code name milliseconds} lines. */
     private Map<String, Long> run() throws Exception {
         Path output = folder.resolve("output");
         Process process = new ProcessBuilder(
@@ -91,8 +91,8 @@ class DeadDnsIT {
         return ms;
     }
 
-    /** Why there can be no such network here; empty when there can. */
-    private static String missing() throws Exception {
+    /** Returns why no network namespace can be created, or empty if it can. */
+    private static String skipReason() throws Exception {
         Process process = new ProcessBuilder("unshare", "--net", "--mount", "ip", "link", "add", "x", "type", "veth")
                 .redirectErrorStream(true)
                 .start();

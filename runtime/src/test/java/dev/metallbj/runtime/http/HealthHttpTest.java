@@ -48,7 +48,7 @@ class HealthHttpTest {
     }
 
     @Test
-    void aliveWhileEveryLoopTurns() throws Exception {
+    void isLiveWhileEveryLoopRuns() throws Exception {
         Health.Loop loop = health.loop("announcer");
         Health.Loop other = health.loop("capture");
         assertEquals("200 ok\n", get("/healthz"));
@@ -62,11 +62,11 @@ class HealthHttpTest {
     }
 
     @Test
-    void readyWhenEveryConditionHolds() throws Exception {
+    void isReadyWhenEveryConditionHolds() throws Exception {
         Health.Condition caches = health.condition("caches", "not read yet");
         Health.Condition gossip = health.condition("memberlist", "not joined yet");
         assertEquals("503 caches: not read yet\nmemberlist: not joined yet\n", get("/readyz"));
-        assertEquals("200 ok\n", get("/healthz"), "not ready is not dead");
+        assertEquals("200 ok\n", get("/healthz"), "readiness does not affect liveness");
         caches.holds();
         gossip.holds();
         assertEquals("200 ok\n", get("/readyz"));
@@ -75,7 +75,7 @@ class HealthHttpTest {
     }
 
     @Test
-    void onlyGetAndHeadOfTheExactPaths() throws Exception {
+    void servesOnlyGetAndHeadOnTheExactPaths() throws Exception {
         assertTrue(get("/").startsWith("404 "));
         assertEquals("404 ", get("/healthzz"));
         assertEquals("404 ", get("/healthz/x"));
@@ -84,13 +84,13 @@ class HealthHttpTest {
         assertEquals("200 ", send(request.HEAD()));
     }
 
-    /** What the chart's probes allow is a second. */
-    private static final Duration SOON = Duration.ofMillis(500);
+    /** Half of the 1 s timeout of the chart's probes. */
+    private static final Duration MAX_LATENCY = Duration.ofMillis(500);
 
     private static final String PROBE =
             "GET /healthz HTTP/1.1\r\nHost: x\r\nUser-Agent: kube-probe/1.34\r\nAccept: */*\r\nConnection: close\r\n\r\n";
 
-    /** Each of these kept every probe from being answered for longer than the kubelet waits. */
+    /** Each of these cases can block a naive server for longer than the kubelet's timeout. */
     @ParameterizedTest
     @CsvSource({
         "5, 'GET /hea'",
@@ -99,35 +99,35 @@ class HealthHttpTest {
         "150, 'POST /healthz HTTP/1.1|Host: x|Content-Length: 1000||half'",
         "2000, 'GET /hea'",
     })
-    void whoStopsOrStaysHoldsUpNobody(int count, String words) throws Exception {
+    void stalledAndIdleClientsDoNotDelayProbes(int count, String data) throws Exception {
         int threads = Thread.activeCount();
-        try (Crowd crowd = new Crowd()) {
-            crowd.join(count, 2, port.port(), words.replace("|", "\r\n"));
+        try (Crowd clients = new Crowd()) {
+            clients.join(count, 2, port.port(), data.replace("|", "\r\n"));
             for (int client : new int[] {1, 2, 3, 1, 2, 3}) {
                 long begin = System.nanoTime();
-                String answer = Crowd.ask(client, port.port(), PROBE);
+                String response = Crowd.ask(client, port.port(), PROBE);
                 Duration took = Duration.ofNanos(System.nanoTime() - begin);
-                assertTrue(answer.startsWith("HTTP/1.1 200 OK\r\n") && answer.endsWith("\r\n\r\nok\n"), answer);
-                assertTrue(took.compareTo(SOON) < 0, took::toString);
+                assertTrue(response.startsWith("HTTP/1.1 200 OK\r\n") && response.endsWith("\r\n\r\nok\n"), response);
+                assertTrue(took.compareTo(MAX_LATENCY) < 0, took::toString);
             }
             assertEquals(threads, Thread.activeCount(), "threads");
         }
     }
 
     @Test
-    void aScanOfPortsHoldsUpNobody() throws Exception {
+    void resetConnectionsDoNotDelayProbes() throws Exception {
         for (int i = 0; i < 500; i++) {
             Socket socket = Crowd.connect(2, port.port());
-            socket.setSoLinger(true, 0); // a reset instead of an end
+            socket.setSoLinger(true, 0); // close with a reset
             socket.close();
         }
         long begin = System.nanoTime();
         assertEquals("200 ok\n", get("/healthz"));
-        assertTrue(Duration.ofNanos(System.nanoTime() - begin).compareTo(SOON) < 0);
+        assertTrue(Duration.ofNanos(System.nanoTime() - begin).compareTo(MAX_LATENCY) < 0);
     }
 
     @Test
-    void whoIsSilentIsCutOff() throws Exception {
+    void aSilentClientIsDisconnected() throws Exception {
         try (Socket silent = Crowd.connect(2, port.port())) {
             long begin = System.nanoTime();
             assertEquals(-1, silent.getInputStream().read());
@@ -137,7 +137,7 @@ class HealthHttpTest {
     }
 
     @Test
-    void whatIsNoRequestGetsAnAnswerThatSaysSo() throws Exception {
+    void aMalformedRequestGetsAnErrorResponse() throws Exception {
         assertTrue(Crowd.ask(1, port.port(), "\u0016\u0003\u0001\n").startsWith("HTTP/1.1 400 Bad Request\r\n"));
         assertTrue(Crowd.ask(1, port.port(), "GET /" + "x".repeat(100_000)).startsWith("HTTP/1.1 400 "));
         assertTrue(Crowd.ask(1, port.port(), "GET /healthz HTTP/1.0\r\n\r\n").endsWith("\r\n\r\nok\n"));
@@ -147,22 +147,25 @@ class HealthHttpTest {
     }
 
     @Test
-    void withAnAddressItListensThereAlone() throws Exception {
+    void listensOnlyOnTheBindAddress() throws Exception {
         Arguments arguments = arguments("--health-probe-bind-address=127.0.0.2", "--health-probe-port=" + port.port());
-        assertThrows(StartupException.class, () -> HealthHttp.start(arguments, health), "all addresses are taken");
+        assertThrows(
+                StartupException.class,
+                () -> HealthHttp.start(arguments, health),
+                "the port is in use on all addresses");
         int number = port.port();
         port.close();
-        try (HttpPort one = HealthHttp.start(arguments, health)) {
-            assertEquals(number, one.port());
-            try (Socket there = new Socket("127.0.0.2", number)) {
-                assertTrue(there.isConnected());
+        try (HttpPort bound = HealthHttp.start(arguments, health)) {
+            assertEquals(number, bound.port());
+            try (Socket socket = new Socket("127.0.0.2", number)) {
+                assertTrue(socket.isConnected());
             }
             assertThrows(ConnectException.class, () -> new Socket(InetAddress.getLoopbackAddress(), number));
         }
     }
 
     @Test
-    void anAddressThatIsNotHereIsAClearError() throws Exception {
+    void anInvalidBindAddressIsAClearError() throws Exception {
         UsageException name = assertThrows(UsageException.class, () -> arguments("--health-probe-bind-address=:17472"));
         assertEquals(
                 "invalid value \":17472\" for --health-probe-bind-address: must be an IP address such as 127.0.0.1",

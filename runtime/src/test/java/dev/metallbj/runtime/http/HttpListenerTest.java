@@ -20,10 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** HTTP/1.1 as it looks on the wire, without TLS. */
+/** Tests HTTP/1.1 with raw requests and responses, without TLS. */
 class HttpListenerTest {
 
-    private static final int MUCH = 20 << 20;
+    private static final int LARGE_BODY_BYTES = 20 << 20;
 
     private HttpListener listener;
 
@@ -32,8 +32,8 @@ class HttpListenerTest {
         Routes routes = new Routes(
                 Map.of(
                         "/echo", HttpListenerTest::echo,
-                        "/much", HttpListenerTest::much,
-                        "/broken", HttpListenerTest::broken),
+                        "/much", HttpListenerTest::respondWithLargeBody,
+                        "/broken", HttpListenerTest::failMidResponse),
                 List.of("GET", "POST"));
         listener = new HttpListener("test", new InetSocketAddress(0), routes, Optional.empty());
         listener.start();
@@ -50,15 +50,15 @@ class HttpListenerTest {
         exchange.getResponseBody().write(body);
     }
 
-    private static void much(HttpExchange exchange) throws IOException {
+    private static void respondWithLargeBody(HttpExchange exchange) throws IOException {
         exchange.sendResponseHeaders(200, 0);
         byte[] part = new byte[64 << 10];
-        for (int i = 0; i < MUCH / part.length; i++) {
+        for (int i = 0; i < LARGE_BODY_BYTES / part.length; i++) {
             exchange.getResponseBody().write(part);
         }
     }
 
-    private static void broken(HttpExchange exchange) throws IOException {
+    private static void failMidResponse(HttpExchange exchange) throws IOException {
         exchange.sendResponseHeaders(200, 0);
         exchange.getResponseBody().write(new byte[] {'a'});
         throw new IllegalStateException("test");
@@ -69,8 +69,8 @@ class HttpListenerTest {
     }
 
     @Test
-    void requestsFollowEachOtherOnOneConnection() throws IOException {
-        String answers = ask("POST /echo HTTP/1.1\r\nHost: x\r\nContent-Length: 5\r\n\r\nfirst"
+    void servesPipelinedRequestsInOrder() throws IOException {
+        String responses = ask("POST /echo HTTP/1.1\r\nHost: x\r\nContent-Length: 5\r\n\r\nfirst"
                 + "\r\nPOST /echo HTTP/1.1\r\ntransfer-encoding: CHUNKED\r\n\r\n3;x=y\r\nsec\r\n3\r\nond\r\n0\r\nTrailer: x\r\n\r\n"
                 + "GET /echo HTTP/1.1\r\nConnection: Close\r\n\r\nGET /echo HTTP/1.1\r\n\r\n");
         assertEquals(
@@ -84,22 +84,25 @@ class HttpListenerTest {
                         "secondHTTP/1.1 200 OK",
                         "Content-length: 0",
                         ""),
-                answers.lines()
+                responses
+                        .lines()
                         .filter(line -> !line.startsWith("Date: ") && !line.equals("Connection: close"))
                         .toList());
-        assertEquals(1, answers.split("Connection: close", -1).length - 1, "of the last one alone");
+        assertEquals(
+                1, responses.split("Connection: close", -1).length - 1, "only the last response closes the connection");
     }
 
     @Test
-    void whoWaitsToBeAskedForABodyIsAsked() throws IOException {
+    void sends100ContinueWhenExpected() throws IOException {
         try (Socket socket = Crowd.connect(1, listener.port())) {
             socket.getOutputStream()
                     .write(
                             ascii(
                                     "POST /echo HTTP/1.1\r\nExpect: 100-continue\r\nConnection: close\r\nContent-Length: 4\r\n\r\n"));
-            String wanted = "HTTP/1.1 100 Continue\r\n\r\n";
+            String expected = "HTTP/1.1 100 Continue\r\n\r\n";
             assertEquals(
-                    wanted, new String(socket.getInputStream().readNBytes(wanted.length()), StandardCharsets.US_ASCII));
+                    expected,
+                    new String(socket.getInputStream().readNBytes(expected.length()), StandardCharsets.US_ASCII));
             socket.getOutputStream().write(ascii("body"));
             assertTrue(new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII)
                     .endsWith("\r\n\r\nbody"));
@@ -123,15 +126,16 @@ class HttpListenerTest {
                 "POST /echo HTTP/1.1|Transfer-Encoding: chunked||-5|body|0|| ~ 400 Bad Request ~ malformed chunk: expected its size in hexadecimal digits",
                 "POST /echo HTTP/1.1|Transfer-Encoding: chunked||3|body|0|| ~ 400 Bad Request ~ longer than its size",
             })
-    void whatBreaksTheRulesIsSaidAndEndsTheConnection(String request, String status, String words) throws IOException {
-        String answer = ask(request.replace("|", "\r\n"));
-        assertTrue(answer.startsWith("HTTP/1.1 " + status + "\r\n"), answer);
-        assertTrue(answer.contains("\r\nConnection: close\r\n"), answer);
-        assertTrue(answer.substring(answer.indexOf("\r\n\r\n")).contains(words), answer);
+    void anInvalidRequestGetsAnErrorAndClosesTheConnection(String request, String status, String message)
+            throws IOException {
+        String response = ask(request.replace("|", "\r\n"));
+        assertTrue(response.startsWith("HTTP/1.1 " + status + "\r\n"), response);
+        assertTrue(response.contains("\r\nConnection: close\r\n"), response);
+        assertTrue(response.substring(response.indexOf("\r\n\r\n")).contains(message), response);
     }
 
     @Test
-    void headersHaveALimitAndBodiesThatNobodyReadsDoNotHideTheAnswer() throws IOException {
+    void limitsHeadersAndRespondsDespiteAnUnreadBody() throws IOException {
         assertTrue(ask("GET /echo HTTP/1.1\r\nConnection: close\r\nX: " + "x".repeat(30_000) + "\r\n\r\n")
                 .startsWith("HTTP/1.1 200 "));
         assertTrue(ask("GET /echo HTTP/1.1\r\nX: " + "x".repeat(100_000) + "\r\n\r\n")
@@ -142,26 +146,26 @@ class HttpListenerTest {
     }
 
     @Test
-    void anOldClientGetsNoChunks() throws IOException {
-        String answer = ask("GET /much HTTP/1.0\r\n\r\n");
-        assertEquals(MUCH, answer.length() - answer.indexOf("\r\n\r\n") - 4);
-        assertFalse(answer.contains("chunked"));
+    void anHttp10ClientGetsNoChunks() throws IOException {
+        String response = ask("GET /much HTTP/1.0\r\n\r\n");
+        assertEquals(LARGE_BODY_BYTES, response.length() - response.indexOf("\r\n\r\n") - 4);
+        assertFalse(response.contains("chunked"));
     }
 
     @Test
-    void aResponseThatBreaksOffDoesNotLookWhole() throws IOException {
-        String answer = ask("GET /broken HTTP/1.1\r\n\r\n");
-        assertFalse(answer.endsWith("0\r\n\r\n"), answer);
+    void aFailedResponseLacksTheLastChunk() throws IOException {
+        String response = ask("GET /broken HTTP/1.1\r\n\r\n");
+        assertFalse(response.endsWith("0\r\n\r\n"), response);
         assertTrue(ask("GET /echo HTTP/1.1\r\nConnection: close\r\n\r\n").startsWith("HTTP/1.1 200 "));
     }
 
     @Test
-    void whoDoesNotReadItsAnswerHoldsUpNobodyElse() throws Exception {
-        List<Socket> lazy = new ArrayList<>();
+    void aClientThatDoesNotReadDoesNotDelayOthers() throws Exception {
+        List<Socket> stalled = new ArrayList<>();
         try {
             for (int i = 0; i < 10; i++) {
                 Socket socket = Crowd.connect(2, listener.port());
-                lazy.add(socket);
+                stalled.add(socket);
                 socket.getOutputStream().write(ascii("GET /much HTTP/1.1\r\n\r\n"));
             }
             Thread.sleep(200);
@@ -170,7 +174,7 @@ class HttpListenerTest {
             Duration took = Duration.ofNanos(System.nanoTime() - begin);
             assertTrue(took.compareTo(Duration.ofSeconds(1)) < 0, took::toString);
         } finally {
-            for (Socket socket : lazy) {
+            for (Socket socket : stalled) {
                 socket.close();
             }
         }

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class MetricsHttpTest {
 
-    /** What a Prometheus server sends. */
+    /** The Accept header that Prometheus sends. */
     private static final String PROMETHEUS_ACCEPT =
             "application/openmetrics-text;version=1.0.0;escaping=allow-utf-8;q=0.6,"
                     + "application/openmetrics-text;version=0.0.1;q=0.5,text/plain;version=1.0.0;escaping=allow-utf-8;q=0.4,"
@@ -53,10 +53,10 @@ class MetricsHttpTest {
     private Access access = ANYONE;
 
     @TempDir
-    Path folder = Path.of("");
+    Path directory = Path.of("");
 
     @BeforeEach
-    void someSeries() {
+    void declareSeries() {
         metrics.withProcess("controller", "1.2.3");
         GaugeFamily pools = metrics.gauge("metallb_allocator_addresses_total", "Help.", "pool");
         for (int i = 0; i < 10_000; i++) {
@@ -67,7 +67,7 @@ class MetricsHttpTest {
     @ParameterizedTest
     @ValueSource(
             strings = {PROMETHEUS_ACCEPT, "application/openmetrics-text", "application/vnd.google.protobuf", "*/*"})
-    void theFormatIsTheSameWhateverIsAccepted(String accept) throws Exception {
+    void theFormatIgnoresTheAcceptHeader(String accept) throws Exception {
         try (HttpPort port = MetricsHttp.open(0, metrics);
                 HttpClient client = HttpClient.newHttpClient()) {
             HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port.port() + "/metrics"))
@@ -81,12 +81,12 @@ class MetricsHttpTest {
             ExpositionText text = ExpositionText.parse(response.body());
             assertEquals(10_000, text.only("metallb_allocator_").size());
             assertEquals(9999.0, text.value("metallb_allocator_addresses_total{pool=\"pool-9999\"}"));
-            assertFalse(response.body().contains("# EOF"), "that would be OpenMetrics");
+            assertFalse(response.body().contains("# EOF"), "only OpenMetrics has this marker");
         }
     }
 
     @Test
-    void portZeroSwitchesOff() throws Exception {
+    void portZeroDisablesTheServer() throws Exception {
         try (HttpPort off = MetricsHttp.start(arguments("--port=0"), metrics, () -> ANYONE)) {
             assertEquals(0, off.port());
         }
@@ -94,8 +94,8 @@ class MetricsHttpTest {
 
     @ParameterizedTest
     @CsvSource({"RSA,pkcs8", "EC,pkcs8", "RSA,traditional", "EC,traditional"})
-    void httpsWithEveryKeyFormat(String algorithm, String format) throws Exception {
-        Certificates.write(folder, algorithm, format);
+    void servesHttpsWithEveryKeyFormat(String algorithm, String format) throws Exception {
+        Certificates.write(directory, algorithm, format);
         try (HttpPort port = https("--tls-min-version=VersionTLS13")) {
             assertEquals("CN=" + algorithm, subject(port, new SSLParameters()));
             assertEquals(10_000, scrape(port).only("metallb_allocator_").size());
@@ -103,8 +103,8 @@ class MetricsHttpTest {
     }
 
     @Test
-    void overHttpsAccessIsAskedWithTheTokenAndItsRefusalIsTheAnswer() throws Exception {
-        Certificates.write(folder, "EC", "pkcs8");
+    void httpsAuthorizesTheTokenAndReturnsADenial() throws Exception {
+        Certificates.write(directory, "EC", "pkcs8");
         access = token -> token.equals(Optional.of("right"))
                 ? new Decision.Allowed()
                 : new Decision.Refused(token.isEmpty() ? 401 : 403, "want another than " + token.orElse("none"));
@@ -144,13 +144,13 @@ class MetricsHttpTest {
 
     @Test
     void aNewCertificateIsUsedAndABrokenOneIsNot() throws Exception {
-        Certificates.write(folder, "EC", "pkcs8");
+        Certificates.write(directory, "EC", "pkcs8");
         try (HttpPort port = https("--tls-min-version=VersionTLS13")) {
             assertEquals("CN=EC", subject(port, new SSLParameters()));
-            Certificates.write(folder, "RSA", "pkcs8");
+            Certificates.write(directory, "RSA", "pkcs8");
             touch(1);
             assertEquals("CN=RSA", awaitSubject(port, "CN=RSA"));
-            Files.writeString(folder.resolve("tls.key"), "broken");
+            Files.writeString(directory.resolve("tls.key"), "broken");
             touch(2);
             Thread.sleep(2100);
             assertEquals("CN=RSA", subject(port, new SSLParameters()));
@@ -158,8 +158,8 @@ class MetricsHttpTest {
     }
 
     @Test
-    void theOldestVersionIsHonoured() throws Exception {
-        Certificates.write(folder, "EC", "pkcs8");
+    void theMinimumTlsVersionIsEnforced() throws Exception {
+        Certificates.write(directory, "EC", "pkcs8");
         SSLParameters old = new SSLParameters(null, new String[] {"TLSv1.2"});
         try (HttpPort port = https("--tls-min-version=VersionTLS13")) {
             assertThrows(SSLHandshakeException.class, () -> subject(port, old));
@@ -170,8 +170,8 @@ class MetricsHttpTest {
     }
 
     @Test
-    void suitesAndCurvesAreHonoured() throws Exception {
-        Certificates.write(folder, "RSA", "pkcs8");
+    void cipherSuitesAndCurvesAreEnforced() throws Exception {
+        Certificates.write(directory, "RSA", "pkcs8");
         String suite = "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384";
         try (HttpPort port = https(
                 "--tls-min-version=VersionTLS12", "--tls-cipher-suites=" + suite, "--tls-curve-preferences=24,4588")) {
@@ -197,7 +197,7 @@ class MetricsHttpTest {
                 "--tls-curve-preferences=29,x448 ~ invalid value \"x448\" for --tls-curve-preferences: must be one of the groups that this JDK supports: 29 (X25519), 23 (P-256), 24 (P-384) or 25 (P-521)",
                 "--tls-curve-preferences=4588 ~ invalid value \"4588\" for --tls-curve-preferences: must be one of the groups that this JDK supports: 29 (X25519), 23 (P-256), 24 (P-384) or 25 (P-521)",
             })
-    void whatTheJdkDoesNotKnowIsRefused(String flag, String message) {
+    void unknownCipherSuitesAndCurvesAreRejected(String flag, String message) {
         UsageException wrong = assertThrows(
                 UsageException.class,
                 () -> MetricsHttp.start(
@@ -220,12 +220,12 @@ class MetricsHttpTest {
     void aMissingCertificateNamesTheFile() {
         StartupException missing = assertThrows(
                 StartupException.class,
-                () -> MetricsHttp.start(arguments("--metrics-cert-dir=" + folder), metrics, () -> ANYONE));
+                () -> MetricsHttp.start(arguments("--metrics-cert-dir=" + directory), metrics, () -> ANYONE));
         assertTrue(String.valueOf(missing.getMessage()).contains("tls.crt"), missing.getMessage());
     }
 
     private HttpPort https(String... flags) throws UsageException, StartupException {
-        return MetricsHttp.open(0, metrics, ServerTls.of(folder, TlsSettings.from(arguments(flags))), access);
+        return MetricsHttp.open(0, metrics, ServerTls.of(directory, TlsSettings.from(arguments(flags))), access);
     }
 
     private static Arguments arguments(String... flags) throws UsageException {
@@ -234,8 +234,8 @@ class MetricsHttpTest {
 
     private void touch(int seconds) throws Exception {
         FileTime later = FileTime.from(Instant.now().plusSeconds(seconds));
-        Files.setLastModifiedTime(folder.resolve("tls.crt"), later);
-        Files.setLastModifiedTime(folder.resolve("tls.key"), later);
+        Files.setLastModifiedTime(directory.resolve("tls.crt"), later);
+        Files.setLastModifiedTime(directory.resolve("tls.key"), later);
     }
 
     private static String awaitSubject(HttpPort port, String wanted) throws Exception {

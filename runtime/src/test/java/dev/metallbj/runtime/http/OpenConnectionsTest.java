@@ -11,19 +11,19 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Who goes when there are too many. */
+/** Tests which connection is evicted at the limit. */
 class OpenConnectionsTest {
 
-    private final OpenConnections<Guest> open = new OpenConnections<>(4);
-    private final List<String> cut = new ArrayList<>();
-    private long clock = Long.MAX_VALUE - 2; // it overflows within the test
+    private final OpenConnections<FakeConnection> open = new OpenConnections<>(4);
+    private final List<String> evicted = new ArrayList<>();
+    private long clock = Long.MAX_VALUE - 2; // overflows during the test
 
-    private final class Guest implements OpenConnections.Connection {
+    private final class FakeConnection implements OpenConnections.Connection {
         private final String name;
         private final Phase phase;
         private final long since = clock++;
 
-        Guest(String name, Phase phase) {
+        FakeConnection(String name, Phase phase) {
             this.name = name;
             this.phase = phase;
         }
@@ -32,8 +32,8 @@ class OpenConnectionsTest {
         public InetAddress client() {
             try {
                 return InetAddress.getByAddress(new byte[] {(byte) 192, 0, 2, (byte) name.charAt(0)});
-            } catch (UnknownHostException impossible) {
-                throw new IllegalStateException(impossible);
+            } catch (UnknownHostException e) {
+                throw new IllegalStateException(e);
             }
         }
 
@@ -49,50 +49,50 @@ class OpenConnectionsTest {
 
         @Override
         public void close() {
-            cut.add(name);
+            evicted.add(name);
         }
     }
 
     private boolean add(String name, Phase phase) {
-        return open.add(new Guest(name, phase));
+        return open.add(new FakeConnection(name, phase));
     }
 
     @Test
-    void whoHasTheMostPaysWithTheOldestThatHasNotAsked() {
+    void theBusiestClientLosesItsOldestConnectionWithoutARequest() {
         add("a1", Phase.IDLE);
         add("a2", Phase.NEW);
         add("a3", Phase.NEW);
         add("b1", Phase.NEW);
         assertTrue(add("c1", Phase.NEW));
-        assertEquals(List.of("a2"), cut);
-        assertTrue(add("a4", Phase.NEW), "the client's own newest is let in");
-        assertEquals(List.of("a2", "a3"), cut);
+        assertEquals(List.of("a2"), evicted);
+        assertTrue(add("a4", Phase.NEW), "the client's newest connection is accepted");
+        assertEquals(List.of("a2", "a3"), evicted);
         assertEquals(4, open.size());
     }
 
     @Test
-    void whatIsBeingAnsweredEndsOnlyForOthers() {
+    void anActiveConnectionIsEvictedOnlyForAnotherClient() {
         for (String name : List.of("a1", "a2", "a3", "a4")) {
             add(name, Phase.ACTIVE);
         }
         assertFalse(add("a5", Phase.NEW));
-        assertEquals(List.of("a5"), cut);
+        assertEquals(List.of("a5"), evicted);
         assertTrue(add("b1", Phase.NEW));
-        assertEquals(List.of("a5", "a1"), cut);
+        assertEquals(List.of("a5", "a1"), evicted);
     }
 
     @Test
-    void whoIsGoneTakesNoPlace() {
-        Guest first = new Guest("a1", Phase.NEW);
+    void aRemovedConnectionDoesNotCountTowardsTheLimit() {
+        FakeConnection first = new FakeConnection("a1", Phase.NEW);
         open.add(first);
         for (String name : List.of("a2", "a3", "a4")) {
             add(name, Phase.NEW);
         }
         open.remove(first);
         add("a5", Phase.NEW);
-        assertEquals(List.of(), cut);
+        assertEquals(List.of(), evicted);
         open.closeAll();
-        assertEquals(List.of("a2", "a3", "a4", "a5"), cut);
+        assertEquals(List.of("a2", "a3", "a4", "a5"), evicted);
         assertEquals(0, open.size());
     }
 }

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The port that others call: clients that stop half-way, and identities that change. */
+/** Tests the webhook's HTTPS port with stalled clients and certificate rotation. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PostPortTest {
 
@@ -51,38 +51,38 @@ class PostPortTest {
     /** A client that stops is cut off after 5 s. */
     private static final Duration CUT_OFF = Duration.ofSeconds(8);
 
-    /** The first bytes of a ClientHello, which says that it has 512. */
+    /** The start of a ClientHello that declares a length of 512 bytes. */
     private static final byte[] HALF_A_HANDSHAKE = {22, 3, 1, 2, 0, 1, 0, 1, (byte) 0xfc, 3, 3};
 
     private static final String IDLE = "idle-port";
 
-    /** Is called once, before all tests, and has nothing to do during them. */
+    /** Receives one request before all tests, and is idle during them. */
     private static HttpPort idle = HttpPort.off();
 
     @TempDir
-    Path folder = Path.of("");
+    Path directory = Path.of("");
 
     private final AtomicReference<Optional<TlsIdentity>> identity = new AtomicReference<>(Optional.empty());
     private HttpPort port = HttpPort.off();
 
     @BeforeAll
-    static void callOnce(@TempDir Path folder) throws Exception {
-        Certificates.write(folder, "EC", "pkcs8");
-        Optional<TlsIdentity> identity = new CertificateDirectory(folder).get();
+    static void callOnce(@TempDir Path directory) throws Exception {
+        Certificates.write(directory, "EC", "pkcs8");
+        Optional<TlsIdentity> identity = new CertificateDirectory(directory).get();
         idle = open(IDLE, () -> identity);
         call(idle);
-        assertNotEquals(0, threadsOfTheIdle());
+        assertNotEquals(0, idlePortThreads());
     }
 
     @AfterAll
-    static void closeTheIdle() {
+    static void closeIdlePort() {
         idle.close();
     }
 
     @BeforeEach
     void open() throws Exception {
-        Certificates.write(folder, "EC", "pkcs8");
-        identity.set(new CertificateDirectory(folder).get());
+        Certificates.write(directory, "EC", "pkcs8");
+        identity.set(new CertificateDirectory(directory).get());
         port = open("webhook-port", identity::get);
         call();
     }
@@ -102,7 +102,7 @@ class PostPortTest {
     }
 
     @Test
-    void onlyPostsOfTheExactPath() throws Exception {
+    void servesOnlyPostOnTheExactPath() throws Exception {
         try (HttpClient client = client()) {
             assertEquals("200 body", send(client, request("/echo").POST(HttpRequest.BodyPublishers.ofString("body"))));
             HttpResponse<String> get =
@@ -114,11 +114,11 @@ class PostPortTest {
     }
 
     @Test
-    void clientsThatStopHalfWayDelayNobody() throws Exception {
+    void stalledClientsDoNotDelayOthers() throws Exception {
         try (Socket silent = connect();
-                Socket inTheHandshake = halfAHandshake();
-                SSLSocket inTheHead = handshaken();
-                SSLSocket inTheBody = handshaken()) {
+                Socket inTheHandshake = startHandshakeAndStall();
+                SSLSocket inTheHead = connectWithTls();
+                SSLSocket inTheBody = connectWithTls()) {
             assertTrue(silent.isConnected() && inTheHandshake.isConnected());
             write(inTheHead, "POST /echo HTTP/1.1\r\nHost: x\r\nContent-Le");
             write(inTheBody, "POST /echo HTTP/1.1\r\nHost: x\r\nContent-Length: 100\r\n\r\nhalf");
@@ -135,9 +135,9 @@ class PostPortTest {
         }
     }
 
-    /** Whoever calls, from the crowd's own address or another one, and whoever has a connection already. */
+    /** Covers new connections from the flooding address and from another one, and existing connections. */
     @Test
-    void aCrowdOfOneClientKeepsNobodyOut() throws Exception {
+    void manyConnectionsFromOneClientDoNotBlockRequests() throws Exception {
         try (Crowd crowd = new Crowd();
                 SSLSocket kept = secured(Crowd.connect(3, port.port()))) {
             post(kept, "first");
@@ -155,9 +155,9 @@ class PostPortTest {
         }
     }
 
-    /** What stays when somebody looks at the port with a browser or a monitoring, again and again. */
+    /** Browsers and monitoring tools leave such connections open. */
     @Test
-    void connectionsThatWereAnsweredAndAreKeptKeepNobodyOut() throws Exception {
+    void idleKeepAliveConnectionsDoNotBlockRequests() throws Exception {
         List<SSLSocket> kept = new ArrayList<>();
         try {
             for (int i = 0; i < 110; i++) {
@@ -178,9 +178,9 @@ class PostPortTest {
         }
     }
 
-    /** Those who have sent more than is read ahead take turns of others. */
+    /** A client that stalls after the prefetched part of its body occupies a handler thread. */
     @Test
-    void whoStopsInTheMiddleOfMuchDelaysOthersNotAtAllAndItsOwnForSeconds() throws Exception {
+    void aStalledLargeBodyDelaysOnlyItsOwnClient() throws Exception {
         List<SSLSocket> stopped = new ArrayList<>();
         try {
             for (int i = 0; i < 8; i++) {
@@ -195,7 +195,7 @@ class PostPortTest {
                     post(socket, "body");
                 }
                 Duration took = Duration.ofNanos(System.nanoTime() - begin);
-                // Below the ten seconds that the API server gives a webhook.
+                // Less than the API server's 10 s webhook timeout.
                 Duration limit = client == 1 ? Duration.ofSeconds(1) : CUT_OFF;
                 assertTrue(took.compareTo(limit) < 0, took::toString);
             }
@@ -206,20 +206,20 @@ class PostPortTest {
         }
     }
 
-    /** They are kept for some seconds, which have passed after the other tests. */
+    /** Idle threads exit after a few seconds, which have passed during the other tests. */
     @Test
     @Order(Integer.MAX_VALUE)
-    void threadsEndWhenThereIsNothingToDo() throws Exception {
-        for (int i = 0; i < 150 && threadsOfTheIdle() > 0; i++) {
+    void idleThreadsExit() throws Exception {
+        for (int i = 0; i < 150 && idlePortThreads() > 0; i++) {
             Thread.sleep(100);
         }
-        assertEquals(0, threadsOfTheIdle());
+        assertEquals(0, idlePortThreads());
         call(idle);
     }
 
     @Test
-    void withoutAnIdentityNobodyIsAnsweredAndThenEverybody() throws Exception {
-        Optional<TlsIdentity> had = identity.getAndSet(Optional.empty());
+    void handshakesFailUntilThereIsACertificate() throws Exception {
+        Optional<TlsIdentity> previous = identity.getAndSet(Optional.empty());
         try (Socket plain = connect()) {
             plain.setSoTimeout(5000);
             IOException refused = assertThrows(IOException.class, () -> {
@@ -230,14 +230,14 @@ class PostPortTest {
             });
             assertTrue(String.valueOf(refused.getMessage()).contains("handshake"), refused.getMessage());
         }
-        identity.set(had);
+        identity.set(previous);
         call();
     }
 
     @Test
     void noHandshakeFailsWhileTheIdentityChanges() throws Exception {
         TlsIdentity first = identity.get().orElseThrow();
-        TlsIdentity second = Certificates.make(Files.createDirectory(folder.resolve("second")), "second");
+        TlsIdentity second = Certificates.make(Files.createDirectory(directory.resolve("second")), "second");
         AtomicBoolean done = new AtomicBoolean();
         Thread changing = Thread.ofPlatform().start(() -> {
             while (!done.get()) {
@@ -265,14 +265,14 @@ class PostPortTest {
         exchange.getResponseBody().write(body);
     }
 
-    /** A call as the API server makes the first: a new connection, a handshake, a request. */
+    /** Sends a request as the API server first does: on a new connection, with a TLS handshake. */
     private Duration call() throws Exception {
         return call(port);
     }
 
     private static Duration call(HttpPort port) throws Exception {
         long begin = System.nanoTime();
-        try (SSLSocket socket = handshaken(port)) {
+        try (SSLSocket socket = connectWithTls(port)) {
             socket.setSoTimeout((int) CUT_OFF.toMillis());
             write(socket, "POST /echo HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: 4\r\n\r\nbody");
             String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
@@ -288,7 +288,7 @@ class PostPortTest {
         return socket;
     }
 
-    /** Calls, and leaves the connection open. */
+    /** Sends a request, and leaves the connection open. */
     private static void post(SSLSocket socket, String body) throws IOException {
         write(socket, "POST /echo HTTP/1.1\r\nHost: x\r\nContent-Length: " + body.length() + "\r\n\r\n" + body);
         StringBuilder answer = new StringBuilder();
@@ -304,18 +304,18 @@ class PostPortTest {
         return new Socket(InetAddress.getLoopbackAddress(), port.port());
     }
 
-    private Socket halfAHandshake() throws IOException {
+    private Socket startHandshakeAndStall() throws IOException {
         Socket socket = connect();
         socket.getOutputStream().write(HALF_A_HANDSHAKE);
         socket.getOutputStream().flush();
         return socket;
     }
 
-    private SSLSocket handshaken() throws Exception {
-        return handshaken(port);
+    private SSLSocket connectWithTls() throws Exception {
+        return connectWithTls(port);
     }
 
-    private static SSLSocket handshaken(HttpPort port) throws Exception {
+    private static SSLSocket connectWithTls(HttpPort port) throws Exception {
         SSLSocket socket = (SSLSocket)
                 TrustsAnyone.context().getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port.port());
         socket.startHandshake();
@@ -323,7 +323,7 @@ class PostPortTest {
     }
 
     private String subject() {
-        try (SSLSocket socket = handshaken()) {
+        try (SSLSocket socket = connectWithTls()) {
             return ((X509Certificate) socket.getSession().getPeerCertificates()[0])
                     .getSubjectX500Principal()
                     .getName();
@@ -337,7 +337,7 @@ class PostPortTest {
         socket.getOutputStream().flush();
     }
 
-    private static long threadsOfTheIdle() {
+    private static long idlePortThreads() {
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().equals(IDLE))
                 .count();

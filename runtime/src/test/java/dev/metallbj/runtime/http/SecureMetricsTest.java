@@ -30,13 +30,13 @@ import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code --metrics-secure}: a certificate that nobody has to bring. */
+/** Tests {@code --metrics-secure}, which falls back to a self-signed certificate. */
 class SecureMetricsTest {
 
     private final Metrics metrics = new Metrics();
 
     @TempDir
-    Path folder = Path.of("");
+    Path directory = Path.of("");
 
     @Test
     void aClientThatTrustsTheCertificateAcceptsItAtEachNameAndAddress() throws Exception {
@@ -54,10 +54,10 @@ class SecureMetricsTest {
     }
 
     @Test
-    void theCertificateIsForThisMachineAndHoldsWhateverTheClockSays() throws Exception {
+    void theCertificateNamesThisHostAndIsValidAtAnyTime() throws Exception {
         SelfSignedCertificate source = new SelfSignedCertificate();
         X509Certificate certificate = source.get().orElseThrow().certificate();
-        assertSame(certificate, source.get().orElseThrow().certificate(), "made once");
+        assertSame(certificate, source.get().orElseThrow().certificate(), "the certificate is created once");
         certificate.verify(certificate.getPublicKey());
         for (String time : List.of("1970-01-02T00:00:00Z", "2026-01-01T00:00:00Z", "2999-01-01T00:00:00Z")) {
             certificate.checkValidity(Date.from(Instant.parse(time)));
@@ -74,30 +74,30 @@ class SecureMetricsTest {
 
     /** A directory is reloaded at most every two seconds, so three ports share one wait. */
     @Test
-    void theFoldersCertificateIsUsedAsSoonAsThereIsAGoodOne(@TempDir Path repaired, @TempDir Path emptied)
+    void theDirectoryIsUsedAsSoonAsItHasAValidCertificate(@TempDir Path repaired, @TempDir Path emptied)
             throws Exception {
         writeBrokenCertificate(repaired);
         Certificates.write(emptied, "EC", "pkcs8");
-        try (HttpPort brokenPort = startWith(folder);
+        try (HttpPort brokenPort = startWith(directory);
                 HttpPort repairedPort = startWith(repaired);
                 HttpPort emptiedPort = startWith(emptied)) {
             assertEquals("CN=metallb-metrics", subject(brokenPort.port()));
             assertEquals("CN=metallb-metrics", subject(repairedPort.port()));
             assertEquals("CN=EC", subject(emptiedPort.port()));
 
-            writeBrokenCertificate(folder);
+            writeBrokenCertificate(directory);
             Certificates.write(repaired, "EC", "pkcs8");
             Files.delete(emptied.resolve("tls.key"));
             Thread.sleep(2100);
 
             assertEquals("CN=metallb-metrics", subject(brokenPort.port()));
             assertEquals("CN=EC", subject(repairedPort.port()));
-            assertEquals("CN=EC", subject(emptiedPort.port()), "the last good one stays");
+            assertEquals("CN=EC", subject(emptiedPort.port()), "the last valid certificate stays in use");
         }
     }
 
     @Test
-    void withoutAFolderOnlyWhoMayGetsThemAndFalseIsPlain() throws Exception {
+    void secureRequiresAuthorizationAndFalseServesPlainHttp() throws Exception {
         int number = freePort();
         try (HttpPort port = MetricsHttp.start(
                         arguments("--metrics-secure", "--port=" + number),
@@ -138,7 +138,7 @@ class SecureMetricsTest {
         return new CommandLine("test", "", CommonFlags.ALL, List.of()).parse(List.of(flags), Map.of());
     }
 
-    /** A new client each time, or it would keep its connection and the certificate of that. */
+    /** Uses a new client, because an existing connection would still show the old certificate. */
     private static String subject(int port) throws Exception {
         try (HttpClient client = client()) {
             return ((X509Certificate) get(client, "127.0.0.1", port)

@@ -8,12 +8,12 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** The tests' certificates are self-signed. */
+/** Accepts any server certificate, because those of the tests are self-signed. */
 final class TrustsAnyone extends X509ExtendedTrustManager {
 
     private TrustsAnyone() {}
 
-    /** The client's side of TLS; a new one shares no sessions with others. */
+    /** Creates a client context, which shares no TLS sessions with others. */
     static SSLContext context() throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, new TrustManager[] {new TrustsAnyone()}, null);

@@ -10,25 +10,25 @@ class HeapAfterBurstTest {
     private final HeapAfterBurst heap = new HeapAfterBurst(() -> young + full, () -> full++);
 
     @Test
-    void aBurstIsCleanedUpAfterOnceAndOnlyWhenItIsOver() {
+    void collectsOnceAfterABurstHasEnded() {
         young = 10;
         heap.look();
         young = 20;
         heap.look();
-        assertEquals(0, full, "while it lasts");
+        assertEquals(0, full, "during the burst");
         heap.look();
-        assertEquals(1, full, "when it is over");
+        assertEquals(1, full, "after the burst");
         heap.look();
         heap.look();
         assertEquals(1, full, "once");
         young = 30;
         heap.look();
         heap.look();
-        assertEquals(2, full, "after the next");
+        assertEquals(2, full, "after the next burst");
     }
 
     @Test
-    void aCollectionNowAndThenIsNoBurst() {
+    void occasionalCollectionsAreNotABurst() {
         for (int i = 0; i < 10; i++) {
             young++;
             heap.look();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class JvmSetupTest {
     @TempDir
-    Path folder = Path.of("");
+    Path directory = Path.of("");
 
     @Test
     void readsThisJvm() {
@@ -22,15 +22,15 @@ class JvmSetupTest {
 
         assertTrue(
                 setup.flags().contains("-XX:+UseSerialGC"),
-                setup.flags()::toString); // surefire's, see the parent's pom
+                setup.flags()::toString); // set for Surefire in the parent pom
         assertEquals(Runtime.getRuntime().maxMemory() >> 20, setup.heapMaxMiB());
         assertEquals(new Cache.None(), setup.cache());
     }
 
     @Test
     void aCacheIsUsedWhenItIsMapped() throws IOException {
-        Path used = Files.createFile(folder.resolve("a cache.aot"));
-        Path other = Files.createFile(folder.resolve("other.aot"));
+        Path used = Files.createFile(directory.resolve("a cache.aot"));
+        Path other = Files.createFile(directory.resolve("other.aot"));
         Path mappings = mappings(used);
 
         assertEquals(new Cache.Used(used.toString()), JvmSetup.cache(flags(used), mappings));
@@ -41,27 +41,27 @@ class JvmSetupTest {
     }
 
     @Test
-    void theLastFlagCounts() throws IOException {
-        Path used = Files.createFile(folder.resolve("used.aot"));
+    void theLastCacheFlagApplies() throws IOException {
+        Path used = Files.createFile(directory.resolve("used.aot"));
 
         Cache cache = JvmSetup.cache(
-                List.of("-XX:AOTCache=" + folder.resolve("first.aot"), "-XX:AOTCache=" + used), mappings(used));
+                List.of("-XX:AOTCache=" + directory.resolve("first.aot"), "-XX:AOTCache=" + used), mappings(used));
 
         assertEquals(new Cache.Used(used.toString()), cache);
     }
 
     @Test
     void aMissingFileIsIgnored() throws IOException {
-        Path used = Files.createFile(folder.resolve("used.aot"));
-        Path missing = folder.resolve("missing.aot");
+        Path used = Files.createFile(directory.resolve("used.aot"));
+        Path missing = directory.resolve("missing.aot");
 
         assertIgnored(missing, "it cannot be read", JvmSetup.cache(flags(missing), mappings(used)));
     }
 
     @Test
-    void aCacheThatTheStartScriptLeavesAloneIsSwitchedOff() throws IOException {
-        Path used = Files.createFile(folder.resolve("used.aot"));
-        Path stale = Files.createFile(folder.resolve("stale.aot"));
+    void reportsACacheThatTheStartScriptDisabled() throws IOException {
+        Path used = Files.createFile(directory.resolve("used.aot"));
+        Path stale = Files.createFile(directory.resolve("stale.aot"));
 
         Cache cache = JvmSetup.cache(List.of("-XX:AOTMode=off", "-XX:AOTCache=" + stale), mappings(used));
 
@@ -69,10 +69,10 @@ class JvmSetupTest {
     }
 
     @Test
-    void theJvmThatMadeAForeignCacheIsNamed() throws IOException {
-        Path used = Files.createFile(folder.resolve("used.aot"));
+    void namesTheJvmThatCreatedAForeignCache() throws IOException {
+        Path used = Files.createFile(directory.resolve("used.aot"));
         Path foreign = Files.writeString(
-                folder.resolve("foreign.aot"),
+                directory.resolve("foreign.aot"),
                 "\0\1\0OpenJDK 64-Bit Server VM (26+35) for linux-amd64 JRE (26+35), built on 2026-03-17\0\0");
 
         assertIgnored(
@@ -82,9 +82,9 @@ class JvmSetupTest {
     }
 
     @Test
-    void aLinkToTheCacheWillDo() throws IOException {
-        Path used = Files.createFile(folder.resolve("used.aot"));
-        Path link = Files.createSymbolicLink(folder.resolve("link.aot"), used);
+    void followsASymbolicLinkToTheCache() throws IOException {
+        Path used = Files.createFile(directory.resolve("used.aot"));
+        Path link = Files.createSymbolicLink(directory.resolve("link.aot"), used);
 
         assertEquals(new Cache.Used(link.toString()), JvmSetup.cache(flags(link), mappings(used)));
     }
@@ -101,7 +101,7 @@ class JvmSetupTest {
 
     private Path mappings(Path file) throws IOException {
         return Files.writeString(
-                folder.resolve("maps"),
+                directory.resolve("maps"),
                 "7f0000000000-7f0000001000 r--p 00000000 fe:00 17 /lib/libc.so.6\n"
                         + "7f1000000000-7f1000001000 rw-p 00001000 fe:00 18                         "
                         + file.toRealPath()

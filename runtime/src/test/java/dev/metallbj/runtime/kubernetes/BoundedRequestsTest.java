@@ -26,18 +26,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Writes to servers that accept and then do not do what they should: each write ends in time and is sent once. */
+/** Tests that a write to a misbehaving server ends in time and is sent only once. */
 class BoundedRequestsTest {
 
     private static final Duration LIMIT = Duration.ofMillis(500);
 
-    /** Of a busy machine; far below the client's own limit of 60 s. */
+    /** Allows for a busy machine, and is far below the client's own timeout. */
     private static final Duration GENEROUS = Duration.ofSeconds(10);
 
     private static final ServiceStatusPatch PATCH =
             new ServiceStatusPatch("shop", "web", "42", Optional.of(List.of("192.0.2.1")), Map.of(), Optional.empty());
 
-    /** What the server says to every request; it never closes a connection. */
+    /** The response to every request. The server never closes a connection. */
     private String answer = "";
 
     private final AtomicInteger received = new AtomicInteger();
@@ -65,18 +65,18 @@ class BoundedRequestsTest {
     }
 
     @Test
-    void aServerThatStaysSilentIsGivenUpAfterTheLimit() {
+    void timesOutWithoutAResponse() {
         assertEndsInTime();
     }
 
     @Test
-    void aServerThatFallsSilentInTheMiddleOfItsAnswerIsGivenUpToo() {
+    void timesOutWhenTheBodyStalls() {
         answer = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 1000\r\n\r\n{";
         assertEndsInTime();
     }
 
     @Test
-    void aFailureIsNotAnsweredWithASecondAttempt() throws InterruptedException {
+    void doesNotRetryAFailure() throws InterruptedException {
         for (String status : List.of("500 Internal Server Error", "429 Too Many Requests", "401 Unauthorized")) {
             received.set(0);
             answer = "HTTP/1.1 " + status + "\r\nContent-Length: 2\r\n\r\n{}";
@@ -87,7 +87,7 @@ class BoundedRequestsTest {
     }
 
     @Test
-    void whatTheThreadDoesNextIsNotInterrupted() {
+    void doesNotInterruptTheThreadsLaterWork() {
         answer = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 2\r\n\r\n{}";
         BoundedRequests requests = new BoundedRequests(client, LIMIT);
         write(requests);
@@ -131,14 +131,14 @@ class BoundedRequestsTest {
                 if (line.endsWith(" HTTP/1.1")) {
                     received.incrementAndGet();
                 }
-                // The end of the head: the body follows, and is short enough to be sent already.
+                // Read to the end of the headers. The body is short enough to have been sent already.
                 if (line.isEmpty()) {
                     socket.getOutputStream().write(answer.getBytes(StandardCharsets.ISO_8859_1));
                     socket.getOutputStream().flush();
                 }
             }
         } catch (IOException closed) {
-            // The client has given up.
+            // The client has disconnected.
         }
     }
 }

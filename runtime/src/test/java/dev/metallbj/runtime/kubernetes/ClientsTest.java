@@ -17,27 +17,30 @@ import org.junit.jupiter.api.io.TempDir;
 class ClientsTest {
 
     @TempDir
-    Path folder = Path.of("");
+    Path directory = Path.of("");
 
     @Test
-    void withoutAnyAccessTheUserIsToldWhatIsMissing() {
-        assertTrue(refused("", folder.resolve("token")).contains("set KUBECONFIG=FILE, or run with a service account"));
-        assertTrue(refused(folder + "/none", folder).endsWith("the file " + folder + "/none does not exist"));
+    void reportsMissingCredentials() {
+        assertTrue(startupError("", directory.resolve("token"))
+                .contains("set KUBECONFIG=FILE, or run with a service account"));
+        assertTrue(startupError(directory + "/none", directory)
+                .endsWith("the file " + directory + "/none does not exist"));
     }
 
     @Test
     void aServiceAccountIsEnough() throws Exception {
-        Path token = Files.writeString(folder.resolve("token"), "t");
+        Path token = Files.writeString(directory.resolve("token"), "t");
         Clients.requireAccess("", token);
     }
 
     @Test
-    void aKubeconfigHasToSaySomething() throws Exception {
-        Path file = folder.resolve("config");
+    void rejectsAnUnusableKubeconfig() throws Exception {
+        Path file = directory.resolve("config");
         Files.writeString(file, "a: [b");
-        assertTrue(refused(file.toString(), folder).startsWith("KUBECONFIG=" + file + ": "));
+        assertTrue(startupError(file.toString(), directory).startsWith("KUBECONFIG=" + file + ": "));
         Files.writeString(file, "apiVersion: v1\nkind: Config\n");
-        assertTrue(refused(file.toString(), folder).endsWith("set its current-context to a context that exists"));
+        assertTrue(
+                startupError(file.toString(), directory).endsWith("set its current-context to a context that exists"));
         Files.writeString(file, """
                 apiVersion: v1
                 kind: Config
@@ -46,7 +49,7 @@ class ClientsTest {
                 contexts: [{name: x, context: {cluster: c, user: u}}]
                 current-context: x
                 """);
-        Clients.requireAccess(file.toString(), folder);
+        Clients.requireAccess(file.toString(), directory);
     }
 
     @Test
@@ -61,7 +64,7 @@ class ClientsTest {
                 Causes.line(new CompletionException(new ConnectException("Connection refused"))));
     }
 
-    private static String refused(String kubeconfig, Path token) {
+    private static String startupError(String kubeconfig, Path token) {
         return String.valueOf(assertThrows(StartupException.class, () -> Clients.requireAccess(kubeconfig, token))
                 .getMessage());
     }

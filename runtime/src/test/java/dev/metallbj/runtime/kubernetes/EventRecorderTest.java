@@ -15,16 +15,16 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Events that cannot be written: nobody listens where the API server should be. */
+/** Tests the recorder while the API server is unreachable. */
 class EventRecorderTest {
 
-    private static final int ROOM = 10;
+    private static final int MAX_PENDING = 10;
 
     private final KubernetesClient client = Clients.connect(
             new ConfigBuilder().withMasterUrl("https://127.0.0.1:1").build(), "test");
     private final Metrics metrics = new Metrics();
     private final EventRecorder events =
-            new EventRecorder(client, "metallb-controller", "test", metrics, Clock.systemUTC(), ROOM);
+            new EventRecorder(client, "metallb-controller", "test", metrics, Clock.systemUTC(), MAX_PENDING);
 
     @AfterEach
     void close() {
@@ -33,17 +33,17 @@ class EventRecorderTest {
     }
 
     @Test
-    void asManyAsAllowedWaitAndTheRestIsDroppedAndCounted() throws IOException {
-        for (int i = 0; i < ROOM + 5; i++) {
-            say(i);
+    void eventsBeyondTheQueueLimitAreDroppedAndCounted() throws IOException {
+        for (int i = 0; i < MAX_PENDING + 5; i++) {
+            recordEvent(i);
         }
         assertEquals("metallb_k8s_events_dropped_total 5", dropped());
     }
 
     @Test
-    void thereAreThreadsOnlyAfterTheFirstEventAndNoneAfterTheEnd() throws InterruptedException {
+    void threadsRunOnlyFromTheFirstEventUntilClose() throws InterruptedException {
         assertFalse(isWriting());
-        say(1);
+        recordEvent(1);
         assertTrue(isWriting());
 
         events.close();
@@ -52,12 +52,12 @@ class EventRecorderTest {
         while (isWriting() && System.nanoTime() - end < 0) {
             Thread.sleep(10);
         }
-        assertFalse(isWriting(), "a lane still tries");
-        say(2);
-        assertFalse(isWriting(), "what comes after the end is left");
+        assertFalse(isWriting(), "a queue is still retrying");
+        recordEvent(2);
+        assertFalse(isWriting(), "an Event after close is dropped");
     }
 
-    private void say(int object) {
+    private void recordEvent(int object) {
         events.record(
                 ObjectRef.service("default", "web-" + object, "uid-" + object, "1"),
                 EventRecorder.Type.NORMAL,

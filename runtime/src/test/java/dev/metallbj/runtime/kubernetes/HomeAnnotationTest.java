@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the controller keeps of the annotation that names a Service's home. */
+/** Tests how the slim Service stores its home node annotation. */
 class HomeAnnotationTest {
     private static final String HOME = "metallb.io/home";
     private static final String POOL = "metallb.io/ip-allocated-from-pool";
@@ -26,7 +26,7 @@ class HomeAnnotationTest {
     private final TrimmedStore<Service> store = new TrimmedStore<>(Service::keepForAssigning);
 
     @Test
-    void whatTheControllerWritesLeavesTheOtherAnnotationsEqual() {
+    void theControllersValueIsStoredApartFromOtherAnnotations() {
         Service web = kept("web", "node-1@40");
         Service shop = kept("shop", "node-2@41");
         assertEquals(Optional.of("node-1@40"), web.homeAnnotation());
@@ -36,7 +36,7 @@ class HomeAnnotationTest {
     }
 
     @Test
-    void whatAUserWritesIsReadAsItIs() {
+    void aUsersValueIsKeptUnchanged() {
         for (String text : new String[] {"", "node-1", "node-1@900", "Node One!", "node-1@007"}) {
             assertEquals(Optional.of(text), kept("web", text).homeAnnotation(), text);
         }
@@ -68,7 +68,7 @@ class HomeAnnotationTest {
 
     private Service kept(String name, String home) {
         Service service = service(name, Map.of(POOL, "green", HOME, home));
-        assertEquals(Optional.of(home), service.homeAnnotation(), "as the API server answers");
+        assertEquals(Optional.of(home), service.homeAnnotation(), "as in the API server's response");
         store.put(service.key(), service);
         return service;
     }

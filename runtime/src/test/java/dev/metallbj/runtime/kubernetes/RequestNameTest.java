@@ -29,7 +29,7 @@ class RequestNameTest {
                 "GET / list other",
                 "OPTIONS /api/v1/services other services",
             })
-    void fewWordsForEveryRequest(String method, String uri, String verb, String resource) {
+    void classifiesRequestsByVerbAndResource(String method, String uri, String verb, String resource) {
         assertEquals(
                 new RequestName(verb, resource), RequestName.of(method, URI.create("https://192.0.2.1:6443" + uri)));
     }

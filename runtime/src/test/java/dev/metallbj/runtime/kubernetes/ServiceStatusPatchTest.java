@@ -1,12 +1,9 @@
 package dev.metallbj.runtime.kubernetes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.metallbj.runtime.kubernetes.ServiceStatusPatch.ConditionEdit;
-import dev.metallbj.runtime.kubernetes.model.LoadBalancerIngress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +41,7 @@ class ServiceStatusPatchTest {
     }
 
     @Test
-    void whatIsNotNamedIsNotInThePatch() throws Exception {
+    void omitsUnchangedFields() throws Exception {
         assertJson(
                 "{\"metadata\": {\"resourceVersion\": \"44\"}, \"status\": {}}",
                 new ServiceStatusPatch("default", "web", "44", Optional.empty(), Map.of(), Optional.empty()));
@@ -64,7 +61,7 @@ class ServiceStatusPatchTest {
                         "none left",
                         Optional.of(Instant.parse("2026-01-01T00:00:07.987Z")),
                         3)));
-        // The time that is there stays, and a Service without a generation has none observed.
+        // The stored time is kept, and observedGeneration is omitted for a Service without a generation.
         assertJson(
                 """
                 {"metadata": {"resourceVersion": "45"}, "status": {"conditions": [{"type": "metallb.io/Assigned",
@@ -78,16 +75,6 @@ class ServiceStatusPatchTest {
 
     private static ServiceStatusPatch condition(ConditionEdit edit) {
         return new ServiceStatusPatch("default", "web", "45", Optional.empty(), Map.of(), Optional.of(edit));
-    }
-
-    @Test
-    void whatTheApiServerAddsIsNoDifference() {
-        List<LoadBalancerIngress> written = List.of(new LoadBalancerIngress("198.51.100.1", "", "VIP", List.of()));
-        assertTrue(ServiceStatusPatch.isSame(written, List.of("198.51.100.1")));
-        assertFalse(ServiceStatusPatch.isSame(written, List.of()));
-        assertFalse(ServiceStatusPatch.isSame(written, List.of("198.51.100.2")));
-        assertFalse(ServiceStatusPatch.isSame(written, List.of("198.51.100.1", "2001:db8::1")));
-        assertTrue(ServiceStatusPatch.isSame(List.of(), List.of()));
     }
 
     private static void assertJson(String wanted, ServiceStatusPatch patch) throws Exception {

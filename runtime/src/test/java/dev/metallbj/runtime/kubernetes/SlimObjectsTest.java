@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The slim objects read from JSON as the API server sends it. */
+/** Tests that the slim models parse the API server's JSON. */
 class SlimObjectsTest {
 
     private static final KubernetesSerialization JSON = Clients.serialization();
@@ -45,7 +45,7 @@ class SlimObjectsTest {
             """;
 
     @Test
-    void aServiceKeepsWhatIsUsed() {
+    void aServiceKeepsTheFieldsInUse() {
         Service service = JSON.unmarshal(SERVICE, Service.class);
         assertEquals("v1", service.getApiVersion());
         assertEquals("Service", service.getKind());
@@ -63,11 +63,11 @@ class SlimObjectsTest {
                 service.getStatus().loadBalancer().ingress().getFirst().ip());
         assertEquals(
                 "VIP", service.getStatus().loadBalancer().ingress().getFirst().ipMode());
-        assertTrue(service.getStatus().assigned().isEmpty(), "the condition is somebody else's");
+        assertTrue(service.getStatus().assigned().isEmpty(), "the condition belongs to another controller");
     }
 
     @Test
-    void ofTheConditionsOursIsKeptWithoutItsTimes() {
+    void onlyOurConditionIsKeptWithoutItsTimes() {
         String json = """
                 {"metadata": {"name": "%1$s"}, "status": {"conditions": [
                   {"type": "example.com/Other", "status": "True", "reason": "R", "message": "m"},
@@ -79,7 +79,7 @@ class SlimObjectsTest {
                 none.message(),
                 condition(json.formatted("next", "False", "Exhausted", "no available IPs"))
                         .message());
-        // 10,000 Services that are served cost nothing, whatever the words.
+        // Assigned Services share one list of conditions, regardless of the message.
         assertSame(
                 condition(json.formatted("a", "True", "Assigned", "Assigned IP 1")),
                 condition(json.formatted("b", "True", "Assigned", "Assigned IP 2")));
@@ -90,7 +90,7 @@ class SlimObjectsTest {
     }
 
     @Test
-    void whatIsAbsentIsEmpty() {
+    void absentFieldsAreEmpty() {
         Service service = JSON.unmarshal(
                 "{\"metadata\":{\"name\":\"x\"},\"spec\":{\"type\":null},\"status\":{\"loadBalancer\":{}}}",
                 Service.class);
@@ -103,7 +103,7 @@ class SlimObjectsTest {
     }
 
     @Test
-    void theStoreDropsWhatNobodyReads() {
+    void theStoreDropsUnusedMetadata() {
         Service service = JSON.unmarshal(SERVICE, Service.class);
         TrimmedStore<Service> store = new TrimmedStore<>();
         store.put(store.getKey(service), service);
@@ -114,9 +114,9 @@ class SlimObjectsTest {
         assertEquals(0, store.size());
     }
 
-    /** JOSDK and the client ask in their own terms. */
+    /** JOSDK and fabric8 read the metadata as an ObjectMeta. */
     @Test
-    void aServiceTellsItsMetadataAsTheClientWantsIt() {
+    void aServiceRebuildsItsObjectMeta() {
         Service service = JSON.unmarshal(SERVICE, Service.class);
         ObjectMeta metadata = service.getMetadata();
         assertEquals("web", metadata.getName());
@@ -139,9 +139,9 @@ class SlimObjectsTest {
         assertEquals("n1", new TrimmedStore<Node>().getKey(node));
     }
 
-    /** Maps and the like keep the texts that came first; a second copy for each Service would stay with them. */
+    /** Other data structures still refer to the earlier strings, so new ones would be a second copy. */
     @Test
-    void theStoreKeepsTextsThatStayTheSame() {
+    void theStoreReusesUnchangedStrings() {
         TrimmedStore<Service> store = new TrimmedStore<>();
         Service first = JSON.unmarshal(SERVICE, Service.class);
         Service second = JSON.unmarshal(SERVICE, Service.class);
@@ -157,9 +157,9 @@ class SlimObjectsTest {
         assertSame(first.uid(), changed.uid());
     }
 
-    /** Kept as numbers where that is what they are. */
+    /** Both are stored as numbers where possible. */
     @Test
-    void uidsAndVersionsComeBackAsTheyCame() {
+    void uidsAndResourceVersionsRoundTrip() {
         for (String uid : List.of(
                 "0b5ac9e8-6a0f-4b5e-9c39-1f2d3c4b5a69", "0B5AC9E8-6A0F-4B5E-9C39-1F2D3C4B5A69", "1-1-1-1-1", "u", "")) {
             for (String version :
@@ -193,7 +193,7 @@ class SlimObjectsTest {
     }
 
     @Test
-    void aSpeakerKeepsTheHomeAndOfTheAnnotationsWhatItReads() {
+    void aSpeakerKeepsTheHomeNodeAndTheAnnotationsThatItUses() {
         TrimmedStore<Service> store = new TrimmedStore<>(Service::keepForAnnouncing);
         Service one = JSON.unmarshal(SERVICE.replace("address-pool\": \"green", "home\": \"n1@5"), Service.class);
         Service other = JSON.unmarshal(SERVICE.replace("address-pool\": \"green", "home\": \"n1"), Service.class);
@@ -210,7 +210,7 @@ class SlimObjectsTest {
     }
 
     @Test
-    void repeatedTextsAreOneObject() {
+    void repeatedStringsAreDeduplicated() {
         Service one = JSON.unmarshal(SERVICE, Service.class);
         Service two = JSON.unmarshal(SERVICE, Service.class);
         assertSame(one.namespace(), two.namespace());
@@ -222,7 +222,7 @@ class SlimObjectsTest {
     }
 
     @Test
-    void endpointsThatCanServe() {
+    void anEndpointSliceKeepsTheNodesThatCanServe() {
         EndpointSlice slice = JSON.unmarshal("""
                 {"metadata": {"name": "web-1", "namespace": "default", "labels": {"kubernetes.io/service-name": "web"}},
                  "addressType": "IPv4", "endpoints": [
@@ -251,7 +251,7 @@ class SlimObjectsTest {
     }
 
     @Test
-    void aHeartbeatOfANodeIsNoDifference() {
+    void aNodeHeartbeatIsNotAChange() {
         String node = """
                 {"metadata": {"name": "n1", "labels": {"a": "b"}}, "spec": {"unschedulable": true}, "status": {
                   "addresses": [{"type": "InternalIP", "address": "192.0.2.1"}],

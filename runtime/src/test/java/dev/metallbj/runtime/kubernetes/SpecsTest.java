@@ -10,13 +10,13 @@ import org.junit.jupiter.api.Test;
 class SpecsTest {
 
     @Test
-    void aWrittenStatusIsNoOtherSpec() {
+    void aStatusUpdateIsNotASpecChange() {
         assertTrue(Specs.areSame(object(99, 3), object(100, 3)));
         assertFalse(Specs.areSame(object(99, 3), object(100, 4)));
     }
 
     @Test
-    void theSameGenerationOfAnOlderStoreMayBeAnotherSpec() {
+    void anOlderResourceVersionIsAChangeDespiteTheSameGeneration() {
         assertFalse(Specs.areSame(object(100, 3), object(99, 3)));
     }
 

@@ -26,12 +26,12 @@ class JsonLoggingTest {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
     @AfterEach
-    void quiet() {
+    void stopLogging() {
         JsonLogging.start(LogLevel.NONE);
     }
 
     @Test
-    void theKeysUsersGrepForAreNeighbours() throws Exception {
+    void keysThatUsersSearchForAreAdjacent() throws Exception {
         JsonLogging.start(LogLevel.INFO, out);
         Instant before = Instant.now();
         OURS.atInfo()
@@ -106,7 +106,7 @@ class JsonLoggingTest {
     }
 
     @Test
-    void theLevelHoldsForUsAndLibrariesSpeakFromWarnUp() {
+    void theLevelAppliesToOurLoggersAndLibrariesLogFromWarn() {
         JsonLogging.start(LogLevel.DEBUG, out);
         OURS.debug("ours at debug");
         OURS.trace("ours at trace");
@@ -119,7 +119,7 @@ class JsonLoggingTest {
     }
 
     @Test
-    void errorMeansErrorForLibrariesToo() {
+    void theErrorLevelAppliesToLibrariesToo() {
         JsonLogging.start(LogLevel.ERROR, out);
         OURS.warn("ours");
         THEIRS.warn("theirs");

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class LogbackAloneTest {
 
     @Test
-    void isLogbackWithoutAnyConfiguration() {
+    void providesAnUnconfiguredLogbackContext() {
         LogbackAlone provider = new LogbackAlone();
         provider.initialize();
         LoggerContext context = assertInstanceOf(LoggerContext.class, provider.getLoggerFactory());

@@ -13,12 +13,12 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The series that both programs have, against what the original's scrape returns before anything happened. */
+/** Compares the series that both components export with a scrape of a freshly started MetalLB. */
 class ClientMetricsVectorsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"metrics-controller.txt", "metrics-speaker.txt"})
-    void aFreshProgramIsScrapedAsTheOriginalIs(String name) throws IOException {
+    void theInitialScrapeMatchesMetalLb(String name) throws IOException {
         Path file = locate(name);
         assumeTrue(Files.exists(file), () -> "no MetalLB test vectors: " + file + " is missing; set -Dvectors=DIR");
         String[] stages = Files.readString(file).split("(?m)^### .*\n");
@@ -38,7 +38,7 @@ class ClientMetricsVectorsTest {
     }
 
     private static Path locate(String name) {
-        // Maven sets the property. An IDE does not, and starts a test in the project's root or in the module.
+        // Maven sets the property. An IDE does not, and runs tests in the project root or in the module.
         String parentOfRoot = Files.isDirectory(Path.of(".mvn")) ? ".." : "../..";
         return Path.of(System.getProperty("vectors", parentOfRoot + "/shared/vectors"), name)
                 .toAbsolutePath();

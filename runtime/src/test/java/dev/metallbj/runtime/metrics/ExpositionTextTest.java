@@ -45,13 +45,13 @@ class ExpositionTextTest {
     }
 
     @Test
-    void onlyLooksAtNamesAsked() {
+    void onlyKeepsTheFamiliesWithThePrefix() {
         assertEquals(
                 List.of("b"), List.copyOf(ExpositionText.parse(ONE).only("b").names()));
     }
 
     @Test
-    void whatIsNoExpositionIsRefused() {
+    void malformedInputIsRejected() {
         for (String bad : List.of("a", "a one", "a{x=\"1\" 2", "# TYPE a gauge\n# TYPE a gauge", "a 1\na 2")) {
             assertThrows(IllegalArgumentException.class, () -> ExpositionText.parse(bad), bad);
         }

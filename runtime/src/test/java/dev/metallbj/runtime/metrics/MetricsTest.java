@@ -39,7 +39,7 @@ class MetricsTest {
     }
 
     @Test
-    void aSeriesGoesWithItsObjectAndAnEmptyFamilyIsNotMentioned() {
+    void removedSeriesAndEmptyFamiliesAreOmitted() {
         GaugeFamily announced = metrics.gauge("metallb_speaker_announced", "Help.", "ip", "node");
         announced.set(1, "198.51.100.1", "node-1");
         announced.set(1, "198.51.100.2", "node-1");
@@ -70,7 +70,7 @@ class MetricsTest {
     }
 
     @Test
-    void aHistogramCountsWhatIsNotLongerThanEachBound() {
+    void histogramBucketsIncludeTheirUpperBound() {
         HistogramFamily rounds = metrics.histogram(
                 "metallb_memberlist_probe_rtt_seconds",
                 "Help.",
@@ -101,7 +101,9 @@ class MetricsTest {
         assertEquals(1.0, text.value("metallb_h_seconds_bucket{way=\"tcp\",le=\"10\"}"));
         assertEquals(1e-9, text.value("metallb_h_seconds_sum{way=\"tcp\"}"));
         assertEquals(
-                0.0, text.value("metallb_h_seconds_sum{way=\"udp\"}"), "a histogram is there before its first value");
+                0.0,
+                text.value("metallb_h_seconds_sum{way=\"udp\"}"),
+                "a histogram is exported before its first value");
     }
 
     @Test
@@ -147,7 +149,7 @@ class MetricsTest {
     }
 
     @Test
-    void boundsAscend() {
+    void histogramBoundsMustAscend() {
         List<Duration> bounds = List.of(Duration.ofMillis(2), Duration.ofMillis(2));
         assertThrows(IllegalArgumentException.class, () -> metrics.histogram("metallb_h_seconds", "Help.", bounds));
     }
@@ -161,13 +163,13 @@ class MetricsTest {
     }
 
     @Test
-    void thirtyTwoBitsAreNotTheLimit() {
+    void countersExceed32Bits() {
         metrics.gauge("g", "h").set(Long.MAX_VALUE);
         assertTrue(scrape().endsWith("g 9223372036854775807\n"), scrape());
     }
 
     @Test
-    void mistakesInDeclarationsAreRefused() {
+    void invalidDeclarationsAreRejected() {
         metrics.gauge("twice", "h");
         assertThrows(IllegalArgumentException.class, () -> metrics.counter("twice", "h"));
         assertThrows(IllegalArgumentException.class, () -> metrics.gauge("a-b", "h"));
@@ -178,7 +180,7 @@ class MetricsTest {
     }
 
     @Test
-    void whatTheClientSeriesSay() {
+    void theClientSeriesTrackUpdatesAndTheConfiguration() {
         ClientMetrics client = new ClientMetrics(metrics);
         assertEquals(Map.of("loaded", 0.0, "stale", 0.0), config());
         client.configRefused();
@@ -186,7 +188,7 @@ class MetricsTest {
         client.configLoaded();
         assertEquals(Map.of("loaded", 1.0, "stale", 0.0), config());
         client.configRefused();
-        assertEquals(Map.of("loaded", 1.0, "stale", 1.0), config(), "the last good one stays in force");
+        assertEquals(Map.of("loaded", 1.0, "stale", 1.0), config(), "the last valid configuration stays in use");
         client.updated();
         client.updateFailed();
         ExpositionText text = ExpositionText.parse(scrape());
@@ -209,7 +211,7 @@ class MetricsTest {
         }) {
             assertTrue(text.names().contains(name), name + " in " + text.names());
         }
-        assertTrue(text.value("process_resident_memory_bytes") > 1 << 20, "that of a JVM");
+        assertTrue(text.value("process_resident_memory_bytes") > 1 << 20, "a plausible value for a JVM");
         assertTrue(
                 text.series().keySet().stream()
                         .anyMatch(one -> one.startsWith("metallb_build_info{component=\"controller\",java=\"")

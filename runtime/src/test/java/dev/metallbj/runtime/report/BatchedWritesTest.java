@@ -17,14 +17,14 @@ import java.util.PriorityQueue;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** When is written, and what becomes of what fails; in a time that passes only when a test lets it. */
+/** Tests the timing of batches and retries in virtual time. */
 class BatchedWritesTest {
 
-    /** Object to what comes of its writes; every object in here differs from what it should be until it is written. */
+    /** The pending writes by object. An object stays here until its write succeeds. */
     private final Map<String, Deque<Integer>> differing = new LinkedHashMap<>();
 
     private final List<String> sent = new ArrayList<>();
-    private final Agenda agenda = new Agenda();
+    private final VirtualTimer agenda = new VirtualTimer();
     private final BatchedWrites writes = new BatchedWrites(
             "status of a test",
             new BatchedWrites.Machine(
@@ -33,13 +33,16 @@ class BatchedWritesTest {
                     task -> agenda.after(Duration.ofMillis(5), task),
                     agenda::now,
                     () -> 0),
-            () -> differing.keySet().stream().map(Fake::new).toList());
+            () -> differing.keySet().stream().map(FakeWrite::new).toList());
 
-    /** The codes with which the API server answers; 0 = it does not, 1 = the term does not allow it. Without any it takes the write. */
-    private final class Fake implements BatchedWrites.Write {
+    /**
+     * The status codes of successive attempts, where 0 is no response and 1 a write that the permit denies. Attempts
+     * beyond these succeed.
+     */
+    private final class FakeWrite implements BatchedWrites.Write {
         private final String object;
 
-        Fake(String object) {
+        FakeWrite(String object) {
             this.object = object;
         }
 
@@ -62,7 +65,7 @@ class BatchedWritesTest {
         }
     }
 
-    private static final class Agenda {
+    private static final class VirtualTimer {
         private record Entry(long at, long number, Runnable task) {}
 
         private final PriorityQueue<Entry> entries =
@@ -88,7 +91,7 @@ class BatchedWritesTest {
         }
     }
 
-    /** Another one each time, as the writes tell them apart; no request is made here. */
+    /** Returns a distinct permit. It never sends a request. */
     private static Licence term() {
         return new Licence() {
             @Override
@@ -104,7 +107,7 @@ class BatchedWritesTest {
     }
 
     @Test
-    void changesThatComeTogetherAreOneRoundAndRoundsAreASecondApart() {
+    void changesAreBatchedAtMostOncePerSecond() {
         writes.begin(term());
         differs("a");
         agenda.runUntil(100);
@@ -120,7 +123,7 @@ class BatchedWritesTest {
     }
 
     @Test
-    void whatIsChangedBackIsNotWritten() {
+    void aRevertedChangeIsNotWritten() {
         writes.begin(term());
         differs("a");
         agenda.runUntil(100);
@@ -130,7 +133,7 @@ class BatchedWritesTest {
     }
 
     @Test
-    void nothingIsWrittenOutsideOfATerm() {
+    void nothingIsWrittenOutsideATerm() {
         differs("a");
         agenda.runUntil(2000);
         writes.begin(term());
@@ -145,18 +148,18 @@ class BatchedWritesTest {
     }
 
     @Test
-    void whatATermHasStartedMeansNothingInTheNext() {
+    void resultsOfAnEarlierTermAreIgnored() {
         writes.begin(term());
         differs("a", 503, 503);
-        agenda.runUntil(204); // under way
+        agenda.runUntil(204); // in flight
         writes.end();
         writes.begin(term());
         agenda.runUntil(1500);
-        assertEquals(List.of("a@205", "a@1205"), sent, "the failure of the earlier term makes nobody wait");
+        assertEquals(List.of("a@205", "a@1205"), sent, "a failure in the earlier term causes no backoff");
     }
 
     @Test
-    void aRefusedWriteIsTriedAgainEverMoreRarelyAndHoldsUpNobody() {
+    void aRejectedWriteBacksOffWithoutDelayingOthers() {
         writes.begin(term());
         differs("refused", 403, 403, 422);
         differs("fine");
@@ -168,11 +171,11 @@ class BatchedWritesTest {
     }
 
     @Test
-    void anOvertakenWriteIsDecidedAnewWhenTheWatchHasShownWhy() {
+    void aConflictIsRetriedAfterTheNextWatchEvent() {
         writes.begin(term());
         differs("a", 409);
         agenda.runUntil(210);
-        writes.changed(); // the watch
+        writes.changed(); // a watch event
         agenda.runUntil(5000);
         assertEquals(2, sent.size(), sent::toString);
         differs("gone", 404);
@@ -183,7 +186,7 @@ class BatchedWritesTest {
     }
 
     @Test
-    void withoutAnApiServerOneWriteAsksForAll() {
+    void onlyOneWriteIsRetriedWhileTheApiServerIsUnreachable() {
         writes.begin(term());
         differs("a", 0, 503, 429);
         differs("b");

@@ -39,7 +39,7 @@ class ConfigurationVerdictTest {
     }
 
     @Test
-    void saysWhatIsWrongTwice() {
+    void reportsErrorsInTheSummaryAndTheCondition() {
         ConfigurationState.Status status = written(BAD);
         assertEquals(ConfigurationState.Result.INVALID, status.result());
         assertEquals("IPAddressPool m/p: spec.addresses[0] \"x\" is no address", status.errorSummary());
@@ -50,7 +50,7 @@ class ConfigurationVerdictTest {
     }
 
     @Test
-    void warningsAreNoError() {
+    void warningsKeepTheConfigurationValid() {
         ConfigurationState.Status status = written(ODD);
         assertEquals(ConfigurationState.Result.VALID, status.result());
         assertEquals("", status.errorSummary());
@@ -58,7 +58,7 @@ class ConfigurationVerdictTest {
     }
 
     @Test
-    void whatWasWrittenIsRecognised() {
+    void recognizesTheStatusThatItWrote() {
         List<ParsedConfig> all = List.of(GOOD, ODD, BAD);
         for (int one = 0; one < all.size(); one++) {
             for (int other = 0; other < all.size(); other++) {
@@ -103,7 +103,7 @@ class ConfigurationVerdictTest {
     }
 
     @Test
-    void ofManyServicesSomeAreNamedInFull() {
+    void aLongListOfServicesIsTruncatedBetweenNames() {
         List<String> services = IntStream.range(10_000, 20_000)
                 .mapToObj(number -> "default/service-" + number)
                 .toList();
@@ -114,7 +114,7 @@ class ConfigurationVerdictTest {
     }
 
     @Test
-    void longTextsAreCutBetweenCharacters() {
+    void longMessagesAreTruncatedBetweenCharacters() {
         String long1 = BoundedText.of("🎈".repeat(10_000));
         String long2 = BoundedText.of("x" + "🎈".repeat(10_000));
         for (String text : List.of(long1, long2)) {

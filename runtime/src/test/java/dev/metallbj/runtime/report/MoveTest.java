@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class MoveTest {
     @Test
-    void whatIsWrittenIsRead() {
+    void annotationsRoundTrip() {
         for (Cause cause : Cause.values()) {
             Move known = new Move(Optional.of("node-a"), cause, Duration.ofMillis(312));
             Move unknown = new Move(Optional.empty(), cause, Duration.ZERO);
@@ -20,7 +20,7 @@ class MoveTest {
     }
 
     @Test
-    void theAnnotationsOfOthersAreNoMove() {
+    void unrelatedAnnotationsAreIgnored() {
         assertEquals(Optional.empty(), Move.of(Map.of("metallb.io/silent-millis", "7")));
         assertEquals(
                 Optional.of(new Move(Optional.empty(), Cause.RULES, Duration.ZERO)),

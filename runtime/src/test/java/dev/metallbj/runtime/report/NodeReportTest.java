@@ -43,7 +43,7 @@ class NodeReportTest {
     }
 
     @Test
-    void whatIsWrittenIsRead() {
+    void aReportRoundTrips() {
         NodeReport report = new NodeReport(
                 "0.1.0", List.of(UP, ODD), List.of(problem("A", "2001:db8::1"), problem("A", "b"), problem("B", "a")));
         assertEquals(report, NodeReport.of(written(report)));
@@ -52,7 +52,7 @@ class NodeReportTest {
     }
 
     @Test
-    void theOrderOfFindingMakesNoDifference() {
+    void theOrderOfProblemsDoesNotMatter() {
         List<Problem> found = new ArrayList<>(List.of(problem("A", "b"), problem("B", "a"), problem("A", "c")));
         List<Statement> before = new NodeReport("", List.of(), found).statements();
         Collections.reverse(found);
@@ -60,7 +60,7 @@ class NodeReportTest {
     }
 
     @Test
-    void usersTextStaysInItsLine() {
+    void userInputCannotAddLines() {
         Problem odd = new Problem(Severity.ERROR, "A", "x", "one\nb: two\n  three", "\u001b[31m");
         assertEquals(
                 List.of(new Problem(Severity.ERROR, "A", "x", "one\\u000ab: two\\u000a  three", "\\u001b[31m")),
@@ -103,7 +103,7 @@ class NodeReportTest {
     }
 
     @Test
-    void manyAndLongOnesFitIntoACondition() {
+    void manyLongProblemsFitIntoOneCondition() {
         List<Problem> many = IntStream.range(100, 1_100)
                 .mapToObj(number -> new Problem(
                         Severity.WARNING, "A", "n" + number + "x".repeat(5_000), "🎈".repeat(5_000), "y".repeat(5_000)))
@@ -122,7 +122,7 @@ class NodeReportTest {
     }
 
     @Test
-    void anythingCanStandInAConditionOfOthers() {
+    void unknownAndMalformedConditionsAreIgnored() {
         Random random = new Random(7);
         String signs = "ab: \n,up0123456789";
         for (int round = 0; round < 20_000; round++) {

@@ -8,22 +8,21 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Turns what the deserialiser leaves (nulls, roomy lists and maps) into null-free, immutable, small values. */
+/** Converts deserialized values, which may be null or oversized, into small immutable ones. Thread-safe. */
 final class Compact {
 
-    /** Every Service that has its addresses: one list for ten thousand of them. */
+    /** The conditions of a Service that has its IPs. All such Services share this list. */
     private static final List<Condition> ASSIGNED =
             List.of(new Condition(ServiceStatus.ASSIGNED, "True", "Assigned", "", "", 0));
 
-    /** A power of two; two values that want the same place take turns, so the memory is bounded. */
-    private static final int PLACES = 256;
+    /** A power of two. Values with the same slot replace each other, so memory use is bounded. */
+    private static final int CACHE_SIZE = 256;
 
-    // Races are harmless: the values are immutable, and whoever reads another thread's entry late only keeps a second
-    // copy.
-    private static final @Nullable Object[] KEPT = new Object[PLACES];
+    // Races are harmless: the values are immutable, and a stale read only keeps a second copy.
+    private static final @Nullable Object[] CACHE = new Object[CACHE_SIZE];
 
-    /** What begins an annotation that means something to us, with the new prefix or the old one. */
-    private static final String OURS = "metallb.";
+    /** Matches both the current and the old prefix of MetalLB's annotations. */
+    private static final String ANNOTATION_PREFIX = "metallb.";
 
     private Compact() {}
 
@@ -47,28 +46,35 @@ final class Compact {
         return value == null ? EndpointConditions.UNKNOWN : value;
     }
 
-    /** Only what behaviour 5 asks about; heartbeat times go, or every heartbeat would look like a change. */
+    /** Keeps the conditions that behaviour 5 uses, without times. Otherwise each heartbeat would count as a change. */
     static List<Condition> nodeConditions(@Nullable List<Condition> values) {
         return list(values).stream()
-                .filter(one ->
-                        one.type().equals("NetworkUnavailable") || one.type().equals("Ready"))
-                .map(one -> new Condition(one.type(), one.status(), one.reason(), "", "", 0))
+                .filter(condition -> condition.type().equals("NetworkUnavailable")
+                        || condition.type().equals("Ready"))
+                .map(condition -> new Condition(condition.type(), condition.status(), condition.reason(), "", "", 0))
                 .toList();
     }
 
     /** Keeps our conditions, without their times, and without the message of a successful assignment. */
     static List<Condition> serviceConditions(@Nullable List<Condition> values) {
         List<Condition> ours = new ArrayList<>(3);
-        for (Condition one : list(values)) {
-            switch (one.type()) {
+        for (Condition condition : list(values)) {
+            switch (condition.type()) {
                 case ServiceStatus.ASSIGNED ->
                     ours.add(
-                            one.reason().equals("Assigned") && one.status().equals("True")
+                            condition.reason().equals("Assigned")
+                                            && condition.status().equals("True")
                                     ? ASSIGNED.getFirst()
                                     : new Condition(
-                                            one.type(), one.status(), one.reason(), shared(one.message()), "", 0));
+                                            condition.type(),
+                                            condition.status(),
+                                            condition.reason(),
+                                            shared(condition.message()),
+                                            "",
+                                            0));
                 case ServiceStatus.HOME, ServiceStatus.ADDRESS_HISTORY ->
-                    ours.add(new Condition(one.type(), one.status(), one.reason(), one.message(), "", 0));
+                    ours.add(new Condition(
+                            condition.type(), condition.status(), condition.reason(), condition.message(), "", 0));
                 default -> {
                     // It belongs to another controller.
                 }
@@ -80,61 +86,59 @@ final class Compact {
     /** Returns a list of this condition. All fully assigned Services share one list. */
     static List<Condition> assignedCondition(Optional<Condition> condition) {
         return condition
-                .map(one -> one.equals(ASSIGNED.getFirst()) ? ASSIGNED : List.of(one))
+                .map(value -> value.equals(ASSIGNED.getFirst()) ? ASSIGNED : List.of(value))
                 .orElse(List.of());
     }
 
-    /** As {@link #list}, for values that thousands of objects have in common. */
+    /** Like {@link #list}, but shares one instance between the thousands of objects that have the same values. */
     static <T> List<T> sharedList(@Nullable List<T> values) {
         return shared(list(values));
     }
 
-    /** Ours alone; those of 10,000 Services are mostly equal: they name their pool. */
+    /** Keeps only MetalLB's annotations. Most Services have equal ones, and share the map. */
     static Map<String, String> annotations(@Nullable Map<String, String> values) {
         if (values == null) {
             return Map.of();
         }
         Map<String, String> ours = new HashMap<>();
         values.forEach((key, value) -> {
-            if (key.startsWith(OURS)) {
+            if (key.startsWith(ANNOTATION_PREFIX)) {
                 ours.put(key, value);
             }
         });
         return shared(Map.copyOf(ours));
     }
 
-    /** The others of these annotations. */
+    /** Returns the annotations without the given key. */
     static Map<String, String> without(String key, Map<String, String> annotations) {
         Map<String, String> others = new HashMap<>(annotations);
         others.remove(key);
         return shared(Map.copyOf(others));
     }
 
-    /** Those of these annotations whose key ends so. */
-    static Map<String, String> only(String end, Map<String, String> annotations) {
-        Map<String, String> some = new HashMap<>(annotations);
-        return some.keySet().removeIf(key -> !key.endsWith(end)) ? shared(Map.copyOf(some)) : annotations;
+    /** Returns the annotations whose key has the given suffix. */
+    static Map<String, String> only(String suffix, Map<String, String> annotations) {
+        Map<String, String> matching = new HashMap<>(annotations);
+        return matching.keySet().removeIf(key -> !key.endsWith(suffix)) ? shared(Map.copyOf(matching)) : annotations;
     }
 
-    /** As {@link HomeNode#parse}: there are many Services and few nodes. */
+    /** Like {@link HomeNode#parse}, but shares the node name between Services. */
     static @Nullable HomeNode home(String annotation, long revision) {
         return HomeNode.parse(annotation, revision)
                 .map(home -> new HomeNode(shared(home.name()), home.revision()))
                 .orElse(null);
     }
 
-    /** The copy that is kept, which may be this one. */
-    @SuppressWarnings(
-            "unchecked") // what is equal is of the same type, as far as texts, and lists, sets and maps of one kind
-    // each, go
+    /** Returns an equal cached value, or caches and returns this one. */
+    @SuppressWarnings("unchecked") // An equal value has the same type.
     static <T> T shared(T value) {
         int hash = value.hashCode();
-        int place = (hash ^ (hash >>> 16)) & (PLACES - 1);
-        Object kept = KEPT[place];
-        if (kept != null && kept.equals(value)) {
-            return (T) kept;
+        int slot = (hash ^ (hash >>> 16)) & (CACHE_SIZE - 1);
+        Object cached = CACHE[slot];
+        if (cached != null && cached.equals(value)) {
+            return (T) cached;
         }
-        KEPT[place] = value;
+        CACHE[slot] = value;
         return value;
     }
 }

@@ -3,20 +3,17 @@ package dev.metallbj.runtime.kubernetes.model;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 
 /**
- * One condition of a status, of a Service, a Node or one of ours.
+ * A status condition of a Service, Node or Pod. Unset strings are empty.
  *
- * @param type unique in its list
  * @param status {@code True}, {@code False} or {@code Unknown}
- * @param reason one word; empty when absent
- * @param message for a person; empty when absent
- * @param lastTransitionTime RFC 3339; empty when absent
- * @param observedGeneration 0 when absent
+ * @param lastTransitionTime in RFC 3339 format
+ * @param observedGeneration 0 if unset
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Condition(
         String type, String status, String reason, String message, String lastTransitionTime, long observedGeneration) {
 
-    // The deserialiser passes null for what is absent.
+    // Replaces null, which the deserializer passes for absent fields.
     public Condition {
         type = Compact.text(type);
         status = Compact.text(status);

@@ -2,17 +2,11 @@ package dev.metallbj.runtime.kubernetes.model;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 
-/**
- * The state of one port behind an ingress address.
- *
- * @param port 1 to 65535
- * @param protocol {@code TCP}, {@code UDP} or {@code SCTP}
- * @param error empty when there is none
- */
+/** The status of one port of an ingress entry. The error is empty if there is none. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record IngressPort(int port, String protocol, String error) {
 
-    // The deserialiser passes null for what is absent.
+    // Replaces null, which the deserializer passes for absent fields.
     public IngressPort {
         protocol = Compact.text(protocol);
         error = Compact.text(error);

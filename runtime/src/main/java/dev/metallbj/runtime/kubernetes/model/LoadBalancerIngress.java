@@ -4,17 +4,16 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.List;
 
 /**
- * One way in. Texts are empty when absent.
+ * An entry of {@code status.loadBalancer.ingress}. Unset strings are empty.
  *
- * @param ip an address
- * @param hostname instead of an address, by other controllers
- * @param ipMode {@code VIP} or {@code Proxy}; the API server fills in {@code VIP}
- * @param ports state of single ports, by other controllers
+ * @param hostname set by other controllers instead of an IP
+ * @param ipMode {@code VIP} or {@code Proxy}; the API server defaults it to {@code VIP}
+ * @param ports set by other controllers
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record LoadBalancerIngress(String ip, String hostname, String ipMode, List<IngressPort> ports) {
 
-    // The deserialiser passes null for what is absent.
+    // Replaces null, which the deserializer passes for absent fields.
     public LoadBalancerIngress {
         ip = Compact.text(ip);
         hostname = Compact.text(hostname);

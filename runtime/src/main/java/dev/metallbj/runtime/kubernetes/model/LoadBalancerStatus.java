@@ -4,17 +4,17 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.List;
 
 /**
- * The addresses of a Service.
+ * The load balancer IPs of a Service.
  *
- * @param ingress in the order in which they were written; the first decides the election
+ * @param ingress in the stored order; the election uses the first entry
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record LoadBalancerStatus(List<LoadBalancerIngress> ingress) {
 
-    /** No address. */
+    /** The status without IPs. */
     public static final LoadBalancerStatus EMPTY = new LoadBalancerStatus(List.of());
 
-    // The deserialiser passes null for what is absent.
+    // Replaces null, which the deserializer passes for absent fields.
     public LoadBalancerStatus {
         ingress = Compact.list(ingress);
     }

@@ -20,7 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A Service, as far as its load-balancer addresses go. Of its annotations only ours are kept. */
+/** A Service, with only the fields that affect its load balancer IPs, and only MetalLB's annotations. */
 @Group("")
 @Version("v1")
 @Kind("Service")
@@ -29,16 +29,16 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 public final class Service extends BriefObject implements Namespaced {
 
-    /** The annotation in which the controller keeps what addresses the Service has and had, newest first. */
+    /** The annotation that lists the Service's current and previous IPs, newest first. */
     public static final String ADDRESS_HISTORY = "metallb.io/address-history";
 
     private String name = "";
-    // The parts of a Uid: the object would take 16 bytes more.
+    // The fields of a Uid are inlined, which saves 16 bytes.
     private long uidHigh;
     private long uidLow;
     private String uidText = "";
 
-    /** Seconds since 1970. */
+    /** In seconds since the epoch. */
     private long created = Instant.MAX.getEpochSecond();
 
     private String deleted = "";
@@ -65,12 +65,12 @@ public final class Service extends BriefObject implements Namespaced {
         return name;
     }
 
-    /** {@code metadata.uid}; empty when absent. */
+    /** Returns {@code metadata.uid}, or an empty string if it is unset. */
     public String uid() {
         return id().toString();
     }
 
-    /** Whether this is another state of the same object, and not one that was made anew under its name. */
+    /** Returns whether both have the same UID, so that neither is a recreated Service with the same name. */
     public boolean isSameAs(Service other) {
         return id().equals(other.id());
     }
@@ -79,17 +79,19 @@ public final class Service extends BriefObject implements Namespaced {
         return new Uid(uidHigh, uidLow, uidText);
     }
 
-    /** {@code metadata.creationTimestamp}, to the second, as the API server gives it; {@link Instant#MAX} to the second when it has given none. */
+    /** Returns {@code metadata.creationTimestamp}, or the last second of {@link Instant#MAX} if it is unset. */
     public Instant created() {
         return Instant.ofEpochSecond(created);
     }
 
-    /** {@code metadata.generation}; 0 when absent. */
+    /** Returns {@code metadata.generation}, or 0 if it is unset. */
     public long generation() {
         return generation;
     }
 
-    /** All labels of a load balancer's Service; none of another, which no selector looks at. */
+    /**
+     * Returns the labels of a LoadBalancer Service. Those of other types are dropped, because no selector uses them.
+     */
     public Map<String, String> labels() {
         return labels;
     }
@@ -178,18 +180,21 @@ public final class Service extends BriefObject implements Namespaced {
         annotations = Compact.annotations(metadata.getAnnotations());
         annotatedHome = null;
         annotatedHistoryIsIngress = false;
-        dropUnreadLabels();
-        dropToldHistory();
+        dropUnusedLabels();
+        compactHistory();
     }
 
-    private void dropUnreadLabels() {
+    private void dropUnusedLabels() {
         if (!spec.type().isEmpty() && !spec.type().equals(ServiceSpec.LOAD_BALANCER)) {
             labels = Map.of();
         }
     }
 
-    /** Nearly every Service has the address that it always had. Then the annotation says what the status says, and 10,000 would keep a map each for that. */
-    private void dropToldHistory() {
+    /**
+     * Replaces a history annotation that lists only the current IPs with a flag. This is the usual case, and it lets
+     * thousands of Services share one annotation map.
+     */
+    private void compactHistory() {
         String history = annotations.get(ADDRESS_HISTORY);
         if (history != null && !ingress.isEmpty() && history.equals(addresses())) {
             annotations = Compact.without(ADDRESS_HISTORY, annotations);
@@ -205,7 +210,7 @@ public final class Service extends BriefObject implements Namespaced {
         return addresses.toString();
     }
 
-    // The API server writes 2006-01-02T15:04:05Z. Instant.parse would take a tenth of what a Service costs to read.
+    // Parses the API server's format directly. Instant.parse would take a tenth of the time needed to read a Service.
     private static long seconds(String time) {
         try {
             if (time.length() != 20 || time.charAt(19) != 'Z' || time.charAt(10) != 'T') {
@@ -219,7 +224,7 @@ public final class Service extends BriefObject implements Namespaced {
                             number(time, 14, 16),
                             number(time, 17, 19))
                     .toEpochSecond(ZoneOffset.UTC);
-        } catch (DateTimeException | NumberFormatException unknown) {
+        } catch (DateTimeException | NumberFormatException e) {
             return Instant.MAX.getEpochSecond();
         }
     }
@@ -234,12 +239,12 @@ public final class Service extends BriefObject implements Namespaced {
 
     public void setSpec(ServiceSpec spec) {
         this.spec = spec;
-        dropUnreadLabels();
+        dropUnusedLabels();
     }
 
     /**
-     * Drops what only the choice of an address depends on: cluster IPs, families, ports, selector, most annotations. Thousands of Services are equal in the
-     * rest but for their home, which is kept as a value of its own.
+     * Drops the fields that only allocation needs: cluster IPs, IP families, ports, the selector and most annotations.
+     * Thousands of Services can then share one spec and one annotation map, because the home node is stored separately.
      */
     public void keepForAnnouncing() {
         storedHome = home().orElse(null);
@@ -273,12 +278,12 @@ public final class Service extends BriefObject implements Namespaced {
         String history = status.message(ServiceStatus.ADDRESS_HISTORY).orElse(null);
         storedHistoryIsIngress = history != null && history.equals(addresses());
         storedHistory = storedHistoryIsIngress ? null : history;
-        dropToldHistory();
+        compactHistory();
     }
 
     /**
-     * Keeps a home as the controller writes it as a value of its own, out of the annotations: these are equal for thousands of Services but for that. To be read
-     * by {@link #homeAnnotation}.
+     * Moves a home annotation that the controller wrote into its own field, so that thousands of Services can share one
+     * annotation map. {@link #homeAnnotation} still returns it.
      */
     public void keepForAssigning() {
         String text = annotations.getOrDefault(HomeNode.ANNOTATION, "");
@@ -289,7 +294,7 @@ public final class Service extends BriefObject implements Namespaced {
         }
     }
 
-    /** The value of the annotation {@link HomeNode#ANNOTATION}, wherever it is kept; empty when there is none. Not after {@link #keepForAnnouncing}. */
+    /** Returns the value of the {@link HomeNode#ANNOTATION} annotation. Not valid after {@link #keepForAnnouncing}. */
     public Optional<String> homeAnnotation() {
         return Optional.ofNullable(annotations.get(HomeNode.ANNOTATION))
                 .or(() -> Optional.ofNullable(annotatedHome).map(HomeNode::text));

@@ -3,16 +3,15 @@ package dev.metallbj.runtime.kubernetes.model;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 
 /**
- * One port of a Service.
+ * A port of a Service.
  *
- * @param name empty when there is only one
+ * @param name may be empty if the Service has only one port
  * @param protocol {@code TCP}, {@code UDP} or {@code SCTP}
- * @param port 1 to 65535
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ServicePort(String name, String protocol, int port) {
 
-    // The deserialiser passes null for what is absent.
+    // Replaces null, which the deserializer passes for absent fields.
     public ServicePort {
         name = Compact.text(name);
         protocol = Compact.text(protocol);

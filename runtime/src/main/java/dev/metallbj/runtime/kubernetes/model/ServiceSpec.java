@@ -5,19 +5,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the user wants of a Service. Texts are empty and lists are empty when absent.
+ * The spec of a Service. Unset strings and lists are empty.
  *
  * @param type {@code ClusterIP}, {@code NodePort}, {@code LoadBalancer} or {@code ExternalName}
- * @param clusterIP the first of {@code clusterIPs}; {@code None} for headless Services
- * @param clusterIPs one per family, the primary one first
- * @param ipFamilies {@code IPv4}, {@code IPv6}, the primary one first
- * @param ipFamilyPolicy {@code SingleStack}, {@code PreferDualStack}, {@code RequireDualStack}
+ * @param clusterIP the first of {@code clusterIPs}, or {@code None} for a headless Service
+ * @param clusterIPs one per IP family, with the primary one first
+ * @param ipFamilies {@code IPv4} and {@code IPv6}, with the primary one first
+ * @param ipFamilyPolicy {@code SingleStack}, {@code PreferDualStack} or {@code RequireDualStack}
  * @param externalTrafficPolicy {@code Cluster} or {@code Local}
- * @param loadBalancerIP deprecated request for an address
- * @param loadBalancerClass which controller is to serve it
- * @param ports what it listens on; empty for other types than {@code LoadBalancer}, which share no address
- * @param selector labels of the Pods behind it, where {@code externalTrafficPolicy} is {@code Local}: who may share an address depends on them only
- *     then, and nothing else does; otherwise empty
+ * @param loadBalancerIP the deprecated way to request an IP
+ * @param ports kept only for the type {@code LoadBalancer}, because only IP sharing depends on them
+ * @param selector kept only with {@code externalTrafficPolicy: Local}, where IP sharing depends on it
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ServiceSpec(
@@ -32,14 +30,14 @@ public record ServiceSpec(
         List<ServicePort> ports,
         Map<String, String> selector) {
 
-    /** The type whose Services get addresses. */
+    /** The type of the Services that get IPs. */
     static final String LOAD_BALANCER = "LoadBalancer";
 
-    /** Nothing said. */
+    /** The spec with no fields set. */
     public static final ServiceSpec EMPTY =
             new ServiceSpec("", "", List.of(), List.of(), "", "", "", "", List.of(), Map.of());
 
-    // The deserialiser passes null for what is absent.
+    // Replaces null, which the deserializer passes for absent fields.
     public ServiceSpec {
         type = Compact.text(type);
         clusterIP = Compact.text(clusterIP);

@@ -5,16 +5,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What has been done for a Service.
+ * The status of a Service.
  *
- * @param loadBalancer its addresses
- * @param conditions our conditions, without their times and without the message of a successful assignment. Conditions of
- *     other controllers are dropped here; they stay in the cluster because every write is a patch
+ * @param conditions this project's conditions, without their times and without the message of a successful assignment.
+ *     Other conditions are dropped here, but stay in the cluster because every write is a patch.
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ServiceStatus(LoadBalancerStatus loadBalancer, List<Condition> conditions) {
 
-    /** The type of our condition: whether the Service has its addresses, and if not, why. */
+    /** The type of the condition that reports whether the Service has its IPs, and if not, why. */
     public static final String ASSIGNED = "metallb.io/Assigned";
 
     /** The type of the condition whose message is the home node, as {@code NODE@REVISION}. */
@@ -23,10 +22,10 @@ public record ServiceStatus(LoadBalancerStatus loadBalancer, List<Condition> con
     /** The type of the condition whose message lists the current and previous IPs, newest first. */
     public static final String ADDRESS_HISTORY = "metallb.io/AddressHistory";
 
-    /** Nothing done. */
+    /** The status with no fields set. */
     public static final ServiceStatus EMPTY = new ServiceStatus(LoadBalancerStatus.EMPTY, List.of());
 
-    // The deserialiser passes null for what is absent.
+    // Replaces null, which the deserializer passes for absent fields.
     public ServiceStatus {
         loadBalancer = Compact.balancer(loadBalancer);
         conditions = Compact.serviceConditions(conditions);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class GzipDecoderTest {
 
     @Test
-    void theSameHoweverItIsCut() throws Exception {
+    void theResultDoesNotDependOnBufferBoundaries() throws Exception {
         Random random = new Random(1952);
         for (int round = 0; round < 60; round++) {
             byte[] body = letters(random, random.nextInt(100_000));
@@ -28,7 +28,7 @@ class GzipDecoderTest {
     }
 
     @Test
-    void whatIsNotCompressedStaysAsItIs() throws Exception {
+    void uncompressedDataPassesThrough() throws Exception {
         ByteBuffer piece = ByteBuffer.wrap(new byte[] {'{', '}'});
         GzipDecoder gunzip = new GzipDecoder();
         assertSame(piece, gunzip.decode(List.of(ByteBuffer.allocate(0), piece)).getLast());
@@ -37,7 +37,7 @@ class GzipDecoderTest {
     }
 
     @Test
-    void whatIsBrokenIsRefused() throws Exception {
+    void corruptDataIsRejected() throws Exception {
         byte[] body = letters(new Random(7), 5_000);
         byte[] whole = gzip(body);
         int end = whole.length - 1;

@@ -19,7 +19,7 @@ class JsonAsciiEscaperTest {
     };
 
     @Test
-    void theSameTextHoweverItIsCut() throws Exception {
+    void theResultDoesNotDependOnBufferBoundaries() throws Exception {
         ObjectMapper mapper = new ObjectMapper();
         Random random = new Random(42);
         for (int round = 0; round < 2000; round++) {
@@ -54,7 +54,7 @@ class JsonAsciiEscaperTest {
     }
 
     @Test
-    void whatIsNoUtf8StopsNothing() {
+    void invalidUtf8IsReplaced() {
         byte[] bytes = {'a', (byte) 0xff, 'b', (byte) 0xe6, (byte) 0x97, 'c', (byte) 0x80, (byte) 0xc3};
         String ascii = StandardCharsets.US_ASCII
                 .decode(new JsonAsciiEscaper().of(ByteBuffer.wrap(bytes)))

@@ -33,34 +33,34 @@ class MetadataFilterTest {
              "spec": {"metadata": {"annotations": {"example.com/stays": "1"}}, "text": "\\\\\\"metadata\\":{"}}""";
 
     @Test
-    void ofAListGoesWhatNobodyReads() throws IOException {
+    void dropsUnusedMetadataFromAList() throws IOException {
         String list =
                 "{\"metadata\": {\"continue\": \"c\", \"annotations\": {\"x\": \"stays\"}}, \"items\": [%s, {\"metadata\": {}}, %s]}";
         assertEquals(
                 JSON.readTree(list.formatted(LEFT, LEFT)),
-                JSON.readTree(sieved(MetadataFilter.ofList(), list.formatted(OBJECT, OBJECT), 1)));
+                JSON.readTree(filter(MetadataFilter.ofList(), list.formatted(OBJECT, OBJECT), 1)));
     }
 
     @Test
-    void ownersStayWhereTheyAreRead() throws IOException {
+    void keepsOwnerReferencesOnRequest() throws IOException {
         String line =
                 "{\"type\":\"ADDED\",\"object\":{\"metadata\":{\"managedFields\":[{}],\"ownerReferences\":[{\"uid\":\"u\"}]}}}";
-        JsonNode metadata = JSON.readTree(sieved(MetadataFilter.ofWatch().withOwners(), line, 7))
+        JsonNode metadata = JSON.readTree(filter(MetadataFilter.ofWatch().withOwners(), line, 7))
                 .at("/object/metadata");
         assertEquals(JSON.readTree("{\"ownerReferences\":[{\"uid\":\"u\"}]}"), metadata);
     }
 
     @Test
-    void ofEachLineOfAWatchTheSame() throws IOException {
+    void dropsUnusedMetadataFromEachWatchEvent() throws IOException {
         String line = "{\"type\":\"ADDED\",\"object\":%s}\n";
         String two = line.formatted(OBJECT.replace("\n", "")) + line.formatted("{\"metadata\":{\"annotations\":null}}");
-        String[] lines = sieved(MetadataFilter.ofWatch(), two, 7).split("\n");
+        String[] lines = filter(MetadataFilter.ofWatch(), two, 7).split("\n");
         assertEquals(2, lines.length);
         assertEquals(JSON.readTree(line.formatted(LEFT)), JSON.readTree(lines[0]));
         assertEquals("{\"type\":\"ADDED\",\"object\":{\"metadata\":{\"annotations\":null}}}", lines[1]);
     }
 
-    /** Two keys for sharing that differ in their last letter are two keys. */
+    /** Two sharing keys that differ only in their last character must stay different. */
     @Test
     void aLongValueIsShortenedAndStillDiffersFromOthers() throws IOException {
         String beginning = "\\\"ü".repeat(50_000);
@@ -79,7 +79,7 @@ class MetadataFilterTest {
     }
 
     @Test
-    void labelsCountUpToALimit() throws IOException {
+    void keepsLabelsUpToASizeLimit() throws IOException {
         StringBuilder many = new StringBuilder("{\"type\":\"ADDED\",\"object\":{\"metadata\":{\"labels\":{\"a\":\"b\"");
         for (int i = 0; i < 20_000; i++) {
             many.append(",\"example.com/")
@@ -88,7 +88,7 @@ class MetadataFilterTest {
                     .append("v".repeat(60))
                     .append('"');
         }
-        String left = sieved(
+        String left = filter(
                 MetadataFilter.ofWatch(), many.append("},\"name\":\"n\"}}}").toString(), 16_384);
         JsonNode metadata = JSON.readTree(left).at("/object/metadata");
         assertEquals("n", metadata.path("name").asText());
@@ -96,9 +96,9 @@ class MetadataFilterTest {
         assertTrue(left.length() < 2 * MetadataFilter.MAP_LIMIT, () -> left.length() + " bytes");
     }
 
-    /** Against the same rule on a tree; whatever stands in the objects, and wherever the pieces are cut. */
+    /** Compares the filter with the same rules applied to a JSON tree, for random objects and buffer boundaries. */
     @Test
-    void theSameAsByATree() throws IOException {
+    void matchesATreeBasedImplementation() throws IOException {
         Random random = new Random(8259);
         for (int i = 0; i < INPUTS / 10; i++) {
             ObjectNode list = JSON.createObjectNode();
@@ -107,13 +107,13 @@ class MetadataFilterTest {
             }
             String text = random.nextBoolean() ? list.toString() : list.toPrettyString();
             JsonNode expected = JSON.readTree(text);
-            expected.path("items").forEach(MetadataFilterTest::sieve);
-            String seen = sieved(MetadataFilter.ofList(), text, 1 + random.nextInt(200));
+            expected.path("items").forEach(MetadataFilterTest::filterTree);
+            String seen = filter(MetadataFilter.ofList(), text, 1 + random.nextInt(200));
             assertEquals(expected, JSON.readTree(seen), text);
         }
     }
 
-    private static void sieve(JsonNode object) {
+    private static void filterTree(JsonNode object) {
         if (object.path("metadata") instanceof ObjectNode metadata) {
             metadata.remove(List.of("managedFields", "ownerReferences"));
             if (metadata.path("annotations") instanceof ObjectNode annotations) {
@@ -175,7 +175,7 @@ class MetadataFilterTest {
     private static String sharingKey(String escaped) throws IOException {
         String line =
                 "{\"object\":{\"metadata\":{\"annotations\":{\"metallb.io/allow-shared-ip\":\"" + escaped + "\"}}}}";
-        return annotation(sieved(MetadataFilter.ofWatch(), line, 1000));
+        return annotation(filter(MetadataFilter.ofWatch(), line, 1000));
     }
 
     private static String annotation(String line) throws JsonProcessingException {
@@ -187,11 +187,11 @@ class MetadataFilterTest {
                 .asText();
     }
 
-    private static String sieved(MetadataFilter sieve, String text, int length) {
+    private static String filter(MetadataFilter filterTree, String text, int length) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         ByteArrayOutputStream left = new ByteArrayOutputStream();
         for (int at = 0; at < bytes.length; at += length) {
-            ByteBuffer piece = sieve.of(ByteBuffer.wrap(bytes, at, Math.min(length, bytes.length - at)));
+            ByteBuffer piece = filterTree.of(ByteBuffer.wrap(bytes, at, Math.min(length, bytes.length - at)));
             left.write(piece.array(), piece.arrayOffset() + piece.position(), piece.remaining());
         }
         return left.toString(StandardCharsets.UTF_8);

@@ -71,7 +71,7 @@ class ApiHttpClientTest {
     }
 
     @Test
-    void requestsShareAConnectionAlsoAfterNewKeys() throws Exception {
+    void requestsShareAConnectionAfterATlsKeyUpdate() throws Exception {
         Future<HttpResponse<String>> first = send(request());
         SSLSocket connection = server.accept();
         String request = TlsServer.answer(connection, "one");
@@ -88,7 +88,7 @@ class ApiHttpClientTest {
     }
 
     @Test
-    void moreThanTheSocketsHoldGoesBothWays() throws Exception {
+    void bodiesLargerThanTheSocketBuffersAreSentAndReceived() throws Exception {
         String large = "0123456789".repeat(600_000);
         Future<HttpResponse<String>> response = send(request().post("text/plain", large + "ä"));
         assertTrue(TlsServer.answer(server.accept(), large).endsWith("\r\n\r\n" + large + "ä"));
@@ -111,7 +111,7 @@ class ApiHttpClientTest {
     }
 
     @Test
-    void aCertificateOfAnotherAuthorityGetsNoRequest() throws Exception {
+    void aCertificateFromAnotherCaGetsNoRequest() throws Exception {
         try (TlsServer other = new TlsServer()) {
             use(config().withCaCertData(other.authority()));
         }
@@ -119,7 +119,7 @@ class ApiHttpClientTest {
     }
 
     @Test
-    void aReadIsRepeatedWhenAnIdleConnectionEndsUnderIt() throws Exception {
+    void aReadIsRetriedWhenItsIdleConnectionWasClosed() throws Exception {
         Socket connection = usedConnection();
         Future<HttpResponse<String>> response = send(request());
         TlsServer.read(connection);
@@ -138,7 +138,7 @@ class ApiHttpClientTest {
     }
 
     @Test
-    void aWriteThatWaitedForLongerThanItsLimitIsNotSent() throws Exception {
+    void aWriteThatTimedOutInTheQueueIsNotSent() throws Exception {
         Socket connection = usedConnection();
         CompletableFuture<Void> busy = new CompletableFuture<>();
         ApiHttpClient.Builder builder =
@@ -165,7 +165,7 @@ class ApiHttpClientTest {
     }
 
     @Test
-    void aWatchGetsNewsOnDemandUntilItIsCancelled() throws Exception {
+    void aWatchReceivesEventsOnDemandUntilItIsCancelled() throws Exception {
         BlockingQueue<String> news = new LinkedBlockingQueue<>();
         var response = client.getHttpClient()
                 .consumeBytes(
@@ -190,7 +190,7 @@ class ApiHttpClientTest {
     }
 
     @Test
-    void aBodyThatIsCutOffIsNoResponse() throws Exception {
+    void aTruncatedBodyFailsTheRequest() throws Exception {
         Future<HttpResponse<String>> response = send(request());
         Socket connection = server.accept();
         TlsServer.read(connection);
@@ -200,7 +200,7 @@ class ApiHttpClientTest {
     }
 
     @Test
-    void interceptorsHearOfAServerThatCannotBeReached() throws Exception {
+    void interceptorsAreNotifiedOfAnUnreachableServer() throws Exception {
         server.close();
         CompletableFuture<Throwable> heard = new CompletableFuture<>();
         Interceptor listener = new Interceptor() {
@@ -220,7 +220,7 @@ class ApiHttpClientTest {
     }
 
     @Test
-    void closingEndsRequestsAndRefusesLaterOnes() throws Exception {
+    void closingFailsCurrentAndLaterRequests() throws Exception {
         Future<HttpResponse<String>> response = send(request());
         TlsServer.read(server.accept());
         client.close();

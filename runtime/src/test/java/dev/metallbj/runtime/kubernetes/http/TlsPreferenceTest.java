@@ -10,7 +10,7 @@ import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.Test;
 
 class TlsPreferenceTest {
-    /** An unknown name would be refused at the first connection only. */
+    /** An unknown cipher suite would otherwise fail only at the first connection. */
     @Test
     void theJdkOffersChaCha20FirstAndAesAsWell() throws NoSuchAlgorithmException {
         SSLEngine engine = SSLContext.getDefault().createSSLEngine();

@@ -96,7 +96,7 @@ final class TlsServer implements AutoCloseable {
         return (SSLSocket) client;
     }
 
-    /** The next request, head and body. */
+    /** Returns the next request, with its headers and body. */
     static String read(Socket client) throws IOException {
         InputStream in = client.getInputStream();
         StringBuilder head = new StringBuilder();
@@ -113,19 +113,21 @@ final class TlsServer implements AutoCloseable {
                         in.readNBytes(length.find() ? Integer.parseInt(length.group(1)) : 0), StandardCharsets.UTF_8);
     }
 
-    /** @param text with {@code |} for the end of a line */
+    /** Sends text in which {@code |} stands for a line ending. */
     static void write(Socket client, String text) throws IOException {
         client.getOutputStream().write(text.replace("|", "\r\n").getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Answers the next request with an ASCII body, and returns the request. */
+    /** Responds to the next request with an ASCII body, and returns the request. */
     static String answer(Socket client, String body) throws IOException {
         String request = read(client);
         write(client, "HTTP/1.1 200 OK|Content-Length: " + body.length() + "||" + body);
         return request;
     }
 
-    /** Without waiting for the client's farewell, as the JDK does where reading has a time limit. */
+    /**
+     * Closes the connection without waiting for the client's close_notify, which the JDK does if a read timeout is set.
+     */
     static void hangUp(Socket client) throws IOException {
         if (!client.isClosed()) {
             client.setSoTimeout(0);
