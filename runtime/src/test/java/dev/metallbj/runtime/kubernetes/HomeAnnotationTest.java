@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.runtime.kubernetes.model.Condition;
-import dev.metallbj.runtime.kubernetes.model.LoadBalancerStatus;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import dev.metallbj.runtime.kubernetes.model.ServiceStatus;
+import dev.metallbj.runtime.kubernetes.model.ServiceStatus.LoadBalancerStatus;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.util.List;
 import java.util.Map;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.metallbj.election.Endpoints;
 import dev.metallbj.runtime.kubernetes.Change;
-import dev.metallbj.runtime.kubernetes.model.Endpoint;
-import dev.metallbj.runtime.kubernetes.model.EndpointConditions;
 import dev.metallbj.runtime.kubernetes.model.EndpointSlice;
+import dev.metallbj.runtime.kubernetes.model.EndpointSlice.Endpoint;
+import dev.metallbj.runtime.kubernetes.model.EndpointSlice.EndpointConditions;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -7,7 +7,7 @@ import dev.metallbj.runtime.kubernetes.ObjectCache;
 import dev.metallbj.runtime.kubernetes.Selection;
 import dev.metallbj.runtime.kubernetes.WatchRights;
 import dev.metallbj.runtime.kubernetes.model.Node;
-import dev.metallbj.runtime.kubernetes.model.NodeAddress;
+import dev.metallbj.runtime.kubernetes.model.Node.NodeAddress;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,6 +1,8 @@
 package dev.metallbj.runtime.kubernetes.model;
 
 import dev.metallbj.config.HomeNode;
+import dev.metallbj.runtime.kubernetes.model.EndpointSlice.EndpointConditions;
+import dev.metallbj.runtime.kubernetes.model.ServiceStatus.LoadBalancerStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -91,4 +91,57 @@ public final class EndpointSlice extends BriefObject implements Namespaced {
             service = same(service, slice.service);
         }
     }
+
+    /**
+     * An endpoint of a Service.
+     *
+     * @param nodeName the endpoint's node, or empty if it is unknown
+     * @param conditions whether the endpoint accepts traffic
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Endpoint(String nodeName, EndpointConditions conditions) {
+
+        /** Returns whether the endpoint is ready or serving (behaviour 5.1). */
+        public boolean canServe() {
+            return conditions.canServe();
+        }
+
+        /** Returns whether {@code ready} is true or unset. A terminating endpoint may be serving, but is not ready. */
+        public boolean isReady() {
+            return conditions.isReady();
+        }
+
+        // Replaces null, which the deserializer passes for absent fields.
+        public Endpoint {
+            nodeName = Compact.text(nodeName);
+            conditions = Compact.conditions(conditions);
+        }
+    }
+
+    /**
+     * The conditions of an endpoint. A condition that is unset is null.
+     *
+     * @param ready the endpoint accepts new connections
+     * @param serving the endpoint accepts traffic, even if it is terminating
+     * @param terminating the endpoint's Pod is being deleted
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record EndpointConditions(
+            @Nullable Boolean ready,
+            @Nullable Boolean serving,
+            @Nullable Boolean terminating) {
+
+        /** No condition is set. */
+        public static final EndpointConditions UNKNOWN = new EndpointConditions(null, null, null);
+
+        /** Returns whether {@code ready} is true or unset. */
+        public boolean isReady() {
+            return ready == null || ready;
+        }
+
+        /** Returns whether the endpoint is ready or serving (behaviour 5.1). */
+        public boolean canServe() {
+            return isReady() || (serving != null && serving);
+        }
+    }
 }

@@ -64,4 +64,51 @@ public final class Node extends SlimObject {
         }
         return false;
     }
+
+    /**
+     * The spec of a Node.
+     *
+     * @param unschedulable whether the node is cordoned
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record NodeSpec(boolean unschedulable) {
+
+        /** The spec with no fields set. */
+        public static final NodeSpec EMPTY = new NodeSpec(false);
+    }
+
+    /**
+     * The status of a Node.
+     *
+     * @param conditions only {@code NetworkUnavailable} and {@code Ready}, because the others change with every heartbeat
+     * @param addresses the node's addresses
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record NodeStatus(List<Condition> conditions, List<NodeAddress> addresses) {
+
+        /** The status with no fields set. */
+        public static final NodeStatus EMPTY = new NodeStatus(List.of(), List.of());
+
+        // Replaces null, which the deserializer passes for absent fields.
+        public NodeStatus {
+            conditions = Compact.nodeConditions(conditions);
+            addresses = Compact.list(addresses);
+        }
+    }
+
+    /**
+     * An address of a Node.
+     *
+     * @param type {@code InternalIP}, {@code ExternalIP} or {@code Hostname}
+     * @param address an IP address or a name
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record NodeAddress(String type, String address) {
+
+        // Replaces null, which the deserializer passes for absent fields.
+        public NodeAddress {
+            type = Compact.text(type);
+            address = Compact.text(address);
+        }
+    }
 }

@@ -35,4 +35,20 @@ public record PodSpec(String nodeName, List<Container> containers) {
         int colon = name.lastIndexOf(':');
         return colon > name.lastIndexOf('/') ? name.substring(colon + 1) : "";
     }
+
+    /**
+     * A container of a Pod.
+     *
+     * @param name unique within the Pod
+     * @param image the image reference, with registry and tag
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Container(String name, String image) {
+
+        // Replaces null, which the deserializer passes for absent fields.
+        public Container {
+            name = Compact.text(name);
+            image = Compact.text(image);
+        }
+    }
 }

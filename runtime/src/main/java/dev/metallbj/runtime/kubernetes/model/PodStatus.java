@@ -59,4 +59,14 @@ public record PodStatus(
 
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Waiting(@Nullable String reason) {}
+
+    /** An IP address of a Pod. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record PodIP(String ip) {
+
+        // Replaces null, which the deserializer passes for absent fields.
+        public PodIP {
+            ip = Compact.text(ip);
+        }
+    }
 }

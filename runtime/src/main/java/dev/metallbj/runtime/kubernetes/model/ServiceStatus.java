@@ -48,4 +48,21 @@ public record ServiceStatus(LoadBalancerStatus loadBalancer, List<Condition> con
         }
         return Optional.empty();
     }
+
+    /**
+     * The load balancer IPs of a Service.
+     *
+     * @param ingress in the stored order; the election uses the first entry
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record LoadBalancerStatus(List<LoadBalancerIngress> ingress) {
+
+        /** The status without IPs. */
+        public static final LoadBalancerStatus EMPTY = new LoadBalancerStatus(List.of());
+
+        // Replaces null, which the deserializer passes for absent fields.
+        public LoadBalancerStatus {
+            ingress = Compact.list(ingress);
+        }
+    }
 }
