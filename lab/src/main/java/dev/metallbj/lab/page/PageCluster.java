@@ -98,11 +98,6 @@ public final class PageCluster implements AutoCloseable {
         return browser.orElseThrow();
     }
 
-    /** Returns the speaker of a node. */
-    public Program speaker(Node node) {
-        return speakers.getOrDefault(node, controller);
-    }
-
     /** Creates a Service that requests an IP from a pool. Does not wait. */
     public void create(String service, String pool) {
         String[] name = service.split("/");
@@ -135,14 +130,17 @@ public final class PageCluster implements AutoCloseable {
     /** Waits until exactly one node replies to ARP requests for an IP, and returns it. */
     public Node awaitAnswer(String ip) {
         Await.require(
-                POLL_INTERVAL, TIMEOUT, () -> answerers(ip).size() == 1, () -> ip + " is answered by " + answerers(ip));
+                POLL_INTERVAL,
+                TIMEOUT,
+                () -> answerers(ip).size() == 1,
+                () -> ip + " has ARP replies from " + answerers(ip));
         return answerers(ip).getFirst();
     }
 
     /** Returns the nodes that reply to an ARP request for an IP. */
     public List<Node> answerers(String ip) {
         return lab.client().arp(ip, Duration.ofMillis(100)).stream()
-                .flatMap(answer -> lab.nodeWithMac(answer.mac()).stream())
+                .flatMap(reply -> lab.nodeWithMac(reply.mac()).stream())
                 .distinct()
                 .toList();
     }

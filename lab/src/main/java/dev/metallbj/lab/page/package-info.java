@@ -1,7 +1,6 @@
 /**
- * The status page as a person sees it: a cluster with Services to look at, for its tests and its pictures in the documentation.
- *
- * <p>Owns no state beyond its cluster; the caller's thread. Not pure. Must not know how the controller makes the page.
+ * Runs a cluster and a browser for the status page's tests and screenshots. It uses the page only as a user would, and
+ * does not depend on the controller's classes. Runs on the caller's thread. Not pure.
  */
 @NullMarked
 package dev.metallbj.lab.page;

@@ -27,7 +27,6 @@ final class Fault {
     List<String> relatedCodes = List.of();
     boolean inMetric = true;
     boolean perNode;
-    Duration detectionTimeout = DEFAULT_TIMEOUT;
     Duration recoveryTimeout = DEFAULT_TIMEOUT;
     Consumer<FaultCluster> cause = _ -> {};
     Consumer<FaultCluster> fix = _ -> {};
@@ -77,11 +76,6 @@ final class Fault {
     /** Allows one problem for each node that observes the fault, instead of exactly one. */
     Fault perNode() {
         perNode = true;
-        return this;
-    }
-
-    Fault detectedWithin(int seconds) {
-        detectionTimeout = Duration.ofSeconds(seconds);
         return this;
     }
 

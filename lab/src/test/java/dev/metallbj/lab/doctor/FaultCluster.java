@@ -48,7 +48,7 @@ final class FaultCluster implements AutoCloseable {
     private static final Pattern RBAC_OBJECT =
             Pattern.compile("(?m)^kind: ((Cluster)?Role(Binding)?|ServiceAccount|Secret)$");
 
-    /** It has no rules, so the API server never calls it, but the controller maintains its CA bundle. */
+    /** A webhook without rules. The API server never calls it, but the controller maintains its CA bundle. */
     private static final String WEBHOOK = """
             apiVersion: admissionregistration.k8s.io/v1
             kind: ValidatingWebhookConfiguration

@@ -7,6 +7,7 @@ import dev.metallbj.lab.run.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.function.Executable;
 
 /**
  * Runs scenarios one after another on a background thread, in a cluster of its own. Most of a scenario's time is spent
- * waiting, so two runners side by side halve the test's duration. Each scenario must start with a healthy cluster. If it
+ * waiting, so runners side by side shorten the test's duration. Each scenario must start with a healthy cluster. If it
  * does not, the scenario fails and the cluster is replaced.
  */
 final class FaultRunner implements AutoCloseable {
@@ -34,6 +35,7 @@ final class FaultRunner implements AutoCloseable {
 
     private final int serviceCount;
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
+    private final Set<StatusViews.ExitCodes> checkedWithScript = new HashSet<>();
     private Optional<FaultCluster> cluster = Optional.empty();
 
     FaultRunner(int serviceCount) {
@@ -47,7 +49,7 @@ final class FaultRunner implements AutoCloseable {
             List<Long> deadlines = new ArrayList<>();
             for (Fault fault : faults) {
                 fault.cause.accept(cluster);
-                deadlines.add(System.nanoTime() + fault.detectionTimeout.toNanos());
+                deadlines.add(System.nanoTime() + Fault.DEFAULT_TIMEOUT.toNanos());
             }
             List<Executable> steps = new ArrayList<>();
             for (int i = 0; i < faults.size(); i++) {
@@ -56,16 +58,27 @@ final class FaultRunner implements AutoCloseable {
                 steps.add(() -> StatusViews.await(
                         Duration.ofNanos(deadline - System.nanoTime()), () -> views.assertReports(fault, faults)));
             }
+            steps.add(() -> assertScriptOnce(views, StatusViews.ExitCodes.of(faults)));
             Duration recoveryTimeout = Collections.max(
                     faults.stream().map(fault -> fault.recoveryTimeout).toList());
             steps.add(() -> faults.forEach(fault -> fault.fix.accept(cluster)));
             steps.add(() -> StatusViews.await(recoveryTimeout, views::assertHealthy));
+            steps.add(() -> assertScriptOnce(views, StatusViews.ExitCodes.of(List.of())));
             steps.add(() -> faults.forEach(fault -> fault.cleanup.accept(cluster)));
             assertAll(steps); // Continues after a failure, so that the next scenario can use the cluster.
         });
     }
 
-    /** Schedules maintenance during which no view may report a problem, and returns a test that waits for the result. */
+    /** The script is slow and knows nothing about faults, so it runs once for each combination of exit codes. */
+    private void assertScriptOnce(StatusViews views, StatusViews.ExitCodes expected) {
+        if (checkedWithScript.add(expected)) {
+            StatusViews.await(Fault.DEFAULT_TIMEOUT, () -> views.assertScriptExits(expected));
+        }
+    }
+
+    /**
+     * Schedules maintenance during which no view may report a problem, and returns a test that waits for the result.
+     */
     DynamicTest maintain(String name, BiConsumer<FaultCluster, StatusViews> maintenance) {
         return schedule(name, (cluster, views) -> {
             Set<String> problems = new LinkedHashSet<>();

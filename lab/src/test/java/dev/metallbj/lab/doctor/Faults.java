@@ -161,7 +161,7 @@ final class Faults {
                         .fix(c -> c.annotateServices("metallb.io/adress-pool", "")));
     }
 
-    /** Pools and Services have separate watches, so the controller could otherwise see the new Services first. */
+    /** Waits for the pool change. Services have their own watch, so the controller could otherwise see them first. */
     private static void awaitAutoAssignOff(FaultCluster cluster) {
         StatusViews.await(
                 Fault.DEFAULT_TIMEOUT,
@@ -230,7 +230,6 @@ final class Faults {
                         .fix(c -> c.restartSpeaker("node-c", Map.of())),
                 error("wrong-gossip-address", "gossip-bind-failed")
                         .cause(c -> c.startSpeaker("node-c", Map.of("METALLB_ML_BIND_ADDR", "192.0.2.250")))
-                        .detectedWithin(55) // The speaker never becomes ready, and a starting speaker is given 45 s.
                         .mentions("node-c", "192.0.2.250:7946")
                         .fix(c -> c.restartSpeaker("node-c", Map.of())));
     }
@@ -267,7 +266,7 @@ final class Faults {
                 }));
     }
 
-    /** The controller polls for most of these every ten seconds. */
+    /** Returns the faults of the installation. The controller polls for most of them. */
     private static List<Fault> installation() {
         return List.of(
                 warning("unsupported-architecture", "no-image")
@@ -382,8 +381,8 @@ final class Faults {
                 error("ip-conflict", "address-conflict")
                         .cause(c -> {
                             c.intruder().ipBatch(mainPoolAddresses("add"));
-                            c.recreateServices(
-                                    Map.of()); // Speakers probe for conflicts when they first announce an IP.
+                            // Speakers probe for conflicts when they first announce an IP.
+                            c.recreateServices(Map.of());
                         })
                         .impact(OUTAGE)
                         .mentions(AddressPlan.client(1).mac())
@@ -392,13 +391,14 @@ final class Faults {
                 missingPermissions(),
                 warning("gossip-udp-blocked", "gossip-udp-blocked")
                         .cause(c -> c.lab.segment().blockUdp(c.node("node-c").host(), GossipSetup.PORT))
-                        .detectedWithin(75) // Gossip needs a minute to tell a firewall from an overloaded member.
                         .mentions("node-c", "UDP")
                         .perNode()
                         .fix(c -> c.lab.segment().heal()));
     }
 
-    /** Returns {@code ip} commands for the addresses of the pool {@code main}, except the last, which no Service gets. */
+    /**
+     * Returns {@code ip} commands for the addresses of the pool {@code main}, except the last, which no Service gets.
+     */
     private static List<String> mainPoolAddresses(String operation) {
         return Stream.concat(
                         IntStream.range(0, 256).mapToObj(i -> "192.0.2." + i),

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Causes each fault in {@link Faults}, and checks that every view names its cause, exits with the right code and returns
- * to healthy after the fix. It also checks that routine maintenance causes no warning.
+ * Causes each fault in {@link Faults}, and checks that every view names its cause, exits with the right code and
+ * returns to healthy after the fix. It also checks that routine maintenance causes no warning.
  *
  * <p>{@code -Dfaults=wrong-interface,drain} runs only the named rows.
  */

@@ -7,6 +7,7 @@ import dev.metallbj.controller.status.problem.ProblemCode;
 import dev.metallbj.lab.project.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -17,15 +18,12 @@ class ProblemCodesTest {
     void everyCodeHasExactlyOneSectionWithText() throws IOException {
         String page = Files.readString(ProjectFiles.get("docs/troubleshooting/problems.md"));
         List<String> sections = Stream.of(page.split("(?m)^### ")).skip(1).toList();
-        assertEquals(
-                Stream.of(ProblemCode.values())
-                        .map(ProblemCode::toString)
-                        .sorted()
-                        .toList(),
-                sections.stream()
-                        .map(section -> section.split("\n", 2)[0])
-                        .sorted()
-                        .toList());
+        List<String> headings = new ArrayList<>(
+                sections.stream().map(section -> section.split("\n", 2)[0]).toList());
+        for (ProblemCode code : ProblemCode.values()) {
+            assertTrue(headings.remove(code.toString()), "add a section \"### " + code + "\" to problems.md");
+        }
+        assertEquals(List.of(), headings, "sections that are repeated or have no ProblemCode");
         for (String section : sections) {
             assertTrue(section.split("(?m)^## ", 2)[0].strip().lines().count() > 1, () -> "empty section " + section);
         }

@@ -7,11 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.metallbj.lab.doctor.Fault.Impact;
+import dev.metallbj.lab.network.Relay;
+import dev.metallbj.lab.plugin.Plugin;
 import dev.metallbj.lab.probe.Http;
 import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.run.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -22,8 +26,8 @@ import java.util.stream.Stream;
 
 /**
  * Assertions on every view of a cluster's health: the status page's data, the metric, and {@code status},
- * {@code doctor} and {@code why} as text and JSON. It sends the same requests as the plugin, which passes on the
- * controller's output and exit code. Thread-safe.
+ * {@code doctor} and {@code why} as text and JSON. Except for {@link #assertScriptExits}, it sends the
+ * plugin's requests itself, which is much faster than running the script. Thread-safe.
  */
 final class StatusViews {
     private static final String METRIC = "metallb_controller_problems";
@@ -32,6 +36,16 @@ final class StatusViews {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private record Output(int exit, String text) {}
+
+    /** The exit codes of {@code status}, {@code doctor} and {@code why}. */
+    record ExitCodes(int status, int doctor, int why) {
+        static ExitCodes of(List<Fault> active) {
+            return new ExitCodes(
+                    active.stream().anyMatch(Fault::isError) ? 1 : 0,
+                    active.isEmpty() ? 0 : 1,
+                    active.stream().anyMatch(fault -> fault.impact == Impact.OUTAGE) ? 1 : 0);
+        }
+    }
 
     private final FaultCluster cluster;
     private final String why;
@@ -95,27 +109,28 @@ final class StatusViews {
         JsonNode page = page();
         JsonNode problem = assertProblem(fault, page.path("findings"));
         assertNoOtherProblems(active, page.path("findings"));
-        boolean anyError = active.stream().anyMatch(Fault::isError);
-        assertEquals(anyError ? "error" : "warning", page.at("/health/level").asText());
+        ExitCodes exits = ExitCodes.of(active);
+        assertEquals(
+                exits.status == 1 ? "error" : "warning",
+                page.at("/health/level").asText());
 
         String[] lines = {
             fault.level.toUpperCase(Locale.ROOT),
             problem.path("text").asText(),
             problem.path("remedy").asText().replace("`", "")
         };
-        assertText("status?", anyError ? 1 : 0, lines);
+        assertText("status?", exits.status, lines);
         assertText("doctor?", 1, lines);
-        assertContains(json("status?", anyError ? 1 : 0).path("findings"), problem);
+        assertContains(json("status?", exits.status).path("findings"), problem);
         assertContains(json("doctor?", 1), problem);
 
-        int whyExit = active.stream().anyMatch(other -> other.impact == Impact.OUTAGE) ? 1 : 0;
-        JsonNode details = json(why, whyExit);
+        JsonNode details = json(why, exits.why);
         if (fault.impact != Impact.NONE) {
             assertContains(details.path("problems"), problem);
-            assertText(why, whyExit, lines);
+            assertText(why, exits.why, lines);
         } else if (page.path("findings").size() == 1) {
             // With several problems, why may omit those that do not affect the Service.
-            assertText(why, whyExit, problem.path("text").asText());
+            assertText(why, exits.why, problem.path("text").asText());
         }
         if (active.size() == 1) {
             assertText("why?service=default/" + FaultCluster.BYSTANDER, 0, "is announced by");
@@ -124,6 +139,23 @@ final class StatusViews {
             Map<String, Double> metric = metric();
             String series = METRIC + "{code=\"" + fault.code + "\",severity=\"" + fault.level + "\"}";
             assertTrue(metric.getOrDefault(series, 0.0) >= 1, () -> series + " is not in " + metric);
+        }
+    }
+
+    /** Runs the plugin's script, and asserts its exit codes and that it prints the current problems. */
+    void assertScriptExits(ExitCodes expected) {
+        String[] problems = page().path("findings")
+                .valueStream()
+                .map(problem -> problem.path("text").asText())
+                .toArray(String[]::new);
+        var page = new InetSocketAddress(InetAddress.getLoopbackAddress(), Program.STATUS_PAGE_PORT);
+        try (Relay relay = Relay.start(cluster.lab.segment().namespace(), page);
+                Plugin plugin = Plugin.forwardingTo(relay.port())) {
+            plugin.run("status").expect(expected.status, problems).expect(expected.status, " announced");
+            plugin.run("doctor").expect(expected.doctor, problems).expect(expected.doctor, "RESULT");
+            plugin.run("why default/" + cluster.services.getLast()).expect(expected.why, "Details");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

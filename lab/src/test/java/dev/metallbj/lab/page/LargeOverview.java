@@ -33,7 +33,7 @@ final class LargeOverview implements StatusSource {
     private final List<ServiceRow> services = new ArrayList<>();
     private final List<ServiceRow> changes = new ArrayList<>();
 
-    /** @param pending how many of the Services have no IP, all because of one exhausted pool */
+    /** Generates the rows. The first {@code pending} Services have no IP, because of one exhausted pool. */
     LargeOverview(int nodes, int services, int pending) {
         this.nodes = nodes;
         this.pending = pending;

@@ -12,20 +12,20 @@ import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** A test that looks at a page; skipped, with the reason printed, on a machine without Chromium. */
+/** Marks a test that needs Chromium. On a machine without it, the test is skipped and the reason is printed. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(NeedsBrowser.Condition.class)
 @Tag("browser")
 @interface NeedsBrowser {
 
-    /** Asks {@link Browser#missing}. */
+    /** Disables the test if {@link Browser#missing} returns a reason. */
     final class Condition implements ExecutionCondition {
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
             Optional<String> missing = Browser.missing();
             if (missing.isEmpty()) {
-                return ConditionEvaluationResult.enabled("there is a browser");
+                return ConditionEvaluationResult.enabled("a browser is installed");
             }
             return ConditionEvaluationResult.disabled(missing.get());
         }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.metallbj.lab.apiserver.Binaries;
 import dev.metallbj.lab.cluster.Kubectl;
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.project.ProjectFiles;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,7 +25,7 @@ import java.util.stream.Stream;
  * Runs the plugin with its own home and temporary directories, and checks after each command that it has left no
  * process and no file behind. One thread.
  */
-final class Plugin implements AutoCloseable {
+public final class Plugin implements AutoCloseable {
     static final Path SCRIPT = ProjectFiles.get("plugin/kubectl-metallb");
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -32,14 +34,24 @@ final class Plugin implements AutoCloseable {
     private static final List<String> POSIX_TOOLS =
             List.of("awk", "cat", "grep", "head", "mktemp", "rm", "sed", "sleep", "sort", "tail", "tr");
 
+    /** Handles the two commands that need a Pod and a kubelet, and passes all others to the real kubectl. */
+    private static final String KUBECTL_WRAPPER = """
+            #!/bin/sh
+            case "$1 $2" in
+              'get pods') echo 'metallb-system controller port=status-page ready=True' ;;
+              port-forward*) echo 'Forwarding from 127.0.0.1:LOCAL_PORT -> 7480' && exec sleep 600 ;;
+              *) exec 'KUBECTL' "$@" ;;
+            esac
+            """;
+
     private final Path directory;
     private final Path temporary;
     private final Map<String, String> environment;
 
     /** The exit code and output of a command. */
-    record Result(int exit, String out, String err) {
+    public record Result(int exit, String out, String err) {
         /** Asserts the exit code, and that standard output contains each part. */
-        Result expect(int expectedExit, String... parts) {
+        public Result expect(int expectedExit, String... parts) {
             assertEquals(expectedExit, exit, this::toString);
             Stream.of(parts).forEach(part -> assertTrue(out.contains(part), () -> part + " is not in " + this));
             return this;
@@ -77,13 +89,25 @@ final class Plugin implements AutoCloseable {
         return plugin;
     }
 
+    /** Returns a plugin for a lab without kubelets, whose controller's status page is on this local port. */
+    public static Plugin forwardingTo(int port) throws IOException {
+        Plugin plugin = withoutKubectl();
+        Path script = Files.writeString(
+                plugin.directory.resolve("bin/kubectl"),
+                KUBECTL_WRAPPER
+                        .replace("LOCAL_PORT", Integer.toString(port))
+                        .replace("KUBECTL", Binaries.find().kubectl().toString()));
+        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+        return plugin;
+    }
+
     /** Returns a plugin that finds no kubectl, for tests of the command line alone. */
     static Plugin withoutKubectl() throws IOException {
         return new Plugin(Path.of("/nonexistent"));
     }
 
     /** Runs {@code kubectl metallb} with the space-separated arguments. */
-    Result run(String arguments) {
+    public Result run(String arguments) {
         return finish(start(arguments));
     }
 
@@ -154,7 +178,7 @@ final class Plugin implements AutoCloseable {
         }
     }
 
-    /** An orphan is no longer a descendant, but it still has the TMPDIR that it inherited. */
+    /** Identifies the plugin's processes by their TMPDIR, because an orphan is no longer a descendant. */
     private boolean isOurs(ProcessHandle process) {
         try {
             return Files.readString(Path.of("/proc/" + process.pid() + "/environ"), ISO_8859_1)
