@@ -6,6 +6,7 @@ import dev.metallbj.config.InvalidTextException;
 import dev.metallbj.config.LabelSelector;
 import dev.metallbj.controller.status.problem.Level;
 import dev.metallbj.controller.status.row.NodeRow;
+import dev.metallbj.controller.status.row.PoolRow;
 import dev.metallbj.controller.status.snapshot.DataGap;
 import dev.metallbj.controller.status.snapshot.OnDemandState;
 import dev.metallbj.election.NodeView;
@@ -134,17 +135,21 @@ class InstallationFaultsTest {
     }
 
     @Test
-    void aPoolThatNoNodeMayAnnounceIsReported() throws InvalidTextException {
+    void anAdvertisementWithoutAnEligibleNodeIsOneProblemForAllOfItsPools() throws InvalidTextException {
+        cluster.pools = List.of(cluster.pools.getFirst(), TestCluster.pool("spare", "192.0.2.200", "192.0.2.210"));
         LabelSelector rack = new LabelSelector(List.of(LabelSelector.Requirement.ofLabel("rack", "9")));
         cluster.advertisements = List.of(TestCluster.advertisement("rack", List.of(), List.of(rack), List.of()));
-        assertEquals(List.of("warning no-node/home"), cluster.problems());
+        assertEquals(List.of("warning no-node/rack"), cluster.problems());
         cluster.service("web");
         cluster.run("/status")
                 .has(
                         1,
                         "1 Service is not announced: no node matches the nodeSelectors of L2Advertisement \"rack\" (rack=9).");
         cluster.node("b", true, false, Map.of("rack", "9", NodeView.EXCLUDE_LABEL, ""));
-        assertEquals(List.of("error excluded/home"), cluster.problems());
+        assertEquals(List.of("error excluded/rack"), cluster.problems());
+        assertEquals(
+                List.of(Level.ERROR, Level.ERROR),
+                cluster.overview("").pools().stream().map(PoolRow::level).toList());
         cluster.reports.values().forEach(report -> report.ignoreExcludeLabel = true);
         assertEquals(List.of(), cluster.problems());
     }

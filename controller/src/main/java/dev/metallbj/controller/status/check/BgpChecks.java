@@ -101,19 +101,22 @@ final class BgpChecks {
         return context.bgp.unreachablePeers(service).stream().flatMap(peer -> sessionDown(context, peer).stream());
     }
 
-    static Optional<Cause> noNode(ClusterSnapshot snapshot, String pool, List<Advertisement> advertisements) {
+    static Optional<Cause> noNode(ClusterSnapshot snapshot, List<Advertisement> advertisements) {
         List<List<LabelSelector>> selectors =
                 advertisements.stream().map(Advertisement::nodeSelectors).toList();
-        return selectors.isEmpty() || snapshot.nodes().values().stream().anyMatch(node -> node.matchesAny(selectors))
-                ? Optional.empty()
-                : Optional.of(Layer2Causes.noNode(pool, Phrases.bgpAdvertisements(advertisements), selectors));
+        if (selectors.isEmpty() || snapshot.nodes().values().stream().anyMatch(node -> node.matchesAny(selectors))) {
+            return Optional.empty();
+        }
+        ObjectName about =
+                new ObjectName("BGPAdvertisement", advertisements.getFirst().name());
+        return Optional.of(Layer2Causes.noNode(about, Phrases.bgpAdvertisements(advertisements), selectors));
     }
 
     /** Explains a Service that only BGP could announce. Returns empty while routes may still be on their way. */
     static Optional<Cause> whyNotAdvertised(CheckContext context, ServiceInfo service) {
         return sessionsDown(context, service)
                 .findFirst()
-                .or(() -> noNode(context.snapshot, service.pool(), context.bgp.advertisements(service)))
+                .or(() -> noNode(context.snapshot, context.bgp.advertisements(service)))
                 .or(() -> context.reported(service, ProblemCode.ADDRESS_FAMILY_NOT_CARRIED))
                 .or(() -> noRoute(context, service))
                 .map(cause -> cause.withLevel(Level.ERROR));

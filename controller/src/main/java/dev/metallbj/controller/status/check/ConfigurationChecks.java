@@ -72,9 +72,7 @@ final class ConfigurationChecks {
         ClusterSnapshot snapshot = context.snapshot;
         if (snapshot.config().advertisementsOf(pool.name()).isEmpty()) {
             List<Advertisement> bgp = snapshot.bgp().advertisementsOf(pool.name());
-            return bgp.isEmpty()
-                    ? noAdvertisement(snapshot, pool.name())
-                    : BgpChecks.noNode(snapshot, pool.name(), bgp);
+            return bgp.isEmpty() ? noAdvertisement(snapshot, pool.name()) : BgpChecks.noNode(snapshot, bgp);
         }
         return pool.ranges().stream()
                 .flatMap(range -> Stream.of(range.last(), range.first()))

@@ -45,6 +45,11 @@ final class Layer2Causes {
         String names() {
             return Phrases.l2Advertisements(advertisements);
         }
+
+        /** Returns the object at fault. An advertisement may cover many pools, and must still be one problem. */
+        ObjectName about() {
+            return new ObjectName("L2Advertisement", advertisements.getFirst().name());
+        }
     }
 
     private final CheckContext context;
@@ -102,7 +107,7 @@ final class Layer2Causes {
                 .map(NodeInfo::name)
                 .collect(Collectors.toSet());
         if (selected.isEmpty()) {
-            return Optional.of(noNode(inputs.pool, inputs.names(), selectors));
+            return Optional.of(noNode(inputs.about(), inputs.names(), selectors));
         }
         // Only the nodes on which the user expects the announcement explain the fault.
         Set<String> expected = inputs.isLocal && inputs.endpoints != null ? inputs.endpoints.servingNodes() : selected;
@@ -130,7 +135,7 @@ final class Layer2Causes {
         }
         ProblemCode code = last == Exclusion.EXCLUDED_BY_LABEL ? ProblemCode.EXCLUDED : ProblemCode.NO_ELIGIBLE_NODE;
         String text = "no node of " + inputs.names() + " is eligible: " + describe(byRule, inputs);
-        return Optional.of(Cause.error(code, ObjectName.pool(inputs.pool), text).fix(remedy(last)));
+        return Optional.of(Cause.error(code, inputs.about(), text).fix(remedy(last)));
     }
 
     private Cause noLocalEndpoint(SortedMap<Exclusion, List<String>> byRule, Inputs inputs) {
@@ -180,19 +185,18 @@ final class Layer2Causes {
         String text = inputs.names() + (inputs.advertisements.size() == 1 ? " allows" : " allow") + " only interface"
                 + (allowed.size() == 1 ? " " : "s ") + Phrases.and(allowed) + ", which " + which
                 + (exists ? " can use" : " has") + actual;
-        String name = inputs.advertisements.getFirst().name();
-        return Cause.error(ProblemCode.NO_INTERFACE, new ObjectName("L2Advertisement", name), text)
+        return Cause.error(ProblemCode.NO_INTERFACE, inputs.about(), text)
                 .fix((exists ? "restore the link, or " : "") + "change spec.interfaces of " + inputs.names())
                 .withValue(String.join(",", allowed));
     }
 
-    static Cause noNode(String pool, String advertisements, List<List<LabelSelector>> selectors) {
+    static Cause noNode(ObjectName about, String advertisements, List<List<LabelSelector>> selectors) {
         String value = selectors.stream()
                 .flatMap(List::stream)
                 .map(LabelSelector::toString)
                 .collect(Collectors.joining(" or "));
         String text = "no node matches the nodeSelectors of " + advertisements + " (" + value + ")";
-        return Cause.error(ProblemCode.NO_NODE, ObjectName.pool(pool), text)
+        return Cause.error(ProblemCode.NO_NODE, about, text)
                 .fix("change spec.nodeSelectors, or label a node: `kubectl get nodes --show-labels`")
                 .withValue(value);
     }
