@@ -21,7 +21,7 @@ public final class VirtualAgent {
     /** About as many packets as fit into the socket's receive buffer. */
     private static final int RECEIVE_QUEUE_LENGTH = 1_000;
 
-    @SuppressWarnings("ArrayRecordComponent") // it only carries the bytes, and is never compared
+    @SuppressWarnings("ArrayRecordComponent") // only carries the bytes, and is never compared
     private record Packet(Endpoint from, byte[] bytes) {}
 
     final VirtualNetwork network;
@@ -59,7 +59,7 @@ public final class VirtualAgent {
         return network.nanoTime() + Math.ceilDiv(Math.max(0, started.prepare()), MILLISECOND) * MILLISECOND;
     }
 
-    /** The TCP port, once it is open. */
+    /** Returns the TCP transport, once it is open. */
     Optional<VirtualStreams> streams() {
         return Optional.ofNullable(streams);
     }

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /** The clock and the IP network of one {@link VirtualAgent}. */
 public interface VirtualNetwork {
-    /** Virtual monotonic nanoseconds. */
+    /** Returns the virtual monotonic time in nanoseconds. */
     long nanoTime();
 
     /** Runs the action after a delay in nanoseconds. */
@@ -14,6 +14,6 @@ public interface VirtualNetwork {
     /** Sends one packet and returns whether it will arrive. If so, {@code arrival} runs at that time. */
     boolean send(InetAddress from, InetAddress to, Runnable arrival);
 
-    /** The agent whose process runs on the host with this address, even if that process is paused. */
+    /** Returns the agent on the host with this address, even if its process is paused. */
     Optional<VirtualAgent> agentAt(InetAddress address);
 }

@@ -26,13 +26,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What the death of a node costs the API server and the wire, for each Service that moves: the short form of the figure {@code scale}. */
+/**
+ * Counts the API requests and gratuitous bursts per moved Service after a node fails. This is a short version of the
+ * {@code scale} benchmark.
+ */
 @NeedsLab
 class FailoverRequestsIT {
     private static final int MOVING = 30;
     private static final int STAYING = 3;
     private static final double MOST_EACH = 4.2;
-    /** For what takes seconds on a quiet machine. */
+    /** A generous limit for steps that take seconds on an idle machine. */
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private static final Duration PACE = Duration.ofMillis(250);
@@ -62,7 +65,7 @@ class FailoverRequestsIT {
             """;
 
     @Test
-    void oneListForMany_FourWritesForEach_AndOnlyWhatMovedIsClaimed() {
+    void failoverCostsFourWritesPerServiceAndOneBurstPerMovedIp() {
         try (Lab lab = Lab.builder()
                 .nodes(1)
                 .withoutDataPath()
@@ -82,7 +85,7 @@ class FailoverRequestsIT {
             CrowdStatuses statuses = new CrowdStatuses(lab.kubernetes(), lab.namespace());
             moving.keySet().forEach(service -> statuses.write(doomed, "default", service));
             speaker.awaitReady(PATIENCE);
-            // Who comes last takes nothing from the others unless it is told to.
+            // A speaker that joins last takes over no IPs unless it is made their home node.
             staying.keySet().forEach(service -> ServiceHome.set(lab.kubernetes(), "default", service, survivor));
             await("statuses", lab, staying.size(), moving.size());
             assertTrue(
@@ -122,7 +125,7 @@ class FailoverRequestsIT {
         return lab.apiServer().requestsOf(lab.user(Program.Kind.SPEAKER));
     }
 
-    /** By Service, so many that {@code winner} announces. */
+    /** Returns {@code count} IPs for which {@code winner} wins the election, by Service name. */
     private static Map<String, String> addresses(Node winner, Node other, int count) {
         Map<String, String> addresses = new LinkedHashMap<>();
         IpAddress next = IpAddress.parse("192.0.2.1");
@@ -137,7 +140,7 @@ class FailoverRequestsIT {
         return addresses;
     }
 
-    /** With its address, which no controller has to give. */
+    /** Creates a Service and writes its IP to the status, so that no controller is needed. */
     private static void create(Lab lab, String name, String ip) {
         lab.apiServer().manifests().applyText(SERVICE, "default", Map.of("NAME", name));
         lab.kubernetes()
@@ -150,7 +153,7 @@ class FailoverRequestsIT {
                         "{\"status\": {\"loadBalancer\": {\"ingress\": [{\"ip\": \"" + ip + "\"}]}}}");
     }
 
-    /** Waits until so many statuses are of the survivor, and so many of the other, all of them complete. */
+    /** Waits until each of the two nodes has the given number of complete ServiceL2Status objects. */
     private static void await(String what, Lab lab, int ofSurvivor, int ofDoomed) {
         String survivor = lab.nodes().getFirst().name();
         Map<Boolean, Long> wanted = Map.of(true, (long) ofSurvivor, false, (long) ofDoomed);

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The limits that users set for both programs, 100m of CPU and 100 MiB, are enough for 1,300 Services. The start may use more CPU here, because how
- * long it takes inside 100m is a figure ({@code make bench ONLY=footprint}) and would be the longest wait of all tests.
+ * Tests that limits of 100m CPU and 100 MiB are enough for both components with 1,300 Services. Startup gets more CPU,
+ * because at 100m it would be the longest wait of all tests; {@code make bench ONLY=footprint} measures it.
  */
 @NeedsLab
 @Tag("e2e")
@@ -40,15 +40,15 @@ class FootprintIT {
     private static final int STARTING_MILLI_CPU = 400;
     private static final int MILLI_CPU = 100;
     private static final long MEMORY = 100L << 20;
-    /** Requests that come with a start and with time, however many Services there are; pages of 250 and a Lease renewed for minutes included. */
+    /** The allowance for requests that are not per Service, such as list pages of 250 and minutes of Lease renewals. */
     private static final int ONCE = 150;
 
-    /** At most, with an AOT cache or without one: 5% above what they are. */
+    /** The class limits, with or without an AOT cache. They are 5% above the measured counts. */
     private static final int CONTROLLER_CLASSES = 7_500;
 
     private static final int SPEAKER_CLASSES = 7_500;
-    private static final int FEW = 3_000; // fewer means that they were not counted
-    private static final int THREADS = 34; // at rest
+    private static final int FEW = 3_000; // a lower count means that class logging failed
+    private static final int THREADS = 34; // when idle
     private static final Duration PATIENCE = Duration.ofSeconds(150);
     private static final Duration PACE = Duration.ofMillis(500);
 
@@ -70,7 +70,7 @@ class FootprintIT {
     }
 
     @Test
-    void bothProgramsDoTheirWorkWithinTheirLimits() {
+    void bothComponentsWorkWithinTheirLimits() {
         progress.step("creating " + SERVICES + " Services");
         ManyServices services = ManyServices.create(lab, SERVICES);
         Cgroup controllerLimits = Cgroup.create(lab.run(), "controller", STARTING_MILLI_CPU, MEMORY);
@@ -104,10 +104,10 @@ class FootprintIT {
         }
     }
 
-    /** Each class costs some 7 KiB of memory and each thread 100 KiB, whatever it is for. */
+    /** Checks the class and thread counts. Each class costs about 7 KiB of memory, and each thread 100 KiB. */
     private void assertSmall(Program program, String name, int classes) {
         int loaded = loadedClasses(name);
-        // Those that write statuses and Events end when they have had nothing to do for ten seconds.
+        // The threads that write statuses and Events exit after ten idle seconds.
         Await.every(PACE, PATIENCE, () -> threads(program) <= THREADS);
         int threads = threads(program);
         progress.step("%s: %d classes, %d threads at rest".formatted(name, loaded, threads));
@@ -136,7 +136,10 @@ class FootprintIT {
         }
     }
 
-    /** For a Service: of the controller one status and one Event; of the speaker, if it announces it, one object, its status and one Event. */
+    /**
+     * Checks the requests per Service. The controller writes a status and an Event. The announcing speaker writes a
+     * ServiceL2Status, its status and an Event.
+     */
     private void assertAsksLittle(int share) {
         assertTrue(
                 Await.every(PACE, PATIENCE, () -> requests(Program.Kind.SPEAKER).count("create", "events") >= share),
@@ -153,7 +156,7 @@ class FootprintIT {
         return lab.apiServer().requestsOf(lab.user(kind));
     }
 
-    /** Fifty more Services, within the limits as they are. */
+    /** Checks that 50 more Services are assigned and announced under the current limits. */
     private void assertWorksOn(ManyServices services, AddressWatch watch, Program controller, Program speaker) {
         services.grow(SERVICES + MORE);
         assertTrue(watch.awaitCount(SERVICES + MORE, PATIENCE), () -> "further Services; " + state(controller));
@@ -164,7 +167,7 @@ class FootprintIT {
                 () -> "further Services announced; " + state(speaker));
     }
 
-    /** Until it holds, or cannot any more. */
+    /** Waits until the condition is true, or the process has exited or been OOM-killed. */
     private static void await(Program program, Cgroup limits, BooleanSupplier condition) {
         Await.every(
                 PACE,

@@ -8,24 +8,25 @@ import dev.metallbj.lab.process.LiveHeap;
 import org.junit.jupiter.api.Test;
 
 /**
- * What one more Service costs of the heap of each program, exactly: 10,000 of them have to fit into 100 MiB with everything else. The smaller size is
- * about that up to which Events are remembered; between the two every hash table doubles once, as on the way to any larger size.
+ * Measures the heap that each component retains per Service, because 10,000 Services must fit into 100 MiB. The smaller
+ * Service count is about the capacity of the Event cache. Between the two counts every hash table doubles once, as it
+ * does at any larger scale.
  */
 @NeedsLab
 class HeapPerServiceIT {
     private static final int FEW = 500;
     private static final int MANY = 1_100;
     /**
-     * Half of what it was before Services were kept in few objects, and more: with so few Services a buffer that one of the counts meets makes 300 bytes
-     * a Service. {@link RetainedHeap} measures exactly, and holds the limits.
+     * The limit includes a margin: with so few Services, one temporary buffer in a sample adds 300 bytes per Service.
+     * {@link RetainedHeap} measures precisely and enforces the exact limits.
      */
     private static final int CONTROLLER_BYTES = 1_600;
 
-    /** With its EndpointSlice. */
+    /** Includes the Service's EndpointSlice. */
     private static final int SPEAKER_BYTES = 2_100;
 
     @Test
-    void aServiceIsKeptInFewObjects() {
+    void heapPerServiceStaysBelowTheLimit() {
         Progress progress = new Progress(System.out);
         try (Lab lab = BenchLab.start(3, BenchLab.LARGE_POOL, progress);
                 HeapPerService heap = new HeapPerService(lab, progress)) {

@@ -29,7 +29,7 @@ class PerformancePageTest {
             Row.of("slow", Measure.of("p99", 2, "ms").below(1), Measure.of("lost", 1_300, "")));
 
     @Test
-    void aTableReplacesTheOldOneAndNothingElse() {
+    void updateReplacesOnlyTheMarkedTable() {
         String page = "before\n<!-- bench arp -->\nold\n<!-- end -->\nbetween\n<!-- held -->\n<!-- end -->\n";
 
         assertEquals("""
@@ -60,7 +60,7 @@ class PerformancePageTest {
     }
 
     @Test
-    void aPlaceMayAskForSomeColumns() {
+    void aMarkerCanSelectColumns() {
         String page = PerformancePage.update(
                 "<!-- bench arp | lost -->\n<!-- end -->\n", List.of(published("arp"), published("ndp")));
 
@@ -68,7 +68,7 @@ class PerformancePageTest {
     }
 
     @Test
-    void aPlaceForWhatNobodyMeasuredIsSaid() {
+    void rejectsAMarkerWithAnUnknownBenchmarkOrColumn() {
         var figures = List.of(published("arp"));
         var figure = assertThrows(
                 IllegalArgumentException.class,
@@ -81,7 +81,7 @@ class PerformancePageTest {
                 .startsWith("the page refers to the unknown column \"p50\" of the benchmark \"arp\""));
     }
 
-    /** With {@code -Ddocs.update=true} the tables are written anew from the numbers, without a measurement. */
+    /** With {@code -Ddocs.update=true}, regenerates the tables from the stored results without running a benchmark. */
     @Test
     void thePublishedPageShowsThePublishedNumbers() throws IOException {
         Path file = ProjectFiles.get("docs/reference/performance.md");
@@ -106,9 +106,9 @@ class PerformancePageTest {
         }
     }
 
-    /** The page says of some figures what holds, and not by how much. */
+    /** For some benchmarks, the page states only that they meet their targets, and gives no numbers. */
     @Test
-    void whatIsSaidToHoldWasHeld() throws IOException {
+    void benchmarksListedAsPassingMeetTheirTargets() throws IOException {
         String page = Files.readString(ProjectFiles.get("docs/reference/performance.md"));
         int begin = page.indexOf("<!-- held -->");
         List<String> names = Pattern.compile("(?m)^\\| `([a-z-]+)` \\|")
@@ -130,18 +130,18 @@ class PerformancePageTest {
     }
 
     @Test
-    void limitsThatAreNotHeldAreCounted() {
+    void countsMissedTargets() {
         assertEquals(1, result(0).missed());
         assertFalse(Measure.of("p99", 2, "ms").missed());
     }
 
     @Test
-    void theQuickOnesEndInFiveMinutes() {
+    void quickBenchmarksTakeAtMostFiveMinutes() {
         assertTrue(Bench.quickSeconds() <= 300, Bench.quickSeconds() + " s");
     }
 
     @Test
-    void timesAndRatesAreRelatedToPureWorkAndNothingElseIs() {
+    void onlyTimesAndRatesAreNormalizedByTheCalibration() {
         Surroundings slow = new Surroundings(0, 200);
         assertEquals(OptionalDouble.of(5), slow.ratio(Measure.of("start", 1, "s")));
         assertEquals(OptionalDouble.of(0.01), slow.ratio(Measure.of("p50", 2, "ms")));
@@ -151,12 +151,12 @@ class PerformancePageTest {
     }
 
     @Test
-    void pureWorkIsWhatItAlwaysWas() {
+    void theCalibrationLoopIsUnchanged() {
         assertEquals(PureWork.RESULT, PureWork.loop());
     }
 
     @Test
-    void theJsonHasWhatProgramsCompare(@TempDir Path folder) throws IOException {
+    void theJsonReportHasComparableResults(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("bench.json");
         JsonReport.write(file, MACHINE, Effort.QUICK, Instant.EPOCH, List.of(result(0.5)));
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class SamplesTest {
     @Test
-    void quantilesAreSamplesNotMeans() {
+    void quantilesAreNotInterpolated() {
         Samples samples = new Samples(IntStream.rangeClosed(1, 200)
                 .mapToObj(i -> Duration.ofMillis(201 - i))
                 .toList());
@@ -28,7 +28,7 @@ class SamplesTest {
     }
 
     @Test
-    void withoutSamplesThereIsNoFigure() {
+    void rejectsAnEmptySampleList() {
         assertThrows(IllegalArgumentException.class, () -> new Samples(List.of()));
     }
 }

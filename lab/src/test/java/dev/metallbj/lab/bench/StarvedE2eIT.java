@@ -21,26 +21,29 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A fiftieth of a CPU makes both programs slow. It must not make the kubelet end them, nor one speaker take another for dead. */
+/**
+ * Runs both components with a 20m CPU limit. They may be slow, but must pass their probes, and no speaker may declare
+ * another one dead.
+ */
 @NeedsLab
 @Tag("e2e")
 class StarvedE2eIT {
-    /** What {@link PureWork} takes on a core of which {@link #STARVED} thousandths are meant. */
+    /** The duration of {@link PureWork} on the reference core, for which the CPU limits here are chosen. */
     private static final double PURE_WORK_MILLIS = 35;
 
-    /** How many times as long this core takes; measured once, so that all shares are of the same core. */
+    /** How many times slower this core is than the reference core. It is measured once, so all limits scale equally. */
     private static final double SLOWNESS = Math.max(1, PureWork.millis() / PURE_WORK_MILLIS);
 
     private static final int STARVED = ofThisCore(20);
     private static final int ENOUGH = ofThisCore(200);
     private static final long MEMORY = 100L << 20;
 
-    /** The startup probe of the chart, 60 times 2 s: so long until the first sign of life. Until then there is no liveness probe. */
+    /** The chart's startup probe allows 60 attempts, 2 s apart. The liveness probe begins only after it succeeds. */
     private static final Duration STARTUP_LIMIT = Duration.ofMinutes(2);
 
     private static final Duration STARTUP_PERIOD = Duration.ofSeconds(2);
 
-    /** The liveness probe of the chart; {@link Program#isHealthy} has its timeout, 5 s. */
+    /** The period of the chart's liveness probe. {@link Program#isHealthy} applies its 5 s timeout. */
     private static final Duration PERIOD = Duration.ofSeconds(10);
 
     private static final int FAILURES_THAT_END = 3;
@@ -60,7 +63,7 @@ class StarvedE2eIT {
     }
 
     @Test
-    void whoStartsIsAliveBeforeTheKubeletGivesUp() {
+    void bothComponentsPassTheStartupProbe() {
         try (Lab lab = BenchLab.start(1, BenchLab.LARGE_POOL, progress)) {
             Program controller = lab.startController(List.of(), Map.of(), Optional.of(starved(lab, "controller")));
             Program speaker =
@@ -70,7 +73,7 @@ class StarvedE2eIT {
     }
 
     @Test
-    void speakersGoOnAndNobodyTakesOver() {
+    void throttledSpeakersCauseNoFailover() {
         try (ProbedCluster cluster = ProbedCluster.start(new ProbedCluster.Settings(0, ENOUGH), progress);
                 UdpProbe udp = cluster.probe();
                 AnswerProbe arp = AnswerProbe.start(cluster.lab().client(), ProbedCluster.IP, ARP_INTERVAL)) {
@@ -96,7 +99,7 @@ class StarvedE2eIT {
         }
     }
 
-    /** A thousandth of a core is time, not work: of a slower core it takes more of them to do the same. */
+    /** Scales a CPU limit to this machine, because a slower core needs more CPU time for the same work. */
     private static int ofThisCore(int milliCpu) {
         return (int) Math.round(milliCpu * SLOWNESS);
     }

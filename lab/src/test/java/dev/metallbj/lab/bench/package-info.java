@@ -1,3 +1,3 @@
-/** Tests of the benchmarks' own parts, and the footprint test, which uses them. */
+/** Tests the benchmark code, and uses it to check the components' resource usage. */
 @org.jspecify.annotations.NullMarked
 package dev.metallbj.lab.bench;

@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A watch that remembers which address each Service of a namespace ever had, and how long two had the same one. */
+/** Records every IP of the Services in a namespace, and how long any IP was assigned twice. Thread-safe. */
 final class AddressHistory implements ResourceEventHandler<Service>, AutoCloseable {
 
     private final SharedIndexInformer<Service> informer;
@@ -62,18 +62,18 @@ final class AddressHistory implements ResourceEventHandler<Service>, AutoCloseab
         duplicate = twice;
     }
 
-    /** The longest time, up to now, for which two Services had the same address. */
+    /** Returns the longest period so far in which two Services had the same IP. */
     synchronized Duration longestDuplicate() {
         note();
         return Duration.ofNanos(longest);
     }
 
-    /** Each address that the Service had, one after the other. */
+    /** Returns the IPs that a Service has had, oldest first. */
     synchronized List<List<String>> of(String name) {
         return List.copyOf(ever.getOrDefault(name, List.of()));
     }
 
-    /** How many Services have an address now. */
+    /** Returns the number of Services that currently have an IP. */
     synchronized long assigned() {
         return now.values().stream().filter(ips -> !ips.isEmpty()).count();
     }

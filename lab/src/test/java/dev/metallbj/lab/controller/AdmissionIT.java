@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The webhooks' decisions over what a real API server has stored, without certificates: the reviews come from here. */
+/** Tests webhook validation against objects in a real API server. The test sends the reviews itself, without TLS. */
 @Tag("api")
 class AdmissionIT {
 
@@ -48,9 +48,9 @@ class AdmissionIT {
         cluster.close();
     }
 
-    /** Two hundred and sixty are two pages of a list. */
+    /** The 260 pools fill more than one page of a list. */
     @Test
-    void whatWasStoredJustNowCounts() throws Exception {
+    void validationSeesEveryStoredPool() throws Exception {
         for (int i = 0; i < 260; i++) {
             cluster.pool("p" + i, "2001:db8:0:%x::/64".formatted(i));
         }
@@ -73,7 +73,7 @@ class AdmissionIT {
     }
 
     @Test
-    void advertisementsAreComparedWithTheOthers() throws Exception {
+    void warnsWhenAnotherAdvertisementOverridesTheInterfaces() throws Exception {
         cluster.server().manifests().applyText("""
                 apiVersion: metallb.io/v1beta1
                 kind: L2Advertisement

@@ -21,19 +21,14 @@ import java.util.Locale;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** What kubectl sends when it creates an object, and all of the answer: the client library drops warnings. Any thread. */
+/** Creates objects as kubectl does and returns the response with its warnings, which fabric8 drops. Thread-safe. */
 final class ApiRequests implements AutoCloseable {
 
     private final HttpClient http;
     private final String server;
     private final String token;
 
-    /**
-     * An answer.
-     *
-     * @param code of HTTP
-     * @param warnings their texts
-     */
+    /** An HTTP response of the API server, with the values of its Warning headers. */
     record Answer(int code, String body, List<String> warnings) {
 
         boolean accepted() {
@@ -61,12 +56,12 @@ final class ApiRequests implements AutoCloseable {
         return post(namespace, kind, yaml, "");
     }
 
-    /** As {@link #create}, but nothing is stored; the webhooks are called all the same. */
+    /** Sends a dry-run create request, which calls the webhooks but stores nothing. */
     Answer tryToCreate(String namespace, String kind, String yaml) throws IOException, InterruptedException {
         return post(namespace, kind, yaml, "&dryRun=All");
     }
 
-    /** In which a kind is stored. */
+    /** Returns the storage version of a kind. */
     static String version(String kind) {
         return kind.equals("BGPPeer") ? "v1beta2" : "v1beta1";
     }
@@ -97,7 +92,7 @@ final class ApiRequests implements AutoCloseable {
         http.close();
     }
 
-    /** A client that trusts the certificates of a PEM text, and nobody else. */
+    /** Returns a TLS context that trusts only the given PEM certificates. */
     static SSLContext trusting(byte[] pem) throws IOException, GeneralSecurityException {
         KeyStore trusted = KeyStore.getInstance("PKCS12");
         trusted.load(null, null);

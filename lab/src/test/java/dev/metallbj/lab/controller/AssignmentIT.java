@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The controller against a real API server: who gets which address, what is said about it, and what is left alone. */
+/** Tests IP assignment, its Events, and which Services the controller ignores, against a real API server. */
 @Tag("api")
 class AssignmentIT {
 
@@ -33,7 +33,7 @@ class AssignmentIT {
 
     private static int number;
 
-    /** The test before has left its controller with nothing in it. */
+    /** Whether the previous test left a running controller without Services or pools. */
     private static boolean kept;
 
     private boolean withOwnFlags;
@@ -66,7 +66,7 @@ class AssignmentIT {
             pools.forEach(cluster::deletePool);
             return;
         }
-        // Services are seen in their order: when something is said about this one, all others are gone.
+        // Watch events are ordered, so an Event on this Service shows that the controller has seen all deletions.
         cluster.create(shop, "last", annotated("loadBalancerIPs", "nonsense"));
         cluster.awaitEvent(shop, "last", "AllocationFailed");
         cluster.delete(shop, "last");
@@ -138,7 +138,7 @@ class AssignmentIT {
     }
 
     @Test
-    void anAddressThatIsInAStatusIsTakenIntoAccountBeforeAnyIsGiven() {
+    void existingIpsAreReservedBeforeNewOnesAreAssigned() {
         cluster.stopController();
         cluster.create(shop, "early");
         cluster.create(shop, "late");
@@ -151,14 +151,14 @@ class AssignmentIT {
     }
 
     @Test
-    void aFreedAddressGoesToTheServiceThatWaitsLongest() throws InterruptedException {
+    void aReleasedIpGoesToTheOldestPendingService() throws InterruptedException {
         for (int i = 0; i < 4; i++) {
             cluster.create(shop, "s" + i);
         }
         cluster.awaitIps(shop, "s3", "192.0.2.11");
         cluster.create(shop, "z-first");
         cluster.awaitEvent(shop, "z-first", "AllocationFailed", "no available IPs", "no IP left in the pool \"green\"");
-        Thread.sleep(1100); // Creation times have seconds.
+        Thread.sleep(1100); // Creation timestamps have a resolution of one second.
         cluster.create(shop, "a-second");
         cluster.awaitEvent(shop, "a-second", "AllocationFailed");
         cluster.awaitMetric("metallb_controller_services_pending{reason=\"exhausted\"}", 2);
@@ -176,7 +176,7 @@ class AssignmentIT {
     }
 
     @Test
-    void aDeletedPoolTakesItsAddressesAndItsSeriesAlong() {
+    void deletingAPoolRemovesItsIpsAndMetrics() {
         cluster.create(shop, "web");
         cluster.create(shop, "pinned", annotated("address-pool", "green"));
         cluster.awaitIps(shop, "pinned", "192.0.2.9");
@@ -185,7 +185,7 @@ class AssignmentIT {
 
         cluster.deletePool("green");
 
-        // During the grace period they keep what they have: the pool may come back.
+        // The Services keep their IPs during the grace period, because the pool may be recreated.
         assertTrue(Await.until(
                 Duration.ofSeconds(20), () -> cluster.ips(shop, "web").equals(List.of("198.51.100.0"))));
         assertEquals("blue", cluster.poolOf(shop, "web"));
@@ -200,7 +200,7 @@ class AssignmentIT {
     }
 
     @Test
-    void requestsThatCannotBeMetAreAnsweredAndHurtNobody() {
+    void unsatisfiableRequestsAreReportedAndDoNotAffectOtherServices() {
         cluster.pool("six", "2001:db8::/120");
         cluster.create(shop, "has", annotated("loadBalancerIPs", "192.0.2.8"));
         cluster.awaitIps(shop, "has", "192.0.2.8");
@@ -244,7 +244,7 @@ class AssignmentIT {
     }
 
     @Test
-    void withAClassOnlyServicesOfThatClassAreServed() {
+    void withAClassOnlyServicesOfThatClassGetIps() {
         cluster.stopController();
         withOwnFlags = true;
         cluster.runController("--lb-class=" + CLASS);
@@ -259,7 +259,7 @@ class AssignmentIT {
     }
 
     @Test
-    void aServiceThatIsNoLoadBalancerAnyMoreIsCleaned() {
+    void changingTheTypeToClusterIpReleasesTheIp() {
         cluster.create(shop, "web");
         cluster.awaitIps(shop, "web", "192.0.2.8");
 
@@ -272,7 +272,7 @@ class AssignmentIT {
     }
 
     @Test
-    void whatSomebodyChangesByHandIsPutRight() {
+    void manualChangesAreReverted() {
         cluster.create(shop, "web");
         cluster.awaitIps(shop, "web", "192.0.2.8");
 
@@ -292,7 +292,7 @@ class AssignmentIT {
     }
 
     @Test
-    void aServiceMadeAnewAtOnceUnderTheSameNameIsServed() {
+    void aServiceRecreatedImmediatelyGetsItsIp() {
         for (int round = 0; round < 20; round++) {
             Service first = cluster.create(shop, "web", annotated("loadBalancerIPs", "192.0.2.10"));
             if (round % 2 == 0) {
@@ -311,7 +311,7 @@ class AssignmentIT {
     }
 
     @Test
-    void poolsThatCannotBeUsedLeaveTheLastGoodOnesInForce() {
+    void invalidPoolsLeaveTheLastValidConfigurationInEffect() {
         cluster.create(shop, "web");
         cluster.awaitIps(shop, "web", "192.0.2.8");
 
@@ -341,7 +341,7 @@ class AssignmentIT {
     }
 
     @Test
-    void anotherWriterDoesNotStopUs() {
+    void concurrentEditsDoNotPreventAssignment() {
         List<String> names = List.of("a", "b", "c", "d");
         names.forEach(name -> cluster.create(shop, name));
         for (int i = 0; i < 30; i++) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** One more Service has its address in less than 100 ms, with none and with 1,300 present. */
+/** Tests that a new Service gets its IP within 100 ms, both in an empty cluster and with 1,300 Services. */
 @Alone
 @Tag("api")
 class AssignmentTimeIT {
@@ -47,7 +47,7 @@ class AssignmentTimeIT {
         cluster.runController();
         measure("with none present", "none");
         cluster.stopController();
-        // By several threads: this is not what is measured.
+        // This setup is not measured, so it runs in parallel.
         IntStream.range(0, PRESENT).parallel().forEach(i -> cluster.create("crowd", "s" + i));
 
         long begin = System.nanoTime();
@@ -86,7 +86,7 @@ class AssignmentTimeIT {
         System.out.printf(
                 "create to status %s: median %.1f ms, 90%% %.1f ms, worst %.1f ms of %d%n",
                 what, median, took[MEASURED * 9 / 10], took[MEASURED - 1], MEASURED);
-        // The worst of thirty on a machine that does other things says more about the machine.
+        // Assert on the median, because the maximum mostly reflects other load on the machine.
         assertTrue(median < LIMIT_MS, "median " + median + " ms");
     }
 
@@ -105,7 +105,7 @@ class AssignmentTimeIT {
 
         @Override
         public void onClose(WatcherException cause) {
-            // The waiting test fails by itself.
+            // If the watch closes, the test times out.
         }
     }
 }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What the API server lets through and nobody meant: it takes effect, or a message says what is wrong; and nothing else stops working. */
+/** Tests unusual input that the API server accepts. It must take effect or be reported, and block nothing else. */
 @Tag("api")
 class BadInputIT {
 
@@ -52,9 +52,9 @@ class BadInputIT {
         cluster.awaitMetric("metallb_allocator_addresses_total{pool=\"green\"}", 8);
     }
 
-    /** Whatever a test did: somebody else is served. */
+    /** Checks after each test that an unrelated Service still gets an IP. */
     @AfterEach
-    void nothingElseStopsWorking() {
+    void assertOtherServicesStillGetIps() {
         cluster.create(shop, "bystander", annotated("address-pool", "green"));
         await("a bystander is served", () -> cluster.ips(shop, "bystander").size() == 1);
         cluster.client().services().inNamespace(shop).delete();
@@ -66,7 +66,7 @@ class BadInputIT {
     }
 
     @Test
-    void fiveThousandEntriesTakeEffectInAMoment() {
+    void aPoolWith5000EntriesTakesEffectQuickly() {
         String[] entries = new String[ENTRIES];
         for (int i = 0; i < ENTRIES; i++) {
             entries[i] = "2001:db8:" + Integer.toHexString(i + 1) + "::/127";
@@ -81,7 +81,7 @@ class BadInputIT {
 
         System.out.printf("%d entries: first address after %d ms%n", ENTRIES, took);
         assertTrue(took < 5000, took + " ms");
-        // A change of one entry at the end.
+        // Change only the last entry.
         entries[ENTRIES - 1] = "2001:db8:ffff::/128";
         cluster.pool("long", entries);
         await("counted anew", () -> cluster.row("ipaddresspools", "long").endsWith("1,9998,0,0,1,9998]"));
@@ -89,7 +89,7 @@ class BadInputIT {
     }
 
     @Test
-    void poolsThatDifferOnlyInBlanksAreOneTooMany() {
+    void poolsThatDifferOnlyInWhitespaceOverlap() {
         cluster.pool("first", "198.51.100.1-198.51.100.5");
         cluster.awaitMetric("metallb_allocator_addresses_total{pool=\"first\"}", 5);
         cluster.pool("second", " 198.51.100.1  -  198.51.100.5 ");
@@ -121,7 +121,7 @@ class BadInputIT {
     }
 
     @Test
-    void unicodeAndTheLongestNames() {
+    void handlesUnicodeAndMaximumLengthNames() {
         String longest = "n".repeat(63);
         String namespace = cluster.namespace("n".repeat(63 - shop.length()) + shop);
         cluster.create(

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a controller writes about many Services, counted by the API server: as little as possible. The times are a matter of {@code make bench
- * ONLY=assignment,edits}.
+ * Tests that the controller makes the minimum number of writes for many Services, as counted by the API server.
+ * {@code make bench ONLY=assignment,edits} measures the duration.
  */
 @Tag("api")
 class BulkAssignmentIT {
@@ -57,9 +57,9 @@ class BulkAssignmentIT {
         cluster.close();
     }
 
-    /** One story, because its beginning is the long part. */
+    /** The scenarios share one test, because creating the Services takes most of the time. */
     @Test
-    void everyServiceIsWrittenOnceAndOnlyWhatChangesAgain() {
+    void eachServiceIsWrittenOnceAndAgainOnlyIfItsIpChanges() {
         cluster.pool("green", "192.0.2.0/27", "198.51.100.0/24", "203.0.113.0/26");
         RequestCounts before = cluster.server().requests();
 
@@ -92,7 +92,10 @@ class BulkAssignmentIT {
         assertTrue(Collections.max(eventsPerService().keySet()) <= 3, () -> "Events: " + eventsPerService());
     }
 
-    /** A Service that asks for an address: when it has it, everything before has been decided. Costs one write and one Event. */
+    /**
+     * Creates a marker Service and waits for its IP, which shows that all earlier changes are processed. This adds one
+     * status write and one Event.
+     */
     private void aMarkerInForce(String address) {
         String name = "marker" + markers++;
         cluster.create(CROWD, name, annotated("loadBalancerIPs", address));
@@ -133,7 +136,7 @@ class BulkAssignmentIT {
                 .toList();
     }
 
-    /** How many Services have so many Events; one that was counted up counts as often. */
+    /** Maps a number of Events to the number of Services that have it. A repeated Event counts once per repetition. */
     private Map<Integer, Long> eventsPerService() {
         Map<String, Integer> byService = ourEvents().stream()
                 .collect(Collectors.toMap(event -> event.getInvolvedObject().getName(), Event::getCount, Integer::sum));

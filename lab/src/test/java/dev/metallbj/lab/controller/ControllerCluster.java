@@ -41,13 +41,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** A real API server and a controller inside this JVM, with what the tests of the controller ask and do. */
+/** A real API server with a controller in this JVM, and helpers to create and inspect pools and Services. */
 final class ControllerCluster implements AutoCloseable {
 
     static final String SYSTEM = "metallb-system";
     static final Duration LIMIT = Duration.ofSeconds(10);
 
-    /** Times of leader election with which a test need not wait long. */
+    /** Short leader election timings, so that tests need not wait long. */
     static final String[] SHORT_LEASE = {
         "--lease-duration=3s", "--lease-renew-deadline=2s", "--lease-retry-period=500ms"
     };
@@ -67,7 +67,7 @@ final class ControllerCluster implements AutoCloseable {
         server.manifests().createNamespace(SYSTEM);
     }
 
-    /** With the custom resources and namespaces, without pools, without a controller. */
+    /** Returns a cluster with the CRDs and the system namespace, but without pools or a controller. */
     static ControllerCluster start() {
         SharedApiServer shared = SharedApiServer.onLoopback();
         return new ControllerCluster(shared.server(), shared::close);
@@ -88,17 +88,17 @@ final class ControllerCluster implements AutoCloseable {
         return server.client();
     }
 
-    /** Sets all long delays of the controllers that are started from now on. */
+    /** Sets all long delays to this value for controllers that start after this call. */
     void shortenTimers(Duration delay) {
         timers = new ControllerTimers(delay, delay, delay);
     }
 
-    /** Starts a controller, without webhooks unless the flags ask for them, and waits for nothing. */
+    /** Starts a controller without waiting for it. Webhooks are disabled unless the flags enable them. */
     Controller startController(String... flags) {
         return startControllerThrough(server.url(), flags);
     }
 
-    /** The same, by another way to the API server. */
+    /** Like {@link #startController}, but connects through the given URL, such as that of a relay. */
     Controller startControllerThrough(String url, String... flags) {
         Controller started = startReplica("test", url, flags);
         controller = Optional.of(started);
@@ -106,10 +106,10 @@ final class ControllerCluster implements AutoCloseable {
     }
 
     /**
-     * Starts one more controller, which the caller closes, and waits for nothing.
+     * Starts an additional controller without waiting for it. The caller closes it.
      *
      * @param pod its identity in the Lease
-     * @param url by which it reaches the API server
+     * @param url the URL at which it reaches the API server
      */
     Controller startReplica(String pod, String url, String... flags) {
         Config config = Config.fromKubeconfig(server.kubeconfig().toFile());
@@ -136,13 +136,13 @@ final class ControllerCluster implements AutoCloseable {
         }
     }
 
-    /** The Lease that says who leads; empty when there is none. */
+    /** Returns the leader election Lease, if it exists. */
     Optional<Lease> lease() {
         return Optional.ofNullable(
                 client().leases().inNamespace(SYSTEM).withName(LEASE).get());
     }
 
-    /** Who holds the Lease; empty when nobody does. */
+    /** Returns the holder of the Lease, or an empty string if there is none. */
     String leader() {
         return lease().map(Lease::getSpec)
                 .flatMap(spec -> Optional.ofNullable(spec.getHolderIdentity()))
@@ -153,7 +153,7 @@ final class ControllerCluster implements AutoCloseable {
         await(pod + " leads", () -> leader().equals(pod));
     }
 
-    /** Starts a controller and waits until it is ready and leads. */
+    /** Starts a controller and waits until it is ready and the leader. */
     void runController(String... flags) {
         awaitLeading(startController(flags));
     }
@@ -167,7 +167,7 @@ final class ControllerCluster implements AutoCloseable {
         controller = Optional.empty();
     }
 
-    /** Makes or changes a pool. */
+    /** Creates or updates a pool. */
     void pool(String name, String... addresses) {
         server.manifests().applyText("""
                         apiVersion: metallb.io/v1beta1
@@ -184,13 +184,13 @@ final class ControllerCluster implements AutoCloseable {
                 .delete();
     }
 
-    /** Makes a namespace of its own for a test, so that tests share an API server and not their Services. */
+    /** Creates a namespace and returns its name. Tests that share an API server each use their own namespace. */
     String namespace(String name) {
         server.manifests().createNamespace(name);
         return name;
     }
 
-    /** Ends a namespace that is being deleted; there is no namespace controller here that would. */
+    /** Completes the deletion of a namespace, because no namespace controller runs here. */
     void finalizeNamespace(String name) {
         client().resource(new NamespaceBuilder(requireNonNull(
                                 client().namespaces().withName(name).get()))
@@ -223,14 +223,14 @@ final class ControllerCluster implements AutoCloseable {
         return create(namespace, name, service -> service);
     }
 
-    /** An annotation with the new prefix. */
+    /** Adds an annotation with the prefix {@code metallb.io/}. */
     static UnaryOperator<ServiceBuilder> annotated(String key, String value) {
         return service -> service.editMetadata()
                 .addToAnnotations("metallb.io/" + key, value)
                 .endMetadata();
     }
 
-    /** A change of the spec. */
+    /** Applies a change to the Service's spec. */
     static UnaryOperator<ServiceBuilder> spec(
             UnaryOperator<ServiceFluent<ServiceBuilder>.SpecNested<ServiceBuilder>> change) {
         return service -> change.apply(service.editSpec()).endSpec();
@@ -241,7 +241,7 @@ final class ControllerCluster implements AutoCloseable {
                 client().services().inNamespace(namespace).withName(name).get(), namespace + "/" + name);
     }
 
-    /** Makes it one of type ClusterIP, as the API server asks for. */
+    /** Changes a Service's type to ClusterIP, and clears the fields that the API server rejects for that type. */
     void becomeClusterIp(String namespace, String name) {
         client().services()
                 .inNamespace(namespace)
@@ -255,7 +255,7 @@ final class ControllerCluster implements AutoCloseable {
                         .build());
     }
 
-    /** Whether its first address has the {@code ipMode} that the API server adds. */
+    /** Returns whether the Service's first IP has the API server's default {@code ipMode}. */
     boolean hasUsualIpMode(String namespace, String name) {
         var ingress = get(namespace, name).getStatus().getLoadBalancer().getIngress();
         return Objects.requireNonNullElse(ingress.getFirst().getIpMode(), "").equals(server.usualIpMode());
@@ -265,7 +265,7 @@ final class ControllerCluster implements AutoCloseable {
         client().services().inNamespace(namespace).withName(name).delete();
     }
 
-    /** Writes addresses into the status, as somebody might by hand; none = removes them. */
+    /** Writes IPs to the status, as a user might. Without IPs, clears the list. */
     void setIps(String namespace, String name, String... ips) {
         String ingress =
                 List.of(ips).stream().map(ip -> "{\"ip\": \"" + ip + "\"}").collect(Collectors.joining(","));
@@ -313,7 +313,7 @@ final class ControllerCluster implements AutoCloseable {
         return ServiceAddresses.of(get(namespace, name));
     }
 
-    /** The pool that the annotation names; empty without one. */
+    /** Returns the pool in the Service's annotation, or an empty string. */
     String poolOf(String namespace, String name) {
         return Objects.requireNonNullElse(get(namespace, name).getMetadata().getAnnotations(), Map.<String, String>of())
                 .getOrDefault(POOL, "");
@@ -326,7 +326,7 @@ final class ControllerCluster implements AutoCloseable {
         }
     }
 
-    /** Our Events on a Service, oldest first: {@code type reason: message xCount}. The API server has some of its own. */
+    /** Returns the controller's Events on a Service, oldest first, as {@code type reason: message xCount}. */
     List<String> events(String namespace, String name) {
         return client().v1().events().inNamespace(namespace).list().getItems().stream()
                 .filter(event -> event.getInvolvedObject().getName().equals(name))
@@ -336,7 +336,7 @@ final class ControllerCluster implements AutoCloseable {
                 .toList();
     }
 
-    /** Waits for an Event on a Service whose text contains all of these. */
+    /** Waits for an Event on a Service whose text contains all the given parts. */
     void awaitEvent(String namespace, String name, String... parts) {
         await(
                 "an event with " + List.of(parts) + " on " + namespace + "/" + name + ", but "
@@ -349,12 +349,12 @@ final class ControllerCluster implements AutoCloseable {
         return event.getType() + " " + event.getReason() + ": " + event.getMessage() + " x" + event.getCount();
     }
 
-    /** A value that the controller exposes; empty when there is no such series. */
+    /** Returns the value of a series of the current controller, if the series exists. */
     Optional<Long> metric(String series) {
         return metric(controller.orElseThrow(), series);
     }
 
-    /** A value that a controller exposes; empty when there is no such series. */
+    /** Returns the value of a series of the given controller, if the series exists. */
     static Optional<Long> metric(Controller of, String series) {
         URI uri = URI.create("http://127.0.0.1:" + of.metricsPort() + "/metrics");
         try (HttpClient http = HttpClient.newHttpClient()) {
@@ -376,10 +376,10 @@ final class ControllerCluster implements AutoCloseable {
         await(series + " " + value, () -> metric(series).equals(Optional.of(value)));
     }
 
-    /** What {@code kubectl get -o wide} shows of an object of ours: the cells of its row as JSON; empty when there is no such row. */
+    /** Returns an object's row in {@code kubectl get -o wide} as a JSON array, or an empty string if it has none. */
     String row(String plural, String name) {
         try {
-            // For a moment after its definition a kind is served, but answers 429.
+            // Shortly after its CRD is created, a kind is served but responds with 429.
             for (JsonNode row : new ObjectMapper().readTree(table(plural)).path("rows")) {
                 if (row.at("/cells/0").asText().equals(name)) {
                     return row.get("cells").toString();
@@ -407,7 +407,7 @@ final class ControllerCluster implements AutoCloseable {
         }
     }
 
-    /** Every Service's resource version: equal before and after = nothing was written. */
+    /** Returns the resourceVersion of every Service. Equal results show that nothing was written in between. */
     Map<String, String> resourceVersions() {
         return client().services().inAnyNamespace().list().getItems().stream()
                 .collect(Collectors.toMap(
@@ -422,7 +422,7 @@ final class ControllerCluster implements AutoCloseable {
         releaseServer.run();
     }
 
-    /** A TCP port that nobody listens on. */
+    /** Returns an unused TCP port. */
     static int freePort() {
         try (java.net.ServerSocket socket = new java.net.ServerSocket(0)) {
             return socket.getLocalPort();

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A controller in a JVM of its own, from the classes of this one. */
+/** Runs a controller in a separate JVM. */
 final class ControllerProcess implements AutoCloseable {
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
 
@@ -26,7 +26,7 @@ final class ControllerProcess implements AutoCloseable {
         this.log = log;
     }
 
-    /** @param log takes what it prints */
+    /** Starts a controller from this JVM's class path, and redirects its output to {@code log}. */
     static ControllerProcess start(Path kubeconfig, Path log, String... flags) throws IOException {
         return start(System.getProperty("java.class.path"), kubeconfig, log, flags);
     }
@@ -50,8 +50,8 @@ final class ControllerProcess implements AutoCloseable {
     }
 
     /**
-     * Waits until it leads or stands by. Its classes come from jars and other tests run beside it, so a start takes many times what anything does
-     * that is measured afterwards.
+     * Waits until the controller is the leader or a standby. Startup takes much longer than the steps that tests
+     * measure, because the classes load from jars while other tests run.
      */
     void awaitStart() {
         boolean started = Await.until(START_LIMIT, () -> {
@@ -65,7 +65,7 @@ final class ControllerProcess implements AutoCloseable {
         return process;
     }
 
-    /** Lets it hang until {@link #resume}. */
+    /** Suspends the process until {@link #resume}. */
     void pause() {
         signal(Signal.STOP);
     }
@@ -78,7 +78,7 @@ final class ControllerProcess implements AutoCloseable {
         ProcessId.of(process.pid()).orElseThrow().signal(signal);
     }
 
-    /** What it has printed. */
+    /** Returns the output so far. */
     String log() {
         try {
             return Files.readString(log);
@@ -87,7 +87,7 @@ final class ControllerProcess implements AutoCloseable {
         }
     }
 
-    /** Ends it at once. */
+    /** Kills the process. */
     @Override
     public void close() {
         process.destroyForcibly();

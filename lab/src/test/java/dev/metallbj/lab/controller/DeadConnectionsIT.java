@@ -25,13 +25,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * All connections to the API server die, and nobody is told: its node has lost power and another one serves, or a firewall has forgotten them. The client
- * by itself would hear nothing for five to ten minutes.
+ * Tests recovery when all connections to the API server die silently, for example because its node lost power or a
+ * firewall dropped its state. The client library alone would not notice for five to ten minutes.
  */
 @Tag("api")
 class DeadConnectionsIT {
 
-    /** Without news; more than the API server's own minute in earnest. */
+    /** The idle timeout of a watch. In production it exceeds the API server's one-minute bookmark interval. */
     private static final Duration SILENCE = Duration.ofSeconds(3);
 
     private static final ApiTimeouts TIMEOUTS =
@@ -52,7 +52,7 @@ class DeadConnectionsIT {
     }
 
     @Test
-    void aSilentWatchIsBegunAnewWhereItWas() throws IOException, InterruptedException {
+    void anIdleWatchResumesFromItsLastResourceVersion() throws IOException, InterruptedException {
         try (HoldingRelay wire = new HoldingRelay(cluster.server().url());
                 KubernetesClient client = connect(wire);
                 Informers informers = new Informers(client)) {
@@ -86,12 +86,12 @@ class DeadConnectionsIT {
             wire.die();
             cluster.client().resource(plain("unseen")).create();
 
-            // The connection of the list lies idle, and the new watch takes it, in vain.
+            // The first retry reuses the list's idle connection, which is also dead.
             assertTrue(Await.until(
                     SILENCE.multipliedBy(2).plus(ControllerCluster.LIMIT),
                     () -> services.get("shop/unseen").isPresent()));
             assertEquals(1, pages.get(), "listed once");
-            // It hears enough now, and is left alone.
+            // A watch that receives events is not restarted.
             int before = watches.get();
             for (long end = System.nanoTime() + SILENCE.multipliedBy(2).toNanos(); System.nanoTime() < end; ) {
                 cluster.client()
@@ -104,8 +104,8 @@ class DeadConnectionsIT {
             assertEquals(before, watches.get());
             assertEquals(1, comparisons.get(), "the store might have been replaced meanwhile");
 
-            // As a load balancer ends idle connections. On a busy machine it may take so long to come back that the
-            // store is asked.
+            // Close the connections, as a load balancer does when they are idle. On a busy machine, the reconnect can
+            // be slow enough to trigger a resourceVersion check, so allow several attempts.
             int attempts = 0;
             int asked;
             do {
@@ -123,9 +123,9 @@ class DeadConnectionsIT {
         }
     }
 
-    /** The requests about its Lease tell a controller sooner. */
+    /** A controller detects dead connections sooner, because its Lease renewals time out. */
     @Test
-    void aControllerGoesOnWithinSeconds() throws IOException {
+    void theControllerRecoversWithinSeconds() throws IOException {
         try (HoldingRelay wire = new HoldingRelay(cluster.server().url())) {
             Controller controller = cluster.startControllerThrough(wire.url(), ControllerCluster.SHORT_LEASE);
             ControllerCluster.awaitLeading(controller);

@@ -23,13 +23,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Services are edited, deleted and made anew by others while the controller runs, against a real API server: each ends where it would have been
- * without that, nobody else loses an address, and no event tells of a failure that was none.
+ * Tests Services that are edited, deleted or recreated while the controller runs. Each must reach its correct state,
+ * other Services must keep their IPs, and no Event may report a false failure.
  */
 @Tag("api")
 class EditedUnderneathIT {
 
-    /** A Service made anew at once has its address again within this. */
+    /** The time within which a recreated Service must get its IP. */
     private static final Duration AT_ONCE = Duration.ofSeconds(1);
 
     private static final String ANNOTATION = "metallb.io/ip-allocated-from-pool";
@@ -60,7 +60,7 @@ class EditedUnderneathIT {
     }
 
     @Test
-    void aStatusWithTheAddressOfAnotherServiceIsTakenBack() {
+    void aStatusWithAnotherServicesIpIsReverted() {
         cluster.create(shop, "a");
         cluster.awaitIps(shop, "a", "192.0.2.8");
         cluster.create(shop, "b");
@@ -75,7 +75,7 @@ class EditedUnderneathIT {
     }
 
     @Test
-    void aStatusThatCannotBeRightIsPutRight() {
+    void anInvalidStatusIsCorrected() {
         cluster.create(shop, "web");
         cluster.awaitIps(shop, "web", "192.0.2.8");
         for (String ingress : List.of(
@@ -98,7 +98,7 @@ class EditedUnderneathIT {
     }
 
     @Test
-    void anAnnotationThatIsRemovedOrChangedComesBack() {
+    void aRemovedOrChangedPoolAnnotationIsRestored() {
         cluster.pool("blue", "198.51.100.8/30");
         cluster.create(shop, "web", annotated("address-pool", "green"));
         cluster.awaitIps(shop, "web", "192.0.2.8");
@@ -116,7 +116,7 @@ class EditedUnderneathIT {
     }
 
     @Test
-    void aServiceMadeAnewAtOnceAsAnotherOneIsTakenForThatOne() {
+    void aServiceRecreatedWithAnotherSpecIsTreatedAsNew() {
         List<UnaryOperator<ServiceBuilder>> shapes = List.of(
                 service -> service,
                 spec(s -> s.withType("ClusterIP").withAllocateLoadBalancerNodePorts(null)),
@@ -137,7 +137,7 @@ class EditedUnderneathIT {
                 List.of(),
                 List.of("192.0.2.15"));
         cluster.create(shop, "web");
-        // Each after each other one would be 42; a walk that meets every change of kind is enough.
+        // There are 42 ordered pairs of specs. A sequence that covers every kind of change is enough.
         for (int shape : List.of(1, 0, 2, 0, 3, 4, 5, 4, 0, 6, 3, 2, 4, 1, 6, 5, 0)) {
             cluster.delete(shop, "web");
             cluster.create(shop, "web", shapes.get(shape));
@@ -153,7 +153,7 @@ class EditedUnderneathIT {
     }
 
     @Test
-    void aRequestedAddressMovesAtOnceToAServiceOfAnotherName() {
+    void aRequestedIpMovesImmediatelyToAReplacementService() {
         cluster.create(shop, "r0", annotated("loadBalancerIPs", "192.0.2.10"));
         cluster.awaitIps(shop, "r0", "192.0.2.10");
         List<Long> took = new ArrayList<>();
@@ -168,7 +168,7 @@ class EditedUnderneathIT {
     }
 
     @Test
-    void aSharedAddressMovesAtOnceToo() {
+    void aSharedIpMovesImmediatelyToAReplacementService() {
         cluster.create(shop, "stays", shared(443));
         cluster.create(shop, "s0", shared(80));
         cluster.awaitIps(shop, "s0", "192.0.2.10");
@@ -185,7 +185,7 @@ class EditedUnderneathIT {
     }
 
     @Test
-    void anAddressIsHeldUntilTheServiceIsGone() {
+    void aTerminatingServiceKeepsItsIp() {
         cluster.create(
                 shop,
                 "held",
@@ -197,7 +197,7 @@ class EditedUnderneathIT {
         cluster.delete(shop, "held");
         cluster.create(shop, "waits", annotated("loadBalancerIPs", "192.0.2.10"));
         cluster.awaitEvent(shop, "waits", "AllocationFailed", "also in use by " + shop + "/held");
-        // It is still a Service of ours, and its status is still kept right.
+        // The controller still maintains the status of a terminating Service.
         setStatus("held");
         cluster.awaitIps(shop, "held", "192.0.2.10");
         assertEquals(List.of(), cluster.ips(shop, "waits"));
@@ -208,7 +208,7 @@ class EditedUnderneathIT {
     }
 
     @Test
-    void aNamespaceThatIsBeingDeletedStopsNothing() throws InterruptedException {
+    void aTerminatingNamespaceDoesNotBlockAssignment() throws InterruptedException {
         cluster.create(
                 shop,
                 "inside",
@@ -230,7 +230,7 @@ class EditedUnderneathIT {
                                 .getMetadata()
                                 .getDeletionTimestamp()
                         != null);
-        setStatus("inside"); // No event can be written in there any more, but a status can.
+        setStatus("inside"); // A terminating namespace rejects new Events, but accepts status writes.
         cluster.create(other, "web");
 
         cluster.awaitIps(shop, "inside", "192.0.2.8");
@@ -238,7 +238,7 @@ class EditedUnderneathIT {
         String version = version("inside") + version("pending");
         Thread.sleep(500);
         assertEquals(version, version("inside") + version("pending"), "written again and again");
-        cluster.awaitEvent(other, "web", "IPAllocated"); // The refused events of the other namespace hold up nobody.
+        cluster.awaitEvent(other, "web", "IPAllocated"); // The rejected Events do not delay this one.
 
         merge("inside", "{\"metadata\": {\"finalizers\": null}}");
         cluster.client().services().inNamespace(shop).delete();
@@ -253,7 +253,7 @@ class EditedUnderneathIT {
                 && cluster.poolOf(shop, name).equals("green");
     }
 
-    /** With hostnames, which the addresses alone would not show. */
+    /** Returns the ingress entries of the Service "web", including hostnames. */
     private String status() {
         return cluster.get(shop, "web").getStatus().getLoadBalancer().getIngress().stream()
                 .map(entry -> entry.getIp() == null ? entry.getHostname() : entry.getIp())
@@ -269,14 +269,14 @@ class EditedUnderneathIT {
         });
     }
 
-    /** Returns the milliseconds that it took. */
+    /** Waits for the IPs and returns the elapsed milliseconds. */
     private long awaitAtOnce(String name, String... ips) {
         long begin = System.nanoTime();
         cluster.awaitIps(shop, name, ips);
         return (System.nanoTime() - begin) / 1_000_000;
     }
 
-    /** The worst on a machine that does other things says more about the machine. */
+    /** Asserts on the median, because the maximum mostly reflects other load on the machine. */
     private static void assertAtOnce(List<Long> took) {
         List<Long> sorted = took.stream().sorted().toList();
         long median = sorted.get(sorted.size() / 2);

@@ -22,7 +22,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** The part of a controller that looks for others, in a term that lasts. It looks often, so that a test need not wait a minute. */
+/**
+ * Runs only the check for conflicting controllers, in a long leadership term. It polls every 100 ms, so that tests need
+ * not wait a minute.
+ */
 final class Gate implements AutoCloseable {
     private static final Duration PACE = Duration.ofMillis(100);
 
@@ -34,7 +37,7 @@ final class Gate implements AutoCloseable {
     });
     private final List<String> told = new CopyOnWriteArrayList<>();
 
-    /** @param user whose rights it has; empty = the administrator's */
+    /** @param user the user to impersonate, or empty for the administrator */
     Gate(ApiServer server, Optional<String> user) {
         Config config = Config.fromKubeconfig(server.kubeconfig().toFile());
         user.ifPresent(config::setImpersonateUsername);
@@ -64,7 +67,7 @@ final class Gate implements AutoCloseable {
                 .begun(term, Optional.empty());
     }
 
-    /** What whoever decides was told so far. */
+    /** Returns the notifications that the leadership listener has received so far. */
     List<String> told() {
         return List.copyOf(told);
     }

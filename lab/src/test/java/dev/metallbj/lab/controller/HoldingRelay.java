@@ -13,10 +13,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Stands between a controller and the API server, and can hold what the controller sends while it goes on hearing what the server says: as a network
- * does that delays one direction. What was held arrives when it goes on, also over connections that the controller has given up meanwhile. It can
- * also be cut, so that a test goes on talking to the server and the controller does not; or let its connections die, as a server that loses power
- * does, and a firewall that forgets them.
+ * A TCP relay between a controller and the API server that simulates network faults. Thread-safe.
+ *
+ * <p>{@link #hold} delays the controller's requests while responses still arrive. Held data is delivered later, even on
+ * connections that the controller has abandoned. {@link #cut} disconnects the controller while the test can still reach
+ * the server. {@link #die} drops traffic silently, as after a power loss or a firewall timeout.
  */
 final class HoldingRelay implements AutoCloseable {
 
@@ -37,7 +38,7 @@ final class HoldingRelay implements AutoCloseable {
         start(this::accept);
     }
 
-    /** The URL of the API server through this relay. */
+    /** Returns the URL that reaches the API server through this relay. */
     String url() {
         return "https://127.0.0.1:" + listener.getLocalPort();
     }
@@ -47,18 +48,18 @@ final class HoldingRelay implements AutoCloseable {
         return sockets.size() / 2;
     }
 
-    /** From now on nothing that the controller sends arrives. */
+    /** Holds back everything that the controller sends from now on. */
     synchronized void hold() {
         holding = true;
     }
 
-    /** What was held arrives now. */
+    /** Delivers the held data and resumes forwarding. */
     synchronized void goOn() {
         holding = false;
         notifyAll();
     }
 
-    /** Ends all connections, and each new one at once. */
+    /** Closes all connections, and closes new ones immediately. */
     void cut() throws IOException {
         cut = true;
         for (Socket socket : sockets) {
@@ -67,12 +68,12 @@ final class HoldingRelay implements AutoCloseable {
         sockets.clear();
     }
 
-    /** New connections are taken again. */
+    /** Accepts new connections again. */
     void mend() {
         cut = false;
     }
 
-    /** Connections that are open now carry nothing any more, and nobody is told; new ones are served. */
+    /** Silently stops forwarding on all open connections. New connections still work. */
     void die() {
         deaths.incrementAndGet();
     }
@@ -95,7 +96,7 @@ final class HoldingRelay implements AutoCloseable {
         }
     }
 
-    /** @param born the deaths before the connection was made */
+    /** Blocks until the relay closes if the connection belongs to an earlier generation. */
     private void staySilent(int born) throws InterruptedException {
         if (deaths.get() != born) {
             closed.await();
@@ -123,7 +124,7 @@ final class HoldingRelay implements AutoCloseable {
                 start(() -> pump(near, far, true, born));
                 start(() -> pump(far, near, false, born));
             } catch (IOException closed) {
-                // Of this relay, or the API server is away.
+                // The relay was closed, or the API server is down.
             }
         }
     }
@@ -150,7 +151,7 @@ final class HoldingRelay implements AutoCloseable {
             }
             staySilent(born);
         } catch (IOException ended) {
-            // One of the two has closed the connection.
+            // One side closed the connection.
         } catch (InterruptedException unexpected) {
             Thread.currentThread().interrupt();
         }
@@ -170,7 +171,7 @@ final class HoldingRelay implements AutoCloseable {
                 socket.close();
             }
         } catch (IOException closed) {
-            // As good.
+            // A failure to close does not affect the test.
         }
     }
 }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where the addresses of Services are at home, on a real API server. The test plays kubelets and speakers: Nodes, Pods and what speakers say. */
+/** Tests how the controller chooses home nodes. The test writes the objects of the kubelets and the speakers. */
 @Tag("api")
 class HomesIT {
     private static final String HOME = "metallb.io/home";
@@ -79,7 +79,7 @@ class HomesIT {
     }
 
     @Test
-    void aHomeComesWithTheAddressAndGoesWithIt() {
+    void theHomeNodeIsSetAndRemovedWithTheIp() {
         List<String> names = create(6);
         assertEquals(Map.of("a", 2, "b", 2, "c", 2), share(names));
         Service web = cluster.get(shop, names.getFirst());
@@ -92,7 +92,7 @@ class HomesIT {
     }
 
     @Test
-    void whoSharesAnAddressSharesTheHome() {
+    void servicesThatShareAnIpShareTheHomeNode() {
         create(4);
         cluster.create(
                 shop, "first", service -> annotated("allow-shared-ip", "key").apply(service));
@@ -136,7 +136,7 @@ class HomesIT {
     }
 
     @Test
-    void oneCommandSpreadsWhatIsOnOneNode() throws Exception {
+    void theDocumentedCommandRebalancesHomeNodes() throws Exception {
         List<String> names = create(9);
         cluster.create(shop, "inner", spec(one -> one.withType("ClusterIP").withAllocateLoadBalancerNodePorts(null)));
         for (String name : names) {
@@ -148,7 +148,7 @@ class HomesIT {
         assertTrue(run(documented("get services")).contains(home(names.getFirst())));
 
         String spread = documented("annotate services");
-        // As the page says for older versions.
+        // The documentation gives this variant for older Kubernetes versions.
         run(
                 cluster.server().minorVersion() < 31
                         ? spread.replace(
@@ -159,9 +159,9 @@ class HomesIT {
         assertEquals("", home("inner"));
     }
 
-    /** The controller is not there while homes are asked for, and what speakers say has been said before it leads. */
+    /** The home nodes are cleared and the speakers report while the controller is down. */
     @Test
-    void speakersAreHeardAfterARestart() throws Exception {
+    void speakerReportsAreProcessedAfterARestart() throws Exception {
         List<String> names = create(6);
         Map<String, String> before = new TreeMap<>();
         names.forEach(name -> before.put(name, home(name)));
@@ -176,7 +176,7 @@ class HomesIT {
             annotate(names.get(i), "");
             cluster.removeCondition(shop, names.get(i), "metallb.io/Home");
         }
-        // All are announced by one node: three have lost their home, and one is at home elsewhere.
+        // One node announces four Services: three have no home node, and one has a different home node.
         String other = names.subList(3, 6).stream()
                 .filter(name -> !node(name, "").equals("b"))
                 .findFirst()
@@ -230,7 +230,7 @@ class HomesIT {
                         {"status": {"node": "%s", "serviceName": "%s", "serviceNamespace": "%s"}}""".formatted(node, service, shop));
     }
 
-    /** As the speaker of a node says it in its ConfigurationState. */
+    /** Writes the ConfigurationState in which a speaker reports Services that it announces away from home. */
     private void say(String node, List<String> services) {
         String names = String.join(
                 ", ", services.stream().map(name -> shop + "/" + name).sorted().toList());
@@ -264,7 +264,7 @@ class HomesIT {
         return names;
     }
 
-    /** Whoever writes again has another entry, by its time. */
+    /** Counts the managedFields entries. A later write would add an entry with its own timestamp. */
     private static int writers(Service service) {
         return service.getMetadata().getManagedFields().size();
     }
@@ -279,7 +279,7 @@ class HomesIT {
                         "{\"metadata\": {\"annotations\": {\"" + HOME + "\": \"" + home + "\"}}}");
     }
 
-    /** The command of the page that begins so. */
+    /** Returns the kubectl command in docs/concepts/layer2.md that starts with the given arguments. */
     private static String documented(String begin) throws IOException {
         String page = Files.readString(ProjectFiles.get("docs/concepts/layer2.md"));
         int start = page.indexOf("`kubectl " + begin) + 1;
@@ -287,7 +287,7 @@ class HomesIT {
         return page.substring(start, page.indexOf('`', start));
     }
 
-    /** As a user types it; returns what it prints. */
+    /** Runs a shell command and returns its output. */
     private String run(String command) throws Exception {
         Path output = folder.resolve("output.txt");
         ProcessBuilder shell = new ProcessBuilder("bash", "-c", command)

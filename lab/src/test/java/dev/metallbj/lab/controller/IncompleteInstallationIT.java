@@ -32,10 +32,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Custom resources or roles are missing when the programs start: they say which, live on, and work as soon as these are there. */
+/**
+ * Tests startup without CRDs or RBAC roles. The controller must log what is missing, keep running, and become ready
+ * once it is installed.
+ */
 @Tag("api")
 class IncompleteInstallationIT {
-    /** A start, five quiet seconds, and a machine that has other things to do. */
+    /** Covers startup, the five seconds before the first warning, and a busy machine. */
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private static final String ACCOUNT = "system:serviceaccount:metallb-system:metallb-controller";
@@ -49,7 +52,7 @@ class IncompleteInstallationIT {
     Path folder = Path.of("");
 
     @Test
-    void whatIsMissingIsNamedAndWaitedFor() throws Exception {
+    void missingCrdsAndRolesAreLoggedAndAwaited() throws Exception {
         try (ApiServer server = ApiServer.builder().user(ACCOUNT).startOnLoopback()) {
             server.manifests().createNamespace(SYSTEM);
             int firstPort = freePort();
@@ -62,7 +65,7 @@ class IncompleteInstallationIT {
                     KubernetesClient client = Clients.connect(
                             Config.fromKubeconfig(server.kubeconfig().toFile()), "metallb-test");
                     Informers informers = new Informers(client)) {
-                // What the speaker watches with.
+                // These are the informers that the speaker uses.
                 ObjectCache<IPAddressPool> pools =
                         informers.add(Selection.in(SYSTEM, IPAddressPool.class), change -> {});
                 informers.start();
@@ -70,7 +73,7 @@ class IncompleteInstallationIT {
                 await(unbound, () -> unbound.log().contains(NO_ROLE));
                 assertTrue(unbound.log().contains("kubectl auth can-i list services -A --as=" + ACCOUNT), unbound::log);
                 assertTrue(undefined.log().contains("crds/manifests"), undefined::log);
-                // One a minute.
+                // The warning is logged once a minute.
                 assertTrue(lines(undefined, "\"event\":\"waiting\"") <= 2, undefined::log);
                 assertFalse(isReady(firstPort) || isReady(secondPort));
                 assertFalse(pools.synced());

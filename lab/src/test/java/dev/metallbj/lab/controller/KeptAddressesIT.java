@@ -24,12 +24,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Edits of pools and Services on a real API server after which every address is still the same, and what they cost in writes. */
+/** Tests that Services keep their IPs when pools or Services are edited, and that no needless writes occur. */
 @Tag("api")
 class KeptAddressesIT {
     private static final String HISTORY = "metallb.io/address-history";
 
-    /** The moment that a pool may be gone, and some time for a busy machine. */
+    /** The grace period for a missing pool, plus time for a busy machine. */
     private static final Duration LATER = Duration.ofSeconds(25);
 
     private static ControllerCluster cluster;
@@ -48,7 +48,7 @@ class KeptAddressesIT {
         cluster.close();
     }
 
-    /** Two Services, of which the first is deleted: whatever is dealt out anew would get its lower address. */
+    /** Creates two Services and deletes the first, so that any reassignment would be visible as a lower IP. */
     @BeforeEach
     void serve() {
         shop = cluster.namespace("kept-" + ++number);
@@ -75,7 +75,7 @@ class KeptAddressesIT {
     }
 
     @Test
-    void aNewPrefixLeavesTheOtherFamilyAlone() {
+    void changingTheIpv6PrefixKeepsTheIpv4Address() {
         cluster.pool("home", "192.0.2.10-192.0.2.20", "2001:db8:1::a0/124");
         cluster.awaitIps(shop, "web", "192.0.2.11", "2001:db8:1::a0");
         cluster.awaitEvent(shop, "web", "IPAllocated", "2001:db8:1::a0", "replaces [\"2001:db8::a1\"]");
@@ -83,7 +83,7 @@ class KeptAddressesIT {
     }
 
     @Test
-    void aFamilyThatGoesAndComesBackHasItsAddressAgain() {
+    void aFamilyThatIsRemovedAndAddedGetsItsPreviousIp() {
         edit(
                 "web",
                 "{\"spec\": {\"ipFamilyPolicy\": \"SingleStack\", \"ipFamilies\": [\"IPv4\"]," + " \"clusterIPs\": [\""
@@ -94,7 +94,7 @@ class KeptAddressesIT {
     }
 
     @Test
-    void aPoolThatIsReplacedIsNoWriteAlsoWhenTheControllerRestarts() {
+    void recreatingAPoolCausesNoWritesEvenAcrossARestart() {
         Map<String, String> before = cluster.resourceVersions();
         cluster.deletePool("home");
         await(
@@ -114,7 +114,7 @@ class KeptAddressesIT {
     }
 
     @Test
-    void aPoolThatStaysAwayIsLeftAndServesThoseFirstWhoKnewIt() {
+    void aRestoredPoolServesItsPreviousServicesFirst() {
         cluster.deletePool("home");
         cluster.create(shop, "new", dual());
         cluster.awaitEvent(shop, "new", "AllocationFailed");
@@ -122,7 +122,7 @@ class KeptAddressesIT {
         assertTrue(Await.until(LATER, () -> cluster.ips(shop, "web").isEmpty()), "it has to let go in the end");
         assertEquals("192.0.2.11,2001:db8::a1", history("web"));
 
-        // Neither the status nor this controller knows anything any more.
+        // After the restart, neither the status nor the controller's memory has the previous IPs.
         cluster.stopController();
         cluster.pool("home", "192.0.2.11/32", "2001:db8::a1/128");
         cluster.runController();
@@ -131,7 +131,7 @@ class KeptAddressesIT {
     }
 
     @Test
-    void aPairThatIsEditedOneAfterTheOtherStaysTogether() {
+    void servicesEditedInSequenceKeepTheirSharedIp() {
         cluster.create(shop, "udp", shared("UDP"));
         cluster.awaitIps(shop, "udp", "192.0.2.10");
         cluster.create(shop, "lower");
@@ -141,12 +141,12 @@ class KeptAddressesIT {
 
         edit("udp", "{\"spec\": {\"externalTrafficPolicy\": \"Local\"}}");
         edit("tcp", "{\"spec\": {\"externalTrafficPolicy\": \"Local\"}}");
-        // Services are seen in the order of their changes.
+        // Watch events are ordered, so this Service's IP shows that both edits are processed.
         cluster.create(shop, "last");
         cluster.awaitIps(shop, "last", "192.0.2.13");
         assertEquals(List.of("192.0.2.10"), cluster.ips(shop, "udp"));
         assertEquals(List.of("192.0.2.10"), cluster.ips(shop, "tcp"));
-        // Both share again: who has the same key and policy comes to them.
+        // The IP is shareable again, so a Service with the same key and policy gets it too.
         cluster.create(
                 shop,
                 "third",
@@ -159,7 +159,7 @@ class KeptAddressesIT {
     }
 
     @Test
-    void anAddressThatANodeGetsIsNotGivenToOthersAndNotTakenAway() {
+    void aNodeAddressIsNeitherAutoAssignedNorRevoked() {
         Node node = new NodeBuilder()
                 .withNewMetadata()
                 .withName("node-" + shop)
@@ -172,7 +172,7 @@ class KeptAddressesIT {
                 .build();
         cluster.client().resource(node).create();
         cluster.client().resource(node).updateStatus();
-        cluster.stopController(); // the nodes are read before anything is given
+        cluster.stopController(); // A new controller lists the nodes before it assigns IPs.
         cluster.runController();
         cluster.create(shop, "next");
         cluster.awaitIps(shop, "next", "192.0.2.12");
@@ -181,12 +181,12 @@ class KeptAddressesIT {
         cluster.awaitIps(shop, "asks", "192.0.2.10");
         cluster.awaitEvent(shop, "asks", "NodeAddress", "192.0.2.10", "node-" + shop);
         cluster.client().resource(node).delete();
-        cluster.stopController(); // and so are they when they are gone
+        cluster.stopController(); // Restart, so that the next test does not see the deleted node.
         cluster.runController();
     }
 
     @Test
-    void aServiceFromABackupWithoutStatusHasItsAddressAgain() {
+    void aServiceRestoredWithoutStatusGetsItsPreviousIps() {
         Service stored = cluster.get(shop, "web");
         cluster.delete(shop, "web");
         Service restored = new ServiceBuilder()

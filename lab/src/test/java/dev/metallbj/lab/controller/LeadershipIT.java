@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Two controllers and a real API server: one leads, the other takes over, and no Service notices. */
+/** Tests leader election with two controllers and a real API server. A change of leader must not affect Services. */
 @Tag("api")
 class LeadershipIT {
 
@@ -57,7 +57,7 @@ class LeadershipIT {
     }
 
     @Test
-    void aStandbyTakesOverFromALeaderThatStopsAndRewritesNothing() throws Exception {
+    void aStandbyTakesOverWithoutRewritingServices() throws Exception {
         Controller first = leader("first");
         List.of("a", "b", "c").forEach(name -> cluster.create(shop, name));
         cluster.awaitIps(shop, "c", "192.0.2.10");
@@ -84,7 +84,7 @@ class LeadershipIT {
     }
 
     @Test
-    void ofTwoThatStartAtOnceOneLeads() {
+    void concurrentStartsElectOneLeader() {
         Controller first = start("first", cluster.server().url());
         Controller second = start("second", cluster.server().url());
         cluster.create(shop, "web");
@@ -101,10 +101,11 @@ class LeadershipIT {
     }
 
     /**
-     * The old leader sees Services come and decides, and what it sends is held, its renewals included. Another one leads when that arrives.
+     * The old leader sees new Services and allocates IPs, but the relay holds its writes and Lease renewals until
+     * another controller is the leader.
      */
     @Test
-    void whatAnOldLeaderSentArrivesTooLateToDoHarm() throws Exception {
+    void delayedWritesOfAFormerLeaderHaveNoEffect() throws Exception {
         try (HoldingRelay relay = new HoldingRelay(cluster.server().url());
                 AddressHistory history = new AddressHistory(cluster.client(), shop)) {
             Controller old = start("old", relay.url());
@@ -127,7 +128,7 @@ class LeadershipIT {
             relay.goOn();
             cluster.create(shop, "after");
             await("it is served", () -> history.assigned() == 6);
-            Thread.sleep(1000); // for whatever the relay held
+            Thread.sleep(1000); // Let the held requests arrive.
             Map<String, String> after = cluster.resourceVersions();
             after.remove(shop + "/after");
             assertEquals(before, after);
@@ -141,7 +142,7 @@ class LeadershipIT {
     }
 
     @Test
-    void aLeaderThatCannotRenewItsLeaseStepsDownAndComesBackByItself() {
+    void aLeaderThatCannotRenewStepsDownAndRecovers() {
         Controller only = leader("only");
         cluster.create(shop, "web");
         cluster.awaitIps(shop, "web", "192.0.2.8");
@@ -165,7 +166,7 @@ class LeadershipIT {
     }
 
     @Test
-    void aLeaseDeletedUnderTheLeaderIsMadeAgainAndNothingElseHappens() {
+    void aDeletedLeaseIsRecreatedWithoutSideEffects() {
         Controller only = leader("only");
         cluster.create(shop, "web");
         cluster.awaitIps(shop, "web", "192.0.2.8");
@@ -184,7 +185,7 @@ class LeadershipIT {
     }
 
     @Test
-    void aLeaseThatIsBrokenOrHeldByNobodyAliveIsTaken() {
+    void anEmptyOrExpiredLeaseIsAcquired() {
         lease("{}");
         leader("only").close();
         assertEquals("", cluster.leader(), "given back");
@@ -193,7 +194,7 @@ class LeadershipIT {
     }
 
     @Test
-    void ofTwoServicesWithOneAddressTheLaterOneLosesIt() {
+    void theLaterOfTwoServicesLosesADuplicateIp() {
         cluster.create(shop, "first");
         cluster.create(shop, "second");
         try (AddressHistory history = new AddressHistory(cluster.client(), shop)) {
@@ -212,9 +213,9 @@ class LeadershipIT {
         }
     }
 
-    /** Its first sight of a Service is with an address that it has given to another one: nobody had asked for that address before. */
+    /** The new Service already has another Service's IP in its status, although it never requested that IP. */
     @Test
-    void aServiceThatAppearsWithAnAddressOfAnotherLosesIt() throws Exception {
+    void aNewServiceWithAnotherServicesIpLosesIt() throws Exception {
         try (HoldingRelay relay = new HoldingRelay(cluster.server().url());
                 AddressHistory history = new AddressHistory(cluster.client(), shop)) {
             start("only", relay.url(), "--lease-duration=60s", "--lease-renew-deadline=40s");

@@ -22,13 +22,13 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The controller watches what only the status page needs while somebody looks, and for a while afterwards. */
+/** Tests that the watches for the status page run only while it is in use, and for a short time afterwards. */
 @Tag("api")
 class LookedAtIT {
     private static final Duration FORGOTTEN = Duration.ofSeconds(30);
 
     @Test
-    void nothingIsKeptForThePageSomeTimeAfterTheLastQuestion() throws Exception {
+    void watchesStopSomeTimeAfterTheLastRequest() throws Exception {
         int port = ControllerCluster.freePort();
         try (ControllerCluster cluster = ControllerCluster.startDedicated();
                 HttpClient http = HttpClient.newHttpClient()) {
@@ -49,7 +49,7 @@ class LookedAtIT {
             cluster.awaitIps("default", "mail", "192.0.2.1");
             assertTrue(Await.until(Duration.ofSeconds(1), () -> tellsOfMailAlone(http, port, all)));
 
-            // A kind that is missing at the first look, and one whose watch has a gap.
+            // Install a CRD that was missing at the first request, then recreate it to interrupt its watch.
             installPeer(cluster, peers, "first", http, port);
             removePeers(cluster);
             installPeer(cluster, peers, "second", http, port);
@@ -63,7 +63,7 @@ class LookedAtIT {
         }
     }
 
-    /** Deletes the kind BGPPeer; returns what brings it back. */
+    /** Deletes the BGPPeer CRD and returns a copy from which to recreate it. */
     private static CustomResourceDefinition removePeers(ControllerCluster cluster) {
         var stored = cluster.client()
                 .apiextensions()

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The Secret of the speakers' gossip, which the controller makes. Each test has a Secret of its own. */
+/** Tests how the controller creates the Secret with the gossip key. Each test uses its own Secret. */
 @Tag("api")
 class MemberlistSecretIT {
 
@@ -71,7 +71,7 @@ class MemberlistSecretIT {
     }
 
     @Test
-    void isMadeOnceAndBelongsToTheDeployment() {
+    void theSecretIsCreatedOnceAndOwnedByTheDeployment() {
         cluster.startController("--ml-secret-name=made", "--deployment=" + DEPLOYMENT);
         Secret made = awaitSecret("made");
         String text = key(made);
@@ -106,7 +106,7 @@ class MemberlistSecretIT {
     }
 
     @Test
-    void oneWithoutTheKeyIsLeftAloneAndNamed() {
+    void aSecretWithoutTheKeyIsReportedAndNotChanged() {
         Secret foreign = cluster.client()
                 .resource(new SecretBuilder()
                         .withNewMetadata()
@@ -122,7 +122,7 @@ class MemberlistSecretIT {
     }
 
     @Test
-    void withoutADeploymentItIsMadeWithoutOwner() {
+    void theSecretHasNoOwnerIfTheDeploymentIsMissing() {
         cluster.startController("--ml-secret-name=orphan", "--deployment=absent");
         assertEquals(List.of(), awaitSecret("orphan").getMetadata().getOwnerReferences());
     }
@@ -135,7 +135,7 @@ class MemberlistSecretIT {
     }
 
     @Test
-    void anApiServerThatIsAbsentIsWaitedFor() {
+    void theSecretIsCreatedOnceTheApiServerIsReachable() {
         cluster.server().stop();
         Controller controller = cluster.startController("--ml-secret-name=late", "--deployment=" + DEPLOYMENT);
         assertFalse(controller.health().missing().isEmpty());

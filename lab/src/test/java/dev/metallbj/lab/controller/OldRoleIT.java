@@ -22,15 +22,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who keeps own roles ({@code rbac.create=false}) has those of the first release: addresses are given out as ever, and the log names once what is missing. */
+/**
+ * Tests the controller with the RBAC roles of the first release, which users with {@code rbac.create=false} still have.
+ * It must assign IPs and log each missing permission once.
+ */
 @Tag("api")
 class OldRoleIT {
     private static final String ACCOUNT = "system:serviceaccount:metallb-system:metallb-controller";
 
-    /** A watch that has failed is tried again after at most 8 s. */
+    /** Long enough for several retries of a failed watch, which are at most 8 s apart. */
     private static final Duration SEVERAL_TRIES = Duration.ofSeconds(20);
 
-    /** Of commit 65ebaca, without webhooks and gossip. */
+    /** The roles of commit 65ebaca, without those for webhooks and gossip. */
     private static final String ROLES = """
             apiVersion: rbac.authorization.k8s.io/v1
             kind: ClusterRole
@@ -69,7 +72,7 @@ class OldRoleIT {
     Path folder = Path.of("");
 
     @Test
-    void addressesAreGivenWithoutHomes() throws Exception {
+    void assignsIpsWithoutHomeNodes() throws Exception {
         int page = ControllerCluster.freePort();
         try (ApiServer server = ApiServer.builder().user(ACCOUNT).startOnLoopback()) {
             server.manifests().installCrds(ProjectFiles.get("crds/manifests"));

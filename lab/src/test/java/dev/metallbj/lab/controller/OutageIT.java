@@ -15,14 +15,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The API server is not there yet, or goes away and comes back. */
+/** Tests the controller when the API server is down at startup, or restarts later. */
 @Tag("api")
 class OutageIT {
 
-    /** Several failed attempts, and more of them while the API server starts. */
+    /** Long enough for several failed attempts. More fail while the API server starts. */
     private static final Duration OUTAGE = Duration.ofSeconds(4);
 
-    /** The client asks again at last after 8 s, and after that has three caches to read. */
+    /** Covers the maximum retry delay of 8 s and the time to list three resources. */
     private static final Duration RESUMED = Duration.ofSeconds(12);
 
     @AutoClose
@@ -41,7 +41,7 @@ class OutageIT {
     }
 
     @Test
-    void anApiServerThatIsAbsentAtTheStartIsWaitedFor() throws InterruptedException {
+    void waitsForTheApiServerAtStartup() throws InterruptedException {
         cluster.create("shop", "web");
         cluster.server().stop();
 
@@ -58,7 +58,7 @@ class OutageIT {
     }
 
     @Test
-    void whatWasDecidedWhileTheApiServerWasAwayIsWrittenWhenItIsBack() throws InterruptedException {
+    void pendingWritesCompleteAfterAnOutage() throws InterruptedException {
         cluster.runController();
         cluster.create("shop", "before");
         awaitServed("before");

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Manifests as people copy, type and keep them, with the words that they get: a real API server, the controller and its webhooks. */
+/** Tests manifests with typical copying and typing mistakes, and the messages that users get for them. */
 @Tag("api")
 class PastedManifestsIT {
 
@@ -66,7 +66,7 @@ class PastedManifestsIT {
     }
 
     @Test
-    void blanksThatACopyBringsAlongMeanNothing() throws Exception {
+    void copiedWhitespaceIsIgnored() throws Exception {
         start();
         Answer pasted = pool("pasted", "\"192.0.2.8\\u00a0-\\u00a0192.0.2.15\", \"192.0.2.64/30 \"");
         assertTrue(pasted.accepted(), pasted::toString);
@@ -82,7 +82,7 @@ class PastedManifestsIT {
     }
 
     @Test
-    void whatLooksRightAndIsNotIsNamed() throws Exception {
+    void lookalikeMistakesAreReported() throws Exception {
         start();
         Answer dash = pool("dash", "\"192.0.2.40\u2013192.0.2.49\"");
         assertFalse(dash.accepted(), dash::toString);
@@ -117,7 +117,7 @@ class PastedManifestsIT {
     }
 
     @Test
-    void theConfigMapOfOldIsNamedUntilThereIsAPool() {
+    void theLegacyConfigMapIsReportedWhileThereIsNoPool() {
         cluster.client()
                 .resource(new ConfigMapBuilder()
                         .withNewMetadata()
@@ -148,7 +148,7 @@ class PastedManifestsIT {
     }
 
     @Test
-    void whoPrefersBothFamiliesGetsThemFromThePoolThatHasThem() throws Exception {
+    void preferDualStackChoosesThePoolWithBothFamilies() throws Exception {
         start();
         cluster.server().manifests().applyText("""
                 apiVersion: metallb.io/v1beta1

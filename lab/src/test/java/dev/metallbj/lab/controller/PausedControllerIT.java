@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two controllers as processes, of which the leading one stands still again and again, between anything and anything. */
+/** Runs two controller processes, and repeatedly pauses the leader at an arbitrary point in its work. */
 @Tag("api")
 class PausedControllerIT {
 
@@ -31,7 +31,7 @@ class PausedControllerIT {
     Path folder = Path.of("");
 
     @Test
-    void aLeaderThatIsStoppedAndGoesOnDoesNoHarm() throws Exception {
+    void aPausedLeaderMovesNoIpWhenItResumes() throws Exception {
         try (ControllerCluster cluster = ControllerCluster.start()) {
             cluster.namespace("shop");
             cluster.pool("green", "192.0.2.0/24");
@@ -78,7 +78,7 @@ class PausedControllerIT {
         Thread.sleep(500);
     }
 
-    /** Ten a second. */
+    /** Starts a thread that creates ten Services per second. */
     private static Thread create(ControllerCluster cluster, AtomicInteger created, AtomicBoolean enough) {
         return Thread.ofPlatform().start(() -> {
             while (!enough.get()) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What a person finds at a Service that has no address, against a real API server: one condition, one event, and words that help. */
+/** Tests that a Service without an IP gets one condition and one Event, which explain the cause and the fix. */
 @Tag("api")
 class PendingIT {
 
@@ -212,7 +212,7 @@ class PendingIT {
 
         cluster.runController();
         cluster.awaitMetric("metallb_controller_services_pending{reason=\"invalid\"}", 6);
-        // Whoever comes now is told, so the time for others has been.
+        // The Event on this new Service shows that any repeated Events would have been written by now.
         cluster.create(shop, "latecomer");
         cluster.awaitEvent(shop, "latecomer", "no IP left in the pool \"green\"");
 
@@ -223,13 +223,13 @@ class PendingIT {
     }
 
     @Test
-    void theConditionTurnsWithTheAddressAndThoseOfOthersStay() throws InterruptedException {
+    void theConditionFollowsTheAssignmentAndOtherConditionsRemain() throws InterruptedException {
         cluster.create(shop, "web");
         awaitCondition("web", "False", "NoPools");
         cluster.awaitEvent(shop, "web", "Warning AllocationFailed", "there is no IPAddressPool");
         addConditionOfAnother("web");
         String since = condition("web", OURS).orElseThrow().getLastTransitionTime();
-        Thread.sleep(1100); // Times have seconds.
+        Thread.sleep(1100); // Timestamps have a resolution of one second.
 
         allocation("closed", "198.51.100.0/30", "autoAssign: false");
         awaitCondition("web", "False", "NotAllowed");
@@ -252,7 +252,7 @@ class PendingIT {
     }
 
     @Test
-    void oneThatWaitedInVainIsCleanedWhenItIsNoLoadBalancerAnyMore() {
+    void changingAPendingServiceToClusterIpRemovesTheCondition() {
         cluster.create(shop, "web");
         awaitCondition("web", "False", "NoPools");
 
@@ -262,7 +262,7 @@ class PendingIT {
     }
 
     @Test
-    void aMissingSecondFamilyIsSaidAndComesLater() {
+    void aMissingSecondFamilyIsReportedAndAssignedLater() {
         cluster.pool("green", "192.0.2.8/30");
         cluster.create(shop, "web", spec(s -> s.withIpFamilyPolicy("PreferDualStack")));
 
@@ -284,7 +284,7 @@ class PendingIT {
     }
 
     @Test
-    void aRequestThatCannotBeKeepsTheAddressAndIsSaid() {
+    void anInvalidRequestIsReportedAndKeepsTheCurrentIp() {
         cluster.pool("green", "192.0.2.8/30");
         cluster.create(shop, "web");
         awaitCondition("web", "True", "Assigned");
@@ -318,7 +318,7 @@ class PendingIT {
         return service -> second.apply(first.apply(service));
     }
 
-    /** Those from 80 on. */
+    /** Sets the ports 80 to 279. */
     private static ServiceBuilder twoHundredPorts(ServiceBuilder service) {
         var spec = service.editSpec();
         List<io.fabric8.kubernetes.api.model.ServicePort> ports = new ArrayList<>();

@@ -29,11 +29,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What {@code kubectl get} shows of pools and of the configuration, against a real API server; and that it is not written more often than it changes. */
+/** Tests the pool and configuration status that {@code kubectl get} shows, and that only changes are written. */
 @Tag("api")
 class PoolReportsIT {
 
-    /** Longer than any write that is under way or still to come would take. */
+    /** Longer than any pending write takes. */
     private static final long QUIET_MS = 1500;
 
     private static final String UPDATES = "metallb_k8s_client_updates_total";
@@ -78,7 +78,7 @@ class PoolReportsIT {
     }
 
     @Test
-    void aPoolOfEverythingUnderTheLongestName() {
+    void countsAPoolOfAllAddressesWithTheLongestName() {
         String name = ("a".repeat(62) + ".").repeat(4) + "b";
         assertEquals(253, name.length());
         cluster.pool(name, "0.0.0.0/0", "::/0");
@@ -89,7 +89,7 @@ class PoolReportsIT {
     }
 
     @Test
-    void whatSomebodyDoesToAStatusIsPutRight() {
+    void anEditedPoolStatusIsCorrected() {
         cluster.pool("green", "192.0.2.8/30");
         cluster.create(shop, "web");
         awaitRow("green", "1,3,1,3,0,0]");
@@ -104,7 +104,7 @@ class PoolReportsIT {
     }
 
     @Test
-    void aPoolMadeAnewUnderTheSameNameIsCounted() {
+    void aRecreatedPoolGetsItsCounts() {
         cluster.pool("green", "192.0.2.8/30");
         awaitRow("green", "0,4,0,4,0,0]");
         cluster.deletePool("green");
@@ -113,7 +113,7 @@ class PoolReportsIT {
     }
 
     @Test
-    void manyChangesAreFewWritesAndNoneAreNone() throws InterruptedException {
+    void statusWritesAreBatchedAndSkippedWithoutChanges() throws InterruptedException {
         cluster.pool("green", "192.0.2.0/24");
         awaitRow("green", "0,256,0,256,0,0]");
         Set<String> versions = ConcurrentHashMap.newKeySet();
@@ -125,7 +125,7 @@ class PoolReportsIT {
             awaitRow("green", "100,156,100,156,0,0]");
             long seconds = (System.nanoTime() - begin) / 1_000_000_000;
             ControllerCluster.await("a change on the watch", () -> versions.size() > 1);
-            // The first is the state at the beginning of the watch; a round may be on either side of each second.
+            // Allow for the watch's initial state, one write per second, and one more at each end.
             assertTrue(versions.size() <= 3 + seconds, versions.size() + " versions in " + seconds + " s");
 
             awaitState("[\"controller\",\"Valid\",null");
@@ -141,7 +141,7 @@ class PoolReportsIT {
     }
 
     @Test
-    void theConfigurationStateSaysWhatIsWrongWithThePools() {
+    void theConfigurationStateReportsInvalidPools() {
         cluster.pool("green", "192.0.2.8/30");
         awaitState("[\"controller\",\"Valid\",null");
         cluster.pool("blue", "192.0.2.0 - 192.0.2.11");
@@ -161,7 +161,7 @@ class PoolReportsIT {
     }
 
     @Test
-    void aConfigurationStateThatIsDeletedOrEditedComesBack() {
+    void aDeletedOrEditedConfigurationStateIsRestored() {
         awaitState("[\"controller\",\"Valid\",null");
         String since = status().conditions().getFirst().lastTransitionTime();
         for (String edit : List.of(
@@ -210,7 +210,7 @@ class PoolReportsIT {
         return cluster.row("configurationstates", "controller");
     }
 
-    /** Assigned, available; then per family IPv4 assigned, available, IPv6 assigned, available. */
+    /** Waits for a pool's assigned and available counts: first in total, then for IPv4, then for IPv6. */
     private static void awaitRow(String pool, String end) {
         await(
                 pool + " shows ..." + end + " instead of " + cluster.row("ipaddresspools", pool),
@@ -251,7 +251,7 @@ class PoolReportsIT {
 
         @Override
         public void onClose(WatcherException cause) {
-            // The waiting test fails by itself.
+            // If the watch closes, the test times out.
         }
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The controller as a process: its end, and its command line. */
+/** Tests the controller process's shutdown and its handling of an invalid command line. */
 @Tag("api")
 class ProcessIT {
 
@@ -27,8 +27,8 @@ class ProcessIT {
     Path folder = Path.of("");
 
     @Test
-    void endsWithZeroWithinTwoSecondsOfSigterm() throws Exception {
-        // Says so five seconds after its start, so it starts first.
+    void exitsWithZeroWithinTwoSecondsOfSigterm() throws Exception {
+        // Start the controller without an API server first, because it logs that only after five seconds.
         try (ControllerProcess waiting = run("waiting", kubeconfigOfNobody(), FLAGS);
                 ControllerCluster cluster = ControllerCluster.start()) {
             Path kubeconfig = Files.copy(cluster.server().kubeconfig(), folder.resolve("kubeconfig"));
@@ -45,7 +45,7 @@ class ProcessIT {
             assertTrue(working.log().contains("\"event\":\"leaderAcquired\""), working::log);
             assertEquals("", cluster.leader(), "given back");
 
-            // On a busy machine the start takes as long again.
+            // On a busy machine, startup can take that long again.
             Await.until(Duration.ofSeconds(30), () -> waiting.log().contains("\"event\":\"waiting\""));
             assertTrue(waiting.log().contains("Connect"), waiting::log);
             endsInTime(waiting);
@@ -53,7 +53,7 @@ class ProcessIT {
     }
 
     @Test
-    void aWrongCommandLineIsOneLineAndTwo() throws Exception {
+    void anUnknownFlagPrintsOneLineAndExitsWithTwo() throws Exception {
         ControllerProcess wrong = run("wrong", folder.resolve("none"), "--no-such-flag");
 
         assertTrue(wrong.process().waitFor(10, TimeUnit.SECONDS));

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
-/** What a cluster has for the webhooks: configuration, the definition of BGPPeers, Service, Secret. */
+/** Manages the objects that the webhooks need: their configuration, the BGPPeer CRD, the Service and the Secret. */
 final class Registration {
 
     static final String SECRET = "metallb-webhook-cert";
@@ -40,7 +40,7 @@ final class Registration {
         this.cluster = cluster;
     }
 
-    /** Has the API server call a port of this machine: through a Service of type ExternalName, which it resolves itself. */
+    /** Registers the webhooks at a local port. The API server reaches it through an ExternalName Service. */
     void create(int port) {
         cluster.server().manifests().applyText("""
                         apiVersion: v1
@@ -53,7 +53,10 @@ final class Registration {
         cluster.server().manifests().applyText(configuration(), SYSTEM, here);
     }
 
-    /** The chart's, but pools and advertisements are refused while nobody answers, as {@code crds.validationFailurePolicy: Fail} has it. */
+    /**
+     * Returns the chart's webhook configuration as with {@code crds.validationFailurePolicy: Fail}, which rejects pools
+     * and advertisements while the webhook is unreachable.
+     */
     private static String configuration() {
         String document = document("kind: ValidatingWebhookConfiguration");
         for (int i = 0; i < 2; i++) {
@@ -74,13 +77,13 @@ final class Registration {
         }
     }
 
-    /** Without configuration and Secret, as before the installation. */
+    /** Deletes the webhook configuration and the Secret, which restores the state before installation. */
     void remove() {
         configurations().withName(CONFIGURATION).delete();
         deleteSecret();
     }
 
-    /** The bundle that all webhooks have, PEM; empty when one has none, or they differ. */
+    /** Returns the PEM CA bundle of the webhooks, or an empty string if it is missing or they differ. */
     String bundle() {
         Set<String> bundles = get().getWebhooks().stream()
                 .map(webhook ->
@@ -91,7 +94,7 @@ final class Registration {
                 : "";
     }
 
-    /** Puts a bundle into the first webhook. */
+    /** Replaces the CA bundle of the first webhook. */
     void overwriteBundle(String pem) {
         String value = Base64.getEncoder().encodeToString(pem.getBytes(UTF_8));
         configurations().withName(CONFIGURATION).patch(PatchContext.of(PatchType.JSON), """
@@ -115,7 +118,7 @@ final class Registration {
         return cluster.client().admissionRegistration().v1().validatingWebhookConfigurations();
     }
 
-    /** Texts by key; empty without a Secret. */
+    /** Returns the Secret's decoded data, or an empty map if it does not exist. */
     Map<String, String> secret() {
         Secret secret =
                 cluster.client().secrets().inNamespace(SYSTEM).withName(SECRET).get();
@@ -137,7 +140,7 @@ final class Registration {
         });
     }
 
-    /** Takes all keys out of the Secret. */
+    /** Removes all keys from the Secret. */
     void emptySecret() {
         cluster.client()
                 .secrets()
@@ -147,9 +150,9 @@ final class Registration {
     }
 
     /**
-     * The certificate on a port, accepted as the API server accepts it.
+     * Connects to a port, verifies the certificate as the API server does, and returns it.
      *
-     * @param bundle PEM, trusted alone
+     * @param bundle the only trusted certificates, in PEM format
      */
     static X509Certificate handshake(int port, String bundle) throws IOException, GeneralSecurityException {
         try (Socket plain = new Socket(InetAddress.getLoopbackAddress(), port);

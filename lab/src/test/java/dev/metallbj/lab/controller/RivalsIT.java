@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Another controller that handles the same Services: it is named, with what to do, and the API server is spared. */
+/** Tests that a conflicting controller is reported with a suggested fix, and causes no endless rewrites. */
 @Tag("api")
 class RivalsIT {
     private static final String OURS = "metallb-controller";
@@ -53,7 +53,7 @@ class RivalsIT {
     }
 
     @Test
-    void aControllerOfMetalLbLeftInTheNamespaceIsNamed() {
+    void aLeftoverMetalLbDeploymentIsReported() {
         deployment(OURS, "example.com/ours:0.1.0", "");
         deployment("controller", "quay.io/metallb/controller:v0.15.2", "");
         deployment("classy", "quay.io/metallb/controller:v0.15.2", "--lb-class=other");
@@ -68,9 +68,9 @@ class RivalsIT {
         assertEquals(List.of(), cluster.events(SYSTEM, "classy"), "has another class");
     }
 
-    /** With all that {@code helm install --wait} waits for: readiness, the webhook, and the objects of the values. */
+    /** Meanwhile, readiness, the webhook and the inline objects must work, because {@code helm --wait} needs them. */
     @Test
-    void nothingIsGivenOutUntilTheLastPodOfMetalLbsControllerHasEnded() throws Exception {
+    void noIpIsAssignedUntilMetalLbsLastControllerPodTerminates() throws Exception {
         String shop = cluster.namespace("waiting");
         deployment("left", "quay.io/metallb/controller:v0.15.2", "");
         pod("left-5d7f9-x2x4z", "5d7f9", "{app: metallb, component: controller, pod-template-hash: 5d7f9}", METALLB);
@@ -110,7 +110,7 @@ class RivalsIT {
                 "kubectl -n metallb-system delete deployment/left");
         assertEquals("test", cluster.leader(), "of several replicas one waits");
 
-        // As a kubelet sees it that gives the program its time to end.
+        // Delete the Pod with a grace period, during which its container still runs.
         cluster.client()
                 .pods()
                 .inNamespace(SYSTEM)
@@ -129,9 +129,9 @@ class RivalsIT {
         assertTrue(took.compareTo(Duration.ofSeconds(4)) < 0, took::toString);
     }
 
-    /** Whoever waited for one of them would wait for ever. */
+    /** Replicas that waited for each other would deadlock. */
     @Test
-    void replicasOfThisProjectAreNotWaitedFor() throws Exception {
+    void replicasOfThisProjectDoNotConflict() throws Exception {
         String document = Arrays.stream(Files.readString(ProjectFiles.get("deploy/metallb.yaml"))
                         .split("(?m)^---$"))
                 .filter(one -> one.contains("\nkind: Deployment\n"))
@@ -161,7 +161,7 @@ class RivalsIT {
     }
 
     @Test
-    void oneThatComesLaterEndsWhatWasBegun() {
+    void aConflictingPodThatStartsLaterSuspendsAssignment() {
         try (Gate gate = new Gate(cluster.server(), Optional.empty())) {
             gate.awaitTold("begun");
             pod("later", "1", "{app: metallb, component: controller}", METALLB);
@@ -182,9 +182,9 @@ class RivalsIT {
                 () -> cluster.events(SYSTEM, "later").toString());
     }
 
-    /** As the roles of version 0.1.0 are. */
+    /** The roles of version 0.1.0 do not allow listing Pods. */
     @Test
-    void whoMayNotSeePodsGoesOnAndWarnsOfDeployments() {
+    void withoutPodPermissionsItProceedsAndWarnsAboutDeployments() {
         pod("unseen", "1", "{app: metallb, component: controller}", METALLB);
         state("unseen", "running");
         deployment("seen", "quay.io/metallb/controller:v0.14.9", "");
@@ -213,7 +213,7 @@ class RivalsIT {
     }
 
     @Test
-    void twoInstallationsWithTheSameClassDoNotFightForEver() throws InterruptedException {
+    void twoInstallationsWithTheSameClassStopOverwritingEachOther() throws InterruptedException {
         String there = cluster.namespace("elsewhere");
         String shop = cluster.namespace("shop");
         cluster.pool("here", "192.0.2.0/28");
@@ -228,7 +228,7 @@ class RivalsIT {
         await("has an address", () -> !cluster.ips(shop, "web").isEmpty());
         Controller other = cluster.startReplica("other", cluster.server().url(), "--namespace=" + there);
         try {
-            // Each first keeps the address of a pool that does not exist for it, in case the pool comes back.
+            // At first, each controller keeps the IP from the unknown pool, in case that pool is recreated.
             Await.until(
                     Duration.ofSeconds(30),
                     () -> cluster.events(shop, "web").toString().contains("AnotherController"));
@@ -240,7 +240,7 @@ class RivalsIT {
                     "\"there\"",
                     "Two installations",
                     "--lb-class");
-            // Both have noticed by then, or soon.
+            // Give the second controller time to detect the conflict too.
             Thread.sleep(1_000);
             String version = cluster.get(shop, "web").getMetadata().getResourceVersion();
             Thread.sleep(2_000);
@@ -273,7 +273,7 @@ class RivalsIT {
                         """.formatted(name, image, argument.isEmpty() ? "" : ", " + argument), SYSTEM, Map.of());
     }
 
-    /** A Pod on a node that nobody runs. */
+    /** Creates a Pod on a node that has no kubelet. */
     private static void pod(String name, String hash, String labels, String container) {
         cluster.server().manifests().applyText("""
                         apiVersion: v1
@@ -287,7 +287,7 @@ class RivalsIT {
                         """.formatted(name, hash, labels, container), SYSTEM, Map.of());
     }
 
-    /** What the node's kubelet would say of its container. */
+    /** Writes the container state that a kubelet would report. */
     private static void state(String pod, String state) {
         cluster.client()
                 .pods()

@@ -40,11 +40,14 @@ import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Certificates that hold for seconds, renewed again and again by two replicas while the API server goes on calling. */
+/** Tests that webhook calls succeed while two replicas repeatedly renew certificates that last only seconds. */
 @Tag("api")
 class RotationIT {
 
-    /** A new authority every 8 s, a new serving certificate every 4 s. A renewal rewrites the definition of BGPPeers, in seconds on a busy machine. */
+    /**
+     * Renews the CA every 8 s and the serving certificate every 4 s. Each CA renewal rewrites the BGPPeer CRD, which
+     * takes seconds on a busy machine.
+     */
     private static final Lifetimes SHORT = new Lifetimes(
             Duration.ofSeconds(20),
             Duration.ofSeconds(12),
@@ -56,7 +59,7 @@ class RotationIT {
     private static final Duration LENGTH = Duration.ofSeconds(18);
     private static final Duration PACE = Duration.ofMillis(50);
 
-    /** All that the webhooks need, and all that the replicas here may do. */
+    /** The minimum permissions that the webhooks need. The replicas have no others. */
     private static final String ROLES = """
             apiVersion: rbac.authorization.k8s.io/v1
             kind: Role
@@ -143,7 +146,7 @@ class RotationIT {
         }
     }
 
-    /** To store a peer of the older version, and to read it again, the API server calls the other webhook. Returns why it could not. */
+    /** Creates a v1beta1 BGPPeer in a dry run, which calls the conversion webhook. Returns the error, if any. */
     private static Optional<String> tryToConvert(KubernetesClient client) {
         GenericKubernetesResource peer = new GenericKubernetesResource();
         peer.setApiVersion("metallb.io/v1beta1");
@@ -163,9 +166,9 @@ class RotationIT {
     }
 
     /**
-     * As an API server that has no connection yet.
+     * Opens a new TLS connection to a replica, as the API server would.
      *
-     * @return empty when it failed and this machine was so busy that the bundle is older than an API server's may be
+     * @return empty if the handshake failed because a busy machine let the bundle outlive the propagation delay
      */
     private static Optional<X509Certificate> handshake(Replica replica, String bundle, long read) throws Exception {
         try {
@@ -184,7 +187,7 @@ class RotationIT {
         return cluster;
     }
 
-    /** The serving half of a controller. */
+    /** The webhook server and certificate rotation of one controller. */
     private static final class Replica implements AutoCloseable {
 
         private final Health health = new Health();

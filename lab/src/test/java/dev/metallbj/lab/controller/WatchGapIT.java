@@ -21,14 +21,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * What happens while the controller cannot watch, and while the API server is away. A server that was started anew does not remember what the
- * watch has missed (410 Gone), so the controller sees all of it at once, in the order of names: a Service that took over an address comes before
- * the news that its former owner is gone.
+ * Tests changes that the controller misses while it cannot watch. A restarted API server responds with 410 Gone, so the
+ * controller relists and sees all changes at once, ordered by name. A Service that took over an IP therefore appears
+ * before the deletion of the previous owner.
  */
 @Tag("api")
 class WatchGapIT {
 
-    /** The client asks again at last after 8 s, then reads three caches; a status is written in the next second's round. */
+    /** Covers the maximum retry delay of 8 s, the time to list three resources, and one second for the status write. */
     private static final Duration RESUMED = Duration.ofSeconds(15);
 
     @AutoClose
@@ -50,7 +50,7 @@ class WatchGapIT {
     }
 
     @Test
-    void allThatAGapHidesIsTakenInAsOneState() throws IOException {
+    void changesDuringAWatchGapAreAppliedTogether() throws IOException {
         HoldingRelay wire = new HoldingRelay(cluster.server().url());
         ControllerCluster.awaitLeading(cluster.startControllerThrough(wire.url()));
         for (String name : List.of("edited", "old", "again", "gone", "typed", "shared-old", "stays", "z-old")) {
@@ -64,8 +64,8 @@ class WatchGapIT {
         wire.cut();
         cluster.server().kill();
         cluster.server().start();
-        move("old", "a-new"); // Listed before the name that is missing ...
-        move("z-old", "zz-new"); // ... and so is this: what is missing comes last.
+        move("old", "a-new"); // This name sorts before the deleted one.
+        move("z-old", "zz-new"); // This one sorts after it, but deletions are still reported last.
         move("shared-old", "a-shared");
         cluster.delete("shop", "again");
         cluster.create("shop", "again", shapeOf("again"));
@@ -99,7 +99,7 @@ class WatchGapIT {
     }
 
     @Test
-    void changesRightAfterARestartOfTheApiServerAreServed() {
+    void changesRightAfterAnApiServerRestartAreProcessed() {
         cluster.runController();
         cluster.create("shop", "web", annotated("loadBalancerIPs", "192.0.2.10"));
         cluster.awaitIps("shop", "web", "192.0.2.10");
@@ -125,7 +125,7 @@ class WatchGapIT {
         cluster.create("shop", to, shapeOf(to));
     }
 
-    /** Each asks for its own address, and those that follow somebody for the same. */
+    /** Returns the settings for a Service name. A replacement requests the same IP as the Service that it replaces. */
     private static UnaryOperator<ServiceBuilder> shapeOf(String name) {
         return switch (name) {
             case "stays" -> shared(443);

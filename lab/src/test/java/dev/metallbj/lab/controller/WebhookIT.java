@@ -38,7 +38,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Webhooks, called by a real API server: answers, certificates, and what others do to them. One cluster; each test begins as before an installation. */
+/**
+ * Tests the webhooks and their certificates with a real API server. The tests share one cluster, and each starts
+ * without a webhook configuration or Secret.
+ */
 @Tag("api")
 class WebhookIT {
 
@@ -84,7 +87,7 @@ class WebhookIT {
     }
 
     @Test
-    void badObjectsAreRefusedAndOddOnesWarnedOf() throws Exception {
+    void rejectsInvalidObjectsAndWarnsAboutSuspiciousOnes() throws Exception {
         run();
         Answer good = pool("good", "192.0.2.0/28");
         assertTrue(good.accepted(), good::toString);
@@ -109,7 +112,7 @@ class WebhookIT {
     }
 
     @Test
-    void badBgpObjectsAreRefusedAtCreationAndAtChange() throws Exception {
+    void rejectsInvalidBgpObjectsOnCreateAndUpdate() throws Exception {
         run();
         pool("routed", "198.51.100.0/24");
         String peer = "myASN: 64500, peerASN: 64501, peerAddress: 192.0.2.1, bfdProfile: good";
@@ -141,7 +144,7 @@ class WebhookIT {
         assertNull(profile.get());
     }
 
-    /** Leaves an object named {@code good}. */
+    /** Asserts that the bad field is rejected on create and update. Leaves a valid object named {@code good}. */
     private static void assertChecked(String kind, String fields, String badField, String words) throws Exception {
         String bad = "spec: {" + badField + ", " + fields + "}";
         assertRefused(kind, bad, words);
@@ -178,7 +181,7 @@ class WebhookIT {
         spec.putAll(Map.of("peerPort", 1179, "disableMP", false, "dualStackAddressFamily", false));
         for (String version : List.of("v1beta1", "v1beta2")) {
             var peers = cluster.client().genericKubernetesResources("metallb.io/" + version, "BGPPeer");
-            // The cache of a version is filled when the first asks for it.
+            // The API server fills its cache for a version on the first request.
             await(
                     "peers as " + version,
                     () -> served(() -> peers.inNamespace(SYSTEM).list()));
@@ -207,7 +210,7 @@ class WebhookIT {
     }
 
     @Test
-    void callsAreAnsweredInLessThan200Ms() throws Exception {
+    void callsTakeLessThan200Ms() throws Exception {
         run();
         long[] took = new long[20];
         for (int i = 0; i < took.length; i++) {
@@ -221,7 +224,7 @@ class WebhookIT {
     }
 
     @Test
-    void aMissingConfigurationIsNamedAndWaitedFor() throws Exception {
+    void aMissingConfigurationIsReportedAndAwaited() throws Exception {
         Controller controller = start();
         await(
                 "the reason",
@@ -262,7 +265,7 @@ class WebhookIT {
     }
 
     @Test
-    void aSecretThatIsDeletedEmptiedOrFullOfGarbageIsMadeAgain() throws Exception {
+    void aDeletedEmptiedOrCorruptSecretIsRestored() throws Exception {
         Controller controller = run();
         Map<String, String> secret = registration.secret();
         List<Runnable> damages = List.of(
@@ -282,7 +285,7 @@ class WebhookIT {
     }
 
     @Test
-    void garbageInTheSecretAtTheStartIsReplaced() throws Exception {
+    void aCorruptSecretIsReplacedAtStartup() throws Exception {
         Controller first = run();
         String authority = registration.secret().getOrDefault("ca.crt", "");
         first.close();
@@ -295,7 +298,7 @@ class WebhookIT {
     }
 
     @Test
-    void aBundleThatIsEmptiedOrOverwrittenIsPutBack() throws Exception {
+    void anEmptiedOrOverwrittenCaBundleIsRestored() throws Exception {
         run();
         String bundle = registration.bundle();
         assertEquals(registration.secret().get("ca.crt"), bundle);
@@ -307,8 +310,8 @@ class WebhookIT {
     }
 
     @Test
-    void twoThatStartAtOnceAgree() throws Exception {
-        // One calls the API server through the same port as the other would; each is checked by itself below.
+    void replicasThatStartTogetherShareOneCertificate() throws Exception {
+        // The API server calls only the first replica, so the test checks each certificate directly.
         Controller one = start();
         Controller two = start();
         registration.create(one.webhookPort());
@@ -319,7 +322,7 @@ class WebhookIT {
         assertEquals(handshake(one.webhookPort(), authority), handshake(two.webhookPort(), authority));
         assertTrue(tryPool().accepted());
 
-        // Both look when it is gone; whoever is second finds what it would have written.
+        // Both replicas react to the deletion. The slower one finds the Secret that it would have written.
         Map<String, String> secret = registration.secret();
         registration.deleteSecret();
         await("the Secret is back", () -> registration.secret().equals(secret));
@@ -329,7 +332,7 @@ class WebhookIT {
     }
 
     @Test
-    void anApiServerThatIsNotThereYetIsWaitedFor() throws Exception {
+    void waitsForTheApiServerAtStartup() throws Exception {
         cluster.server().stop();
         Controller controller = start();
         try {
@@ -346,7 +349,7 @@ class WebhookIT {
     }
 
     @Test
-    void onlyWebhooksTouchesNoService() throws Exception {
+    void webhookOnlyModeAssignsNoIps() throws Exception {
         cluster.client().leases().inNamespace(SYSTEM).delete();
         Controller controller = start("--webhook-mode=onlywebhook");
         registration.create(controller.webhookPort());
@@ -363,7 +366,7 @@ class WebhookIT {
     }
 
     @Test
-    void aCertificateOfOthersIsTakenAsItIs() throws Exception {
+    void anExternalCertificateIsUsedUnchanged() throws Exception {
         Controller first = run();
         first.close();
         Map<String, String> made = registration.secret();
@@ -380,7 +383,7 @@ class WebhookIT {
     }
 
     @Test
-    void theProgramAsItIsDeliveredMakesCertificates() throws Exception {
+    void thePackagedControllerCreatesCertificates() throws Exception {
         int port = ControllerCluster.freePort();
         registration.create(port);
         ProcessBuilder builder = new ProcessBuilder(
@@ -419,7 +422,7 @@ class WebhookIT {
     }
 
     @Test
-    void whatUsersHaveIsAccepted() throws Exception {
+    void sampleManifestsAreAccepted() throws Exception {
         run();
         List<Path> sets = new ArrayList<>(List.of(ProjectFiles.get("lab/manifests")));
         SeedManifests.find().ifPresent(sets::add);
@@ -434,7 +437,7 @@ class WebhookIT {
         assertTrue(accepted >= 14, () -> "too few were found");
     }
 
-    /** Every object of the group metallb.io by itself, in our namespace; returns how many were accepted. */
+    /** Applies each metallb.io object in the system namespace, and returns how many were accepted. */
     private static int apply(String text) {
         int accepted = 0;
         for (String document : text.split("(?m)^---.*$", -1)) {
@@ -454,7 +457,7 @@ class WebhookIT {
     private static List<Path> manifests(Path folder) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             return files.filter(file -> file.toString().endsWith(".yaml"))
-                    // Helm values and the objects of other programs.
+                    // Skip Helm values and the objects of other software.
                     .filter(file -> !file.toString().contains("docs-only")
                             && !file.getFileName().toString().startsWith("values"))
                     .sorted()
@@ -476,7 +479,7 @@ class WebhookIT {
         return controller;
     }
 
-    /** Starts one that the API server knows, and waits until it is ready. */
+    /** Starts a controller, registers its webhooks, and waits until it is ready. */
     private Controller run() {
         Controller controller = start();
         registration.create(controller.webhookPort());

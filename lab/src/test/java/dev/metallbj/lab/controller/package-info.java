@@ -1,4 +1,4 @@
-/** The controller, run inside this JVM against a real API server. */
+/** Tests the controller against a real API server, mostly within this JVM. */
 @NullMarked
 package dev.metallbj.lab.controller;
 

@@ -13,7 +13,7 @@ class HistogramTest {
     }
 
     @Test
-    void aLineForEveryBucketInWhichThereIsOne() {
+    void printsOneLinePerNonEmptyBucket() {
         assertEquals(
                 List.of("OUTAGE         COUNT", "250 to 300 ms  ### 3", "400 to 450 ms  # 1"),
                 of(299, 250, 412, 270).table().lines());

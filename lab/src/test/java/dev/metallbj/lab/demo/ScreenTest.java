@@ -28,7 +28,7 @@ class ScreenTest {
     }
 
     @Test
-    void onATerminalALineTakesThePlaceOfTheErasableOne() {
+    void onATerminalTheNextLineReplacesTheErasableOne() {
         Screen screen = new Screen(out, true);
         screen.printErasable("... 1 s");
         screen.print(Style.GOOD, "ok");

@@ -34,7 +34,7 @@ class StoryTest {
     }
 
     @Test
-    void aStepThatDoesNotHoldSaysWhatWasExpectedAndSeen() {
+    void aFailedStepPrintsExpectedAndActualValues() {
         assertThrows(
                 StepFailed.class,
                 () -> story.step("looking", () -> {
@@ -63,7 +63,7 @@ class StoryTest {
     }
 
     @Test
-    void waitingEndsWhenWhatIsSeenHolds() {
+    void awaitReturnsTheFirstMatchingValue() {
         AtomicInteger counter = new AtomicInteger();
 
         int seen = Check.await(Duration.ofSeconds(10), "three", counter::incrementAndGet, n -> n == 3);
@@ -73,7 +73,7 @@ class StoryTest {
     }
 
     @Test
-    void waitingInVainNamesTheLimitAndWhatWasSeenLast() {
+    void aTimeoutReportsTheLimitAndTheLastValue() {
         AtomicInteger counter = new AtomicInteger();
 
         StepFailed failed = assertThrows(
@@ -85,7 +85,7 @@ class StoryTest {
     }
 
     @Test
-    void aTimelineIsInTheOrderOfTime() {
+    void aTimelineIsSortedByTime() {
         Timeline timeline = new Timeline();
         long now = System.nanoTime();
         timeline.add(now + 2_000_000_000L, "later");

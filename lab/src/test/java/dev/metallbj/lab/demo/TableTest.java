@@ -22,13 +22,13 @@ class TableTest {
     }
 
     @Test
-    void nothingStandsAfterTheLastCell() {
+    void rowsHaveNoTrailingWhitespace() {
         assertEquals(
                 List.of("A  LONG", "x  y"), new Table("A", "LONG").row("x", "y").lines());
     }
 
     @Test
-    void aRowWithAMissingCellIsRefused() {
+    void rejectsARowWithAMissingCell() {
         assertThrows(IllegalArgumentException.class, () -> new Table("A", "B").row("x"));
     }
 }

@@ -18,12 +18,12 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.NodeList;
 
-/** With {@code -Ddocs.update=true} the pictures are drawn anew from the run that was recorded. */
+/** Tests the SVG diagrams of the manual. With {@code -Ddocs.update=true}, regenerates them from the recording. */
 class PicturesTest {
     private static final int LARGEST = 30_000;
 
     @Test
-    void theDocumentsHaveWhatTheRecordedRunGives() throws Exception {
+    void publishedPicturesMatchTheRecording() throws Exception {
         Path folder = ProjectFiles.get(Pictures.FOLDER);
         Recording recording = Recording.read(folder.resolve(Pictures.RECORDING));
         if (Boolean.getBoolean("docs.update")) {
@@ -39,7 +39,7 @@ class PicturesTest {
     }
 
     @Test
-    void everyFigureAndNameIsThereAsText() throws Exception {
+    void everyNumberAndNameAppearsAsText() throws Exception {
         Failover failover = new Failover(
                 "192.0.2.7",
                 "node-x",
@@ -74,7 +74,7 @@ class PicturesTest {
                 texts(requireNonNull(pictures.get("demo.svg"))));
     }
 
-    /** What a reader sees, of well-formed XML. */
+    /** Returns the content of the text elements. Fails if the SVG is not well-formed XML. */
     private static List<String> texts(String svg) throws Exception {
         NodeList elements = DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()

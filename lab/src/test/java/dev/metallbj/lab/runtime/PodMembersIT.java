@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Who is a member without gossip, where the speaker may not read Pods at first. */
+/** Tests membership without gossip when the speaker initially lacks permission to read Pods. */
 @Tag("api")
 class PodMembersIT {
     private static final Duration SOON = Duration.ofSeconds(30);

@@ -29,7 +29,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The controller counts addresses in the status of pools all the time; speakers must not decide about all Services for that. */
+/** Tests that pool status updates, which are frequent, do not make speakers reprocess every Service. */
 @Tag("api")
 class PoolStatusIT {
     private static final Duration SOON = Duration.ofSeconds(30);
@@ -42,7 +42,7 @@ class PoolStatusIT {
             """;
 
     @Test
-    void aSpeakerReadsPoolsAgainWhenTheirSpecChangesAndNotTheirStatus() {
+    void aSpeakerReloadsPoolsOnSpecChangesButNotOnStatusChanges() {
         try (SharedApiServer shared = SharedApiServer.onLoopback()) {
             ApiServer server = shared.server();
             server.manifests().applyText(POOL, NAMESPACE, Map.of("ADDRESSES", "192.0.2.0/28"));

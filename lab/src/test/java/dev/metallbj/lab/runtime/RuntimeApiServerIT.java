@@ -58,7 +58,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The way to the API server, against a real one that is also killed. */
+/** Tests the runtime module's status writes, Events and informers against a real API server, including outages. */
 @Tag("api")
 class RuntimeApiServerIT {
     private static final String NAMESPACE = "default";
@@ -112,7 +112,7 @@ class RuntimeApiServerIT {
     }
 
     @Test
-    void ourConditionIsMergedAmongThoseOfOthersAndTheAddressesAreReplaced() {
+    void conditionsAreMergedAndAddressesAreReplaced() {
         String name = create();
         addForeignCondition(name);
         Instant first = Instant.parse("2026-01-02T03:04:05Z");
@@ -125,7 +125,7 @@ class RuntimeApiServerIT {
                 assigned.getStatus().loadBalancer().ingress().getFirst().ipMode());
         assertEquals("Assigned", assigned.getStatus().assigned().orElseThrow().reason());
 
-        // Neither the addresses nor the time are named, and both stay.
+        // The patch omits the addresses and the transition time, so both are preserved.
         Service reworded = write(
                 assigned,
                 Optional.empty(),
@@ -173,7 +173,7 @@ class RuntimeApiServerIT {
                 .orElseThrow();
     }
 
-    /** All of them: our own model knows only those that are read. */
+    /** Returns all annotations. This project's Service model keeps only those that the components read. */
     private static Map<String, String> annotations(String name) {
         return admin.services()
                 .inNamespace(NAMESPACE)
@@ -183,7 +183,7 @@ class RuntimeApiServerIT {
                 .getAnnotations();
     }
 
-    /** All of them, by type: {@code type status reason}. */
+    /** Returns all conditions, sorted, as {@code type status reason}. */
     private static List<String> conditions(String name) {
         return admin.services().inNamespace(NAMESPACE).withName(name).require().getStatus().getConditions().stream()
                 .map(condition -> condition.getType() + " " + condition.getStatus() + " " + condition.getReason())
@@ -192,7 +192,7 @@ class RuntimeApiServerIT {
     }
 
     @Test
-    void aServiceChangedMeanwhileIsNotOverwritten() {
+    void aConcurrentlyChangedServiceIsNotOverwritten() {
         String name = create();
         Service before = get(name);
         addForeignCondition(name);
@@ -214,7 +214,7 @@ class RuntimeApiServerIT {
     }
 
     @Test
-    void anEventSaidAgainIsCounted() {
+    void aRepeatedEventIncrementsTheCount() {
         Service service = get(create());
         try (EventRecorder events =
                 new EventRecorder(client, "metallb-controller", "node-1", new Metrics(), Clock.systemUTC())) {
@@ -238,7 +238,7 @@ class RuntimeApiServerIT {
         assertEquals("v1", counted.getInvolvedObject().getApiVersion());
     }
 
-    /** Events about different objects are written side by side; what is said about one of them stays in order. */
+    /** Events about different objects are written concurrently, but those about one object stay in order. */
     @Test
     void eventsAboutOneObjectAreWrittenInTheirOrder() {
         List<Service> services = Stream.generate(() -> get(create())).limit(12).toList();
@@ -258,7 +258,7 @@ class RuntimeApiServerIT {
         }
     }
 
-    /** What was said, in the order in which it was written. */
+    /** Returns the Event messages in the order in which they were written. */
     private static List<String> steps(Service service) {
         return eventsAbout(service).stream()
                 .sorted(Comparator.comparingLong(
@@ -268,7 +268,7 @@ class RuntimeApiServerIT {
     }
 
     @Test
-    void anEventCountedAfterItExpiredIsMadeAnew() {
+    void aRepeatedEventIsRecreatedAfterItExpired() {
         Service service = get(create());
         try (EventRecorder events =
                 new EventRecorder(client, "metallb-speaker", "node-1", new Metrics(), Clock.systemUTC())) {
@@ -280,7 +280,7 @@ class RuntimeApiServerIT {
         }
     }
 
-    /** The client itself loses the watch at the next event after anything that is not ASCII, and lists everything anew. */
+    /** By default, the client library loses the watch at the event after any non-ASCII text, and relists. */
     @Test
     void aWatchSurvivesAnUmlaut() {
         String name = create();
@@ -377,9 +377,9 @@ class RuntimeApiServerIT {
         }
     }
 
-    /** One story, because each restart of the API server takes seconds. */
+    /** The scenarios share one test, because each restart of the API server takes seconds. */
     @Test
-    void cachesOutliveTheApiServer() {
+    void cachesSurviveApiServerOutages() {
         server.kill();
         Informers informers = new Informers(client);
         ConcurrentLinkedQueue<Change<Service>> changes = new ConcurrentLinkedQueue<>();
@@ -408,7 +408,7 @@ class RuntimeApiServerIT {
             // Long enough for several failed attempts.
             assertFalse(Await.until(Duration.ofSeconds(4), () -> services.size() == 0));
             server.start();
-            // The version the watch knows is older than anything the new process remembers: 410 Gone.
+            // The watch's resourceVersion predates the restart, so the API server responds with 410 Gone.
             String added = create();
             admin.services().inNamespace(NAMESPACE).withName(deleted).delete();
             assertTrue(Await.until(SOON, () -> services.get(key(added)).isPresent()), "new ones are seen");
@@ -486,7 +486,7 @@ class RuntimeApiServerIT {
                 .toList();
     }
 
-    /** Ours: the API server has something to say about a new Service too now and then, when it repairs its list of cluster IPs. */
+    /** Returns only this project's Events. The API server sometimes emits its own when it repairs cluster IPs. */
     private static List<Event> eventsAbout(Service service) {
         return admin
                 .v1()

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** How a speaker finds the others, while nothing else can be read: this API server does not know our custom resources. */
+/** Tests that a speaker discovers the other speakers even when the CRDs are not installed. */
 @Tag("api")
 class SpeakerPodsIT {
     private static final Duration SOON = Duration.ofSeconds(30);
@@ -49,7 +49,7 @@ class SpeakerPodsIT {
     }
 
     @Test
-    void gossipNeedsNothingButThePods() {
+    void gossipDiscoveryNeedsOnlyPods() {
         create("speaker-a", "node-a", "192.0.2.1", "speaker");
         create("controller", "node-a", "192.0.2.7", "controller");
         Metrics metrics = new Metrics();
@@ -83,7 +83,7 @@ class SpeakerPodsIT {
         }
     }
 
-    /** What {@code --ml-labels} may say is decided by the API server's own parser; ours must not differ. */
+    /** The validation of {@code --ml-labels} must agree with the API server's selector parser. */
     @Test
     void selectorsAreCheckedAsTheServerDoes() {
         Random random = new Random(7946);

@@ -23,20 +23,20 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A watch that asks for a version the API server no longer has (410 Gone) is told so, every time. Each restart of an API server does this to every
- * watch; over HTTP/2 one in fifty left the client in a deadlock.
+ * Tests that every watch with an expired resourceVersion ends with 410 Gone. This happens to all watches when an API
+ * server restarts. Over HTTP/2, one in fifty deadlocks the client.
  */
 @Tag("api")
 class WatchGoneIT {
 
-    /** With one chance in fifty each, all would pass by luck once in 400 runs. */
+    /** At a failure rate of one in fifty, all watches would pass by chance only once in 400 runs. */
     private static final int WATCHES = 300;
 
     @Test
-    void isToldEveryTimeAndTheClientGoesOnWorking() throws Exception {
+    void everyExpiredWatchFailsAndTheClientKeepsWorking() throws Exception {
         try (ApiServer server = ApiServer.builder().startOnLoopback()) {
             server.manifests().createNamespace("shop");
-            // What happened before its start an API server does not remember.
+            // A restarted API server has no watch history from before its start.
             server.stop();
             server.start();
             try (KubernetesClient client = connect(server)) {

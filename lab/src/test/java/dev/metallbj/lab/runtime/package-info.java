@@ -1,3 +1,3 @@
-/** The module {@code runtime} against a real API server. */
+/** Tests the {@code runtime} module against a real API server. */
 @org.jspecify.annotations.NullMarked
 package dev.metallbj.lab.runtime;
