@@ -60,6 +60,7 @@ final class InvariantChecker {
             countAudibleOwners();
         }
         cluster.scheduler().every(Scheduler.SECOND, this::countAudibleOwners);
+        cluster.scheduler().every(Scheduler.SECOND, reconnections::update);
     }
 
     /** Checks the state after all faults have ended and the cluster has had time to settle. */

@@ -28,7 +28,7 @@ final class UnnoticedReconnections {
         this.cluster = cluster;
     }
 
-    /** Called at the start, and after a fault has begun or ended. */
+    /** Called after a fault has begun or ended, and once a second because speakers start and stop in between. */
     void update() {
         for (Node node : cluster.nodes()) {
             Set<Node> peers = cluster.nodes().stream()

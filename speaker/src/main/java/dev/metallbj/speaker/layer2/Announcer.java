@@ -39,6 +39,9 @@ import org.slf4j.LoggerFactory;
 public final class Announcer {
     private static final Logger LOG = LoggerFactory.getLogger(Announcer.class);
 
+    /** The longest time between two iterations. Timeouts that need not be exact rely on it. */
+    private static final long MAX_IDLE_TIME = Duration.ofSeconds(1).toNanos();
+
     private static final long AT_REST_LINE = Duration.ofMinutes(10).toNanos();
 
     /** Limits the log lines and Events per iteration, so that they do not delay frames. */
@@ -57,7 +60,6 @@ public final class Announcer {
     private final LiveSpeakers speakers;
     private final OwnMetadataPublisher ownMeta;
     private final AnnouncerStages stages;
-    private final Heartbeat heartbeat;
     private final CaptureFilter filter;
     private final Publisher publisher;
     private final ServiceQueue due = new ServiceQueue();
@@ -92,7 +94,7 @@ public final class Announcer {
             Settings settings,
             AnnouncerDependencies around,
             AnnounceMetrics metrics,
-            OwnershipMetrics wireMetrics,
+            OwnershipMetrics ownershipMetrics,
             AtomicReference<Announcements> published,
             long now) {
         this.around = around;
@@ -113,12 +115,11 @@ public final class Announcer {
                 around.neighbours(),
                 log,
                 metrics,
-                wireMetrics,
+                ownershipMetrics,
                 now);
         this.filter = new CaptureFilter(around.cluster(), around.open(), stages.table());
         this.publisher = new Publisher(around, stages, filter, published);
         around.inbox().wakeFor(ip -> published.get().watches(ip));
-        this.heartbeat = new Heartbeat(now);
         this.nextAtRest = now + AT_REST_LINE;
     }
 
@@ -131,12 +132,9 @@ public final class Announcer {
      * Runs one loop iteration.
      *
      * @param now monotonic nanoseconds, never less than in the previous call
-     * @return when the next iteration is due if nothing changes; no later than the next {@link Heartbeat}
+     * @return when the next iteration is due if nothing changes
      */
     public long turn(long now) {
-        if (around.inbox().hasNews()) {
-            heartbeat.changed(now);
-        }
         around.inbox().read();
         Group group = fence.turn(now);
         carrier.turn(group, now);
@@ -155,14 +153,14 @@ public final class Announcer {
         seen = observe(group, now);
         follow(before);
         hear(before.now());
-        IterationResult decided = decide(before);
+        IterationResult result = decide(before);
         long written = around.nanoTime().getAsLong();
         if (fence.isOpen(written)) {
-            publisher.carryOut(decided, before, seen, written);
+            publisher.carryOut(result, before, seen, written);
         }
         // A fenced speaker sends nothing, because other nodes may have taken over its IPs. It publishes and claims
         // everything when the fence opens.
-        report(decided);
+        report(result);
         return nextTurn();
     }
 
@@ -244,10 +242,10 @@ public final class Announcer {
         }
     }
 
-    private void hear(long previousTurn) {
+    private void hear(long previousIteration) {
         around.inbox().drainSpoofCheckAcks(stages.planner().standIns()::spoofCheckAcknowledged);
         // Their earliest possible time applies. Otherwise a dead node's last claim would look like a sign of life.
-        around.inbox().drainObserved(claim -> stages.listener().hear(claim, seen.links(), previousTurn));
+        around.inbox().drainObserved(claim -> stages.listener().hear(claim, seen.links(), previousIteration));
         List<Claim> claims = new ArrayList<>();
         around.inbox().drainClaims(claims);
         for (Claim claim : claims) {
@@ -298,18 +296,17 @@ public final class Announcer {
     private void decide(String service) {
         try {
             stages.services().reconcile(service, seen.now(), due::add);
-        } catch (RuntimeException defect) {
+        } catch (RuntimeException e) {
             // A failure in one Service must not block the other Services.
-            LOG.atError().setCause(defect).addKeyValue("service", service).log("failed to process a Service");
+            LOG.atError().setCause(e).addKeyValue("service", service).log("failed to process a Service");
         }
         fence.isOpen(around.nanoTime().getAsLong());
     }
 
-    private void report(IterationResult decided) {
+    private void report(IterationResult result) {
         long now = seen.now();
-        if (decided.isAny()) {
-            heartbeat.changed(now);
-            metrics.reconciled(around.nanoTime().getAsLong() - decided.begun());
+        if (result.isAny()) {
+            metrics.reconciled(around.nanoTime().getAsLong() - result.begun());
         }
         if (isRead) {
             long newestHome = around.cluster().homeRevision();
@@ -317,7 +314,7 @@ public final class Announcer {
                     seen.group(),
                     newestHome,
                     stages.planner().takeovers(),
-                    !decided.changes().isEmpty(),
+                    !result.changes().isEmpty(),
                     now);
         }
         ownMeta.describe(
@@ -381,9 +378,9 @@ public final class Announcer {
         if (decides || !log.isFlushed() && !stages.sender().hasFirstRounds()) {
             return now;
         }
-        long next = heartbeat.nextDue(now);
+        long next = now + MAX_IDLE_TIME;
         next = Math.min(next, Math.min(seen.retryAt(), stages.sender().nextDue()));
-        next = Math.min(next, Math.min(stages.listener().nextDue(now), speakers.askAgain()));
+        next = Math.min(next, Math.min(stages.foreign().nextDue(now), speakers.askAgain()));
         next = Math.min(
                 next, Math.min(stages.planner().nextDue(now), stages.services().nextDue()));
         return Math.max(now, Math.min(next, nextAtRest));

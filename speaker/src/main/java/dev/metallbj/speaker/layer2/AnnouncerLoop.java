@@ -93,9 +93,9 @@ public final class AnnouncerLoop {
             long due = announcer.turn(System.nanoTime());
             report(announcer.missing());
             return due;
-        } catch (RuntimeException defect) {
+        } catch (RuntimeException e) {
             // One failure must not end the loop. The pause keeps a persistent failure from using all the CPU.
-            LOG.atError().setCause(defect).log("unexpected failure in the announcer loop");
+            LOG.atError().setCause(e).log("unexpected failure in the announcer loop");
             return System.nanoTime() + 1_000_000_000L;
         }
     }

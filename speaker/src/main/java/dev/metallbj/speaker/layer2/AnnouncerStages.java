@@ -12,6 +12,7 @@ import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.probe.Neighbors;
 import dev.metallbj.speaker.layer2.probe.ProbeRateLimiter;
 import dev.metallbj.speaker.layer2.probe.Prober;
+import dev.metallbj.speaker.layer2.send.FrameSender;
 import dev.metallbj.speaker.layer2.send.GratuitousSender;
 import dev.metallbj.speaker.layer2.send.OpenLinks;
 import dev.metallbj.speaker.layer2.send.ProbeSender;
@@ -44,19 +45,19 @@ record AnnouncerStages(
             ClusterView cluster,
             Gossip gossip,
             OpenLinks open,
-            Supplier<Map<MacAddress, List<IpAddress>>> neighbours,
+            Supplier<Map<MacAddress, List<IpAddress>>> neighborTable,
             AnnouncementLog log,
             AnnounceMetrics metrics,
-            OwnershipMetrics wireMetrics,
+            OwnershipMetrics ownershipMetrics,
             long now) {
         String node = settings.node();
         Consumer<Notice> notices = notice -> {
             log.tell(notice);
-            wireMetrics.tell(notice);
+            ownershipMetrics.tell(notice);
         };
-        ProbeRateLimiter budget = new ProbeRateLimiter();
+        ProbeRateLimiter rateLimiter = new ProbeRateLimiter();
         Neighbors neighbors = new Neighbors(PROBING);
-        Prober prober = new Prober(neighbors, budget);
+        Prober prober = new Prober(neighbors, rateLimiter);
         ForeignHosts foreign = new ForeignHosts(settings.refuseConflicts(), notices);
         AnnouncementPlanner planner =
                 new AnnouncementPlanner(node, cluster, neighbors, prober, foreign, settings.standIn(), notices);
@@ -64,9 +65,10 @@ record AnnouncerStages(
         AddressTable table = new AddressTable(metrics);
         ServiceAnnouncements services = new ServiceAnnouncements(cluster, planner, table, log);
 
-        SpeakerMacs macs = new SpeakerMacs(neighbours);
+        SpeakerMacs macs = new SpeakerMacs(neighborTable);
         GratuitousSender sender = new GratuitousSender(open, table, settings.refresh(), log, now);
-        ProbeSender questions = new ProbeSender(prober, planner, foreign, macs, budget, sender, wireMetrics);
+        ProbeSender questions =
+                new ProbeSender(prober, planner, foreign, macs, rateLimiter, new FrameSender(open), ownershipMetrics);
 
         ClaimListener listener = new ClaimListener(node, gossip, cluster, macs, foreign, planner, services, notices);
         return new AnnouncerStages(foreign, planner, table, services, macs, sender, questions, listener);

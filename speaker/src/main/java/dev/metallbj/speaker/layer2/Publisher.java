@@ -48,37 +48,37 @@ final class Publisher {
     }
 
     /** Records a pause of the given length, during which other speakers may have replied. */
-    void startAgain(long stopped) {
-        stoppedNanos = stopped;
+    void startAgain(long pause) {
+        stoppedNanos = pause;
         notBefore = around.wallMillis().getAsLong();
         startedAgain = around.nanoTime().getAsLong();
     }
 
     /** @param now the timestamp of the published snapshot, in monotonic nanoseconds */
-    void carryOut(IterationResult decided, IterationInputs before, IterationInputs seen, long now) {
-        Announcements next = next(!decided.changes().isEmpty() || stoppedNanos > 0, seen, now);
+    void carryOut(IterationResult result, IterationInputs before, IterationInputs inputs, long now) {
+        Announcements next = next(!result.changes().isEmpty() || stoppedNanos > 0, inputs, now);
         if (stoppedNanos > 0) {
             // IPs that other nodes may have taken are claimed before the first reply.
-            claimAgain(seen.now());
-            claim(decided.changes(), next, before, seen);
+            claimAgain(inputs.now());
+            claim(result.changes(), next, before, inputs);
             publish(next);
         } else {
             publish(next);
-            claim(decided.changes(), next, before, seen);
+            claim(result.changes(), next, before, inputs);
         }
-        stages.questions().send(seen.now());
+        stages.questions().send(inputs.now());
     }
 
     /** Publishes the final state when the speaker exits. */
-    void stop(IterationInputs seen, long now) {
-        published.set(next(true, seen, now));
+    void stop(IterationInputs inputs, long now) {
+        published.set(next(true, inputs, now));
     }
 
-    private Announcements next(boolean changed, IterationInputs seen, long now) {
+    private Announcements next(boolean changed, IterationInputs inputs, long now) {
         if (now - startedAgain >= BUFFER_DRAIN_TIME) {
             notBefore = Long.MIN_VALUE;
         }
-        Validity validity = new Validity(now, notBefore, seen.closedInterface());
+        Validity validity = new Validity(now, notBefore, inputs.closedInterface());
         Set<IpAddress> watched = stages.listener().watched();
         if (!changed && filter.watches(watched)) {
             return published.get().with(validity);
@@ -106,22 +106,22 @@ final class Publisher {
         stoppedNanos = 0;
     }
 
-    private void claim(List<Change> changes, Announcements current, IterationInputs before, IterationInputs seen) {
-        long now = seen.now();
+    private void claim(List<Change> changes, Announcements current, IterationInputs before, IterationInputs inputs) {
+        long now = inputs.now();
         // This order gives a new IP on a new interface one burst instead of two.
         for (Change change : changes) {
             stages.sender().addressChanged(change, now);
-            stages.foreign().changed(change.ip(), change.before(), change.after(), seen.open(), now);
+            stages.foreign().changed(change.ip(), change.before(), change.after(), inputs.open(), now);
         }
         stages.planner()
                 .ownerships()
                 .takeDefenses()
                 .forEach(ip -> stages.sender().contradict(ip, now));
-        if (seen.closedInterface().isEmpty() && !before.closedInterface().isEmpty()) {
+        if (inputs.closedInterface().isEmpty() && !before.closedInterface().isEmpty()) {
             stages.sender().refresh(now);
         }
         stages.sender().followLinks(now);
-        stages.foreign().follow(seen.open(), stages.table()::ownedOn, now);
+        stages.foreign().follow(inputs.open(), stages.table()::ownedOn, now);
         for (IpAddress ip : stages.foreign().takeDefences()) {
             stages.sender().defend(ip, current);
         }

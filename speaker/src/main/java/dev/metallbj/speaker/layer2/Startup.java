@@ -10,11 +10,6 @@ import java.util.function.BooleanSupplier;
  * for several seconds, so it becomes ready only after its startup work (behaviour 8.2). Used by the main thread.
  */
 public final class Startup {
-    /** Under a CPU limit, reporting the initial announcements takes several seconds. */
-    private static final Duration WARM_UP_DELAY = Duration.ofSeconds(8);
-
-    private static final Duration WARM_UP_PAUSE = Duration.ofMillis(500);
-
     /** A speaker that is always throttled must not block a rolling update. */
     private static final Duration MAX_READINESS_DELAY = Duration.ofSeconds(15);
 
@@ -37,14 +32,12 @@ public final class Startup {
         }
         if (throttling.look(System.nanoTime()) && mayStandIn.getAsBoolean()) {
             done.fails("announcing, but startup is still throttled by the CPU limit");
-            long end = System.nanoTime() + MAX_READINESS_DELAY.toNanos();
-            WarmUp.run(() -> awaitSpareCpu(throttling, end));
-            done.holds();
         } else {
             done.holds();
-            Thread.sleep(WARM_UP_DELAY);
-            WarmUp.run(() -> Thread.sleep(WARM_UP_PAUSE));
         }
+        long end = System.nanoTime() + MAX_READINESS_DELAY.toNanos();
+        WarmUp.run(() -> awaitSpareCpu(throttling, end));
+        done.holds();
     }
 
     private static void awaitSpareCpu(ThrottlingDetector throttling, long end) throws InterruptedException {

@@ -196,11 +196,13 @@ class HandoverTest {
             claim(OURS, FakeGossip.mac(3), UNASKED);
             bench.pass(Duration.ofMillis(100));
         }
-        // At 0.3, 1.3 and 2.3 s, both forms.
+        // At 0.3, 1.4 and 2.5 s, both forms.
         assertEquals(6, bench.sent.size());
         assertTrue(bench.announces(OURS));
         bench.pass(Duration.ofSeconds(5));
-        assertTrue(bench.sent.size() <= 8, "the claims have ended: " + bench.sent.size());
+        assertEquals(12, bench.sent.size(), "four rounds follow the last claim");
+        bench.pass(Duration.ofSeconds(10));
+        assertEquals(12, bench.sent.size(), "the defense has ended");
     }
 
     @Test
@@ -208,7 +210,11 @@ class HandoverTest {
         bench.gossip.speaker(2, Status.DEAD, bench.now);
         bench.pass(Duration.ofMillis(160));
         assertTrue(bench.announces(THEIRS));
+        bench.sent.clear();
         claim(THEIRS, FakeGossip.mac(2), UNASKED);
+        assertTrue(bench.announces(THEIRS), "a claim does not show that the node receives frames");
+        assertEquals(FakeGossip.mac(2), bench.sent.getLast().destination(), "it is probed at once");
+        claim(THEIRS, FakeGossip.mac(2), Claim.Form.REPLY);
         assertFalse(bench.announces(THEIRS), "it lives, and ranks first");
         assertTrue(bench.announces(OURS), "of the others nobody knows");
         bench.pass(Duration.ofMillis(240));

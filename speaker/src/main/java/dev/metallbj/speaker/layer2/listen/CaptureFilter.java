@@ -4,17 +4,15 @@ import dev.metallbj.config.Cidr;
 import dev.metallbj.config.Config;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
-import dev.metallbj.config.IpRange;
-import dev.metallbj.config.Pool;
 import dev.metallbj.speaker.layer2.ownership.ClusterView;
 import dev.metallbj.speaker.layer2.packet.LivenessProbe;
 import dev.metallbj.speaker.layer2.send.OpenLinks;
 import dev.metallbj.speaker.layer2.table.AddressTable;
 import dev.metallbj.speaker.layer2.table.Announcement;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Selects the frames that the speaker captures: those about IPs in any pool, and about announced IPs whose pool was
@@ -70,28 +68,15 @@ public final class CaptureFilter {
     /** Returns the CIDR blocks in a fixed order, so that equal input gives equal lists. */
     public static List<Cidr> blocks(Config config, List<Announcement> announced, Set<IpAddress> asked) {
         List<Cidr> blocks = new ArrayList<>();
-        for (Pool pool : config.pools()) {
-            for (IpRange range : pool.ranges()) {
-                blocks.addAll(range.cidrs());
-            }
-        }
-        Set<IpAddress> others = new HashSet<>();
-        for (Announcement one : announced) {
-            others.add(one.ip());
-        }
-        for (IpAddress ip : asked) {
-            if (blocks.stream().noneMatch(block -> block.base().family() == ip.family())) {
-                others.add(ip);
-            }
-        }
-        List<Cidr> outside = new ArrayList<>();
-        for (IpAddress ip : others) {
-            if (config.poolOf(ip).isEmpty()) {
-                outside.add(new Cidr(ip, 8 * ip.family().byteLength()));
-            }
-        }
-        outside.sort((a, b) -> a.base().compareTo(b.base()));
-        blocks.addAll(outside);
+        config.pools().forEach(pool -> pool.ranges().forEach(range -> blocks.addAll(range.cidrs())));
+        Stream<IpAddress> probed = asked.stream()
+                .filter(ip -> blocks.stream().noneMatch(block -> block.base().family() == ip.family()));
+        blocks.addAll(Stream.concat(announced.stream().map(Announcement::ip), probed)
+                .filter(ip -> config.poolOf(ip).isEmpty())
+                .distinct()
+                .sorted()
+                .map(ip -> new Cidr(ip, 8 * ip.family().byteLength()))
+                .toList());
         return blocks;
     }
 }

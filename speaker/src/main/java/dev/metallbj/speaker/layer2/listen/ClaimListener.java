@@ -100,7 +100,9 @@ public final class ClaimListener {
         if (!holders.isEmpty() || foreign.isWatching(claim.ip())) {
             log.claimed(claim, now);
         }
-        if (!holders.isEmpty() && claim.form().isGratuitous() && planner.rules().keepsTakenOverIps()) {
+        if (planner.ownerships().isServiceIp(claim.ip())
+                && isAnnouncement(claim.form())
+                && planner.rules().keepsTakenOverIps()) {
             macs.identify(claim, cluster.speakerPods(), node, now);
         }
         if (claim.form() != Claim.Form.DUPLICATE_ADDRESS_DETECTION) {
@@ -130,7 +132,7 @@ public final class ClaimListener {
     /** Processes timeouts, after all waiting claims. Returns the Services that have to be evaluated again. */
     public Set<String> conclude(long now) {
         Set<String> due = new LinkedHashSet<>(planner.ownerships().conclude(now));
-        planner.standIns().takeNews().forEach(news -> notices.accept(new Notice.StandIn(news)));
+        planner.standIns().takeNews().forEach(change -> notices.accept(new Notice.StandIn(change)));
         planner.standIns().takePassages().forEach((name, isOpen) -> notices.accept(new Notice.Passage(name, isOpen)));
         if (!duplicates.isEmpty()) {
             duplicates.conclude(
@@ -150,11 +152,6 @@ public final class ClaimListener {
         foreign.watched(watched);
         planner.standIns().watched(watched);
         return watched.isEmpty() ? Set.of() : watched;
-    }
-
-    /** Returns when {@link #conclude} has work next. */
-    public long nextDue(long now) {
-        return Math.min(duplicates.nextDue(), foreign.nextDue(now));
     }
 
     /** A host that only sends from an address, or is about to use it, does not reply for it. */

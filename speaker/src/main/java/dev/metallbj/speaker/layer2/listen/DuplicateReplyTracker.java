@@ -4,9 +4,12 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.probe.Target;
 import java.time.Duration;
-import java.util.Iterator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -15,84 +18,55 @@ import java.util.function.Predicate;
  * IP is probed while it lasts. Owned by the announcer's loop thread.
  */
 final class DuplicateReplyTracker {
-    static final long NEVER = Long.MAX_VALUE;
-
-    private static final long AGAIN = Duration.ofSeconds(60).toNanos();
+    private static final long PROBE_INTERVAL = Duration.ofSeconds(60).toNanos();
 
     /** Covers two unanswered probes. */
     private static final long EXPIRY_TIMEOUT = Duration.ofSeconds(150).toNanos();
 
-    private static final int MOST = 1024;
+    private static final int MAX_DUPLICATES = 1024;
 
-    private static final class Heard {
-        final Target target;
-        long at;
-        long askAt;
+    private record Key(IpAddress ip, String node) {}
 
-        Heard(Target target) {
-            this.target = target;
-        }
-    }
+    private record Duplicate(Target target, long expiresAt, long probeAt) {}
 
-    private final Map<IpAddress, Map<String, Heard>> present = new LinkedHashMap<>();
+    private final Map<Key, Duplicate> duplicates = new LinkedHashMap<>();
 
     /**
      * Records that a node's kernel replied for an IP that this node announces.
      *
      * @return true for a new duplicate; false if it is known or the table is full
      */
-    boolean heard(Claim claim, String other, long now) {
-        if (!present.containsKey(claim.ip()) && present.size() == MOST) {
-            return false;
-        }
-        Map<String, Heard> nodes = present.computeIfAbsent(claim.ip(), _ -> new LinkedHashMap<>());
-        boolean isNew = !nodes.containsKey(other);
-        Heard heard = nodes.computeIfAbsent(other, _ -> new Heard(new Target(claim.ip(), claim.interfaceName())));
-        heard.at = now;
-        heard.askAt = now + AGAIN;
-        return isNew;
-    }
-
-    boolean isEmpty() {
-        return present.isEmpty();
+    boolean heard(Claim claim, String node, long now) {
+        Key key = new Key(claim.ip(), node);
+        Target target = new Target(claim.ip(), claim.interfaceName());
+        return (duplicates.size() < MAX_DUPLICATES || duplicates.containsKey(key))
+                && duplicates.put(key, new Duplicate(target, now + EXPIRY_TIMEOUT, now + PROBE_INTERVAL)) == null;
     }
 
     /**
      * Expires the duplicates that have not been heard again.
      *
-     * @param isOurs whether this node still announces the IP
-     * @param ask receives the targets to probe now
-     * @param over receives the IPs for which no other node replies any longer
+     * @param isAnnounced whether this node still announces the IP
+     * @param probe receives the targets to probe now
+     * @param ended receives the IPs for which no other node replies any longer
      */
-    void conclude(long now, Predicate<IpAddress> isOurs, Consumer<Target> ask, Consumer<IpAddress> over) {
-        for (Iterator<Map.Entry<IpAddress, Map<String, Heard>>> all =
-                        present.entrySet().iterator();
-                all.hasNext(); ) {
-            Map.Entry<IpAddress, Map<String, Heard>> one = all.next();
-            Map<String, Heard> nodes = one.getValue();
-            nodes.values().removeIf(heard -> now - heard.at >= EXPIRY_TIMEOUT);
-            if (nodes.isEmpty() || !isOurs.test(one.getKey())) {
-                all.remove();
-                over.accept(one.getKey());
-                continue;
-            }
-            for (Heard heard : nodes.values()) {
-                if (now - heard.askAt >= 0) {
-                    heard.askAt = now + AGAIN;
-                    ask.accept(heard.target);
-                }
+    void conclude(long now, Predicate<IpAddress> isAnnounced, Consumer<Target> probe, Consumer<IpAddress> ended) {
+        Set<IpAddress> expired = new HashSet<>();
+        for (Key key : List.copyOf(duplicates.keySet())) {
+            Duplicate duplicate = Objects.requireNonNull(duplicates.get(key));
+            if (now >= duplicate.expiresAt || !isAnnounced.test(key.ip)) {
+                duplicates.remove(key);
+                expired.add(key.ip);
+            } else if (now >= duplicate.probeAt) {
+                duplicates.put(key, new Duplicate(duplicate.target, duplicate.expiresAt, now + PROBE_INTERVAL));
+                probe.accept(duplicate.target);
             }
         }
+        duplicates.keySet().forEach(key -> expired.remove(key.ip));
+        expired.forEach(ended);
     }
 
-    /** Returns when {@link #conclude} has work next. */
-    long nextDue() {
-        long next = NEVER;
-        for (Map<String, Heard> nodes : present.values()) {
-            for (Heard heard : nodes.values()) {
-                next = Math.min(next, Math.min(heard.askAt, heard.at + EXPIRY_TIMEOUT));
-            }
-        }
-        return next;
+    boolean isEmpty() {
+        return duplicates.isEmpty();
     }
 }

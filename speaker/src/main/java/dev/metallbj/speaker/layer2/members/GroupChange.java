@@ -45,22 +45,15 @@ public record GroupChange(Group before, Group after) {
     }
 
     private Set<String> withOtherWords() {
-        Set<String> others = new HashSet<>();
-        after.peers().forEach((node, peer) -> {
-            Peer was = before.peers().get(node);
-            if (was != null
-                    && was.isLive()
-                    && peer.isLive()
-                    && was.meta().isPresent()
-                    && peer.meta().isPresent()) {
-                MemberMeta old = was.meta().get();
-                MemberMeta present = peer.meta().get();
-                if (!MetadataConverter.meanTheSame(old, present)) {
-                    others.add(node);
-                }
-            }
-        });
-        return others;
+        Set<String> changed = new HashSet<>(after.live());
+        changed.removeIf(node -> liveMeta(before, node)
+                .flatMap(old -> liveMeta(after, node).map(current -> MetadataConverter.meanTheSame(old, current)))
+                .orElse(true));
+        return changed;
+    }
+
+    private static Optional<MemberMeta> liveMeta(Group group, String node) {
+        return Optional.ofNullable(group.peers().get(node)).filter(Peer::isLive).flatMap(Peer::meta);
     }
 
     /** Returns whether the inputs of the rule set negotiation are unchanged. */

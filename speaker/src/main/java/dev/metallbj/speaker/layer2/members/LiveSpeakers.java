@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -99,11 +100,7 @@ public final class LiveSpeakers {
      */
     private static Set<String> staying(Group group) {
         Set<String> staying = group.live();
-        group.peers().forEach((name, peer) -> {
-            if (peer.isReplaced()) {
-                staying.remove(name);
-            }
-        });
+        staying.removeIf(name -> Objects.requireNonNull(group.peers().get(name)).isReplaced());
         return staying;
     }
 
@@ -133,13 +130,13 @@ public final class LiveSpeakers {
         Map<String, RuleNegotiation.Peer> live = new HashMap<>();
         group.peers().forEach((other, peer) -> {
             if (peer.isLive()) {
-                RuleNegotiation.Peer original = new RuleNegotiation.Original(versions.getOrDefault(other, ""));
+                RuleNegotiation.Peer metalLb = new RuleNegotiation.Original(versions.getOrDefault(other, ""));
                 live.put(
                         other,
                         peer.meta()
                                 .<RuleNegotiation.Peer>map(
                                         meta -> new RuleNegotiation.Ours(meta.newestRules(), meta.rulesInUse()))
-                                .orElse(original));
+                                .orElse(metalLb));
             }
         });
         tellOfOriginals(live);
@@ -151,9 +148,9 @@ public final class LiveSpeakers {
     private void tellOfOriginals(Map<String, RuleNegotiation.Peer> live) {
         List<String> present = new ArrayList<>();
         live.forEach((other, peer) -> {
-            if (peer instanceof RuleNegotiation.Original original) {
+            if (peer instanceof RuleNegotiation.Original metalLb) {
                 present.add("node " + other + " (version "
-                        + (original.version().isEmpty() ? "unknown" : original.version()) + ")");
+                        + (metalLb.version().isEmpty() ? "unknown" : metalLb.version()) + ")");
             }
         });
         Collections.sort(present);

@@ -5,10 +5,9 @@ import dev.metallbj.election.NodeReach;
 import dev.metallbj.speaker.memberlist.meta.MemberMeta;
 import dev.metallbj.speaker.memberlist.meta.MemberMeta.Reach;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Converts a speaker's gossip metadata into election inputs. Pure. */
 final class MetadataConverter {
@@ -16,14 +15,11 @@ final class MetadataConverter {
 
     /** Returns the interfaces on which the speaker can announce. */
     static Interfaces interfacesUp(MemberMeta meta) {
-        if (meta.truncated()) {
-            return Interfaces.ALL;
-        }
-        Set<String> names = new HashSet<>();
-        for (MemberMeta.Interface one : meta.interfaces()) {
-            names.add(one.name());
-        }
-        return Interfaces.named(names);
+        return meta.truncated()
+                ? Interfaces.ALL
+                : Interfaces.named(meta.interfaces().stream()
+                        .map(MemberMeta.Interface::name)
+                        .collect(Collectors.toSet()));
     }
 
     /** Returns which IPs the speaker can announce. */

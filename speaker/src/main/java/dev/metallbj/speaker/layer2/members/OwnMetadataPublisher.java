@@ -1,6 +1,5 @@
 package dev.metallbj.speaker.layer2.members;
 
-import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.NetworkDigest;
@@ -15,14 +14,14 @@ import dev.metallbj.speaker.memberlist.meta.MemberMeta.Homes;
 import dev.metallbj.speaker.memberlist.meta.MemberMeta.Reach;
 import dev.metallbj.speaker.memberlist.meta.MemberMetaCodec;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Maintains the metadata that this speaker gossips about itself. Owned by the announcer's loop thread. */
 public final class OwnMetadataPublisher {
@@ -82,11 +81,9 @@ public final class OwnMetadataPublisher {
         for (IpFamily family : IpFamily.values()) {
             open.of(family).forEach(link -> any.put(link.index(), link));
         }
-        List<MemberMeta.Interface> present = new ArrayList<>(any.size());
-        any.values()
-                .forEach(link ->
-                        present.add(new MemberMeta.Interface(link.name(), link.mac(), reach(link), address(link))));
-        interfaces = List.copyOf(present);
+        interfaces = any.values().stream()
+                .map(link -> new MemberMeta.Interface(link.name(), link.mac(), reach(link), address(link)))
+                .toList();
         return show();
     }
 
@@ -139,17 +136,12 @@ public final class OwnMetadataPublisher {
         if (newestRules < FIRST_RULE_SET_WITH_REACH) {
             return Optional.empty();
         }
-        Set<IpFamily> families = EnumSet.noneOf(IpFamily.class);
-        for (IpFamily family : IpFamily.values()) {
-            if (link.carries(family)) {
-                families.add(family);
-            }
-        }
-        List<NetworkDigest> networks = new ArrayList<>();
-        for (Cidr network : link.networks()) {
-            networks.add(NetworkDigest.containing(network.base(), network.prefixLength()));
-        }
-        networks.sort(null);
+        Set<IpFamily> families =
+                Stream.of(IpFamily.values()).filter(link::carries).collect(Collectors.toSet());
+        List<NetworkDigest> networks = link.networks().stream()
+                .map(network -> NetworkDigest.containing(network.base(), network.prefixLength()))
+                .sorted()
+                .toList();
         return Optional.of(new Reach(families, networks));
     }
 

@@ -27,6 +27,7 @@ public final class SpeakerMacs {
 
     private static final long IDENTIFY_TIMEOUT = Duration.ofSeconds(1).toNanos();
     private static final int MAX_IDENTIFY_PROBES = 8;
+    private static final int MAX_UNKNOWN_SENDERS = 4;
 
     private final Supplier<Map<MacAddress, List<IpAddress>>> neighborTable;
 
@@ -37,8 +38,9 @@ public final class SpeakerMacs {
     private Group group = Group.OFF;
     private Map<MacAddress, List<IpAddress>> table = Map.of();
     private long nextLookup = Long.MIN_VALUE;
-    private Optional<MacAddress> identifying = Optional.empty();
-    private long identifyUntil = Long.MIN_VALUE;
+
+    /** The unknown senders that are being probed, each with its timeout. */
+    private final Map<MacAddress, Long> identifying = new HashMap<>();
 
     /** @param neighborTable reads the kernel's table, which has every speaker Pod that gossip tries to reach */
     public SpeakerMacs(Supplier<Map<MacAddress, List<IpAddress>>> neighborTable) {
@@ -82,11 +84,11 @@ public final class SpeakerMacs {
      * neighbor table does not list them, but by default Linux replies for its addresses on every interface.
      */
     public void identify(Claim claim, Collection<SpeakerPod> pods, String self, long now) {
-        if (now < identifyUntil) {
+        identifying.values().removeIf(timeout -> now >= timeout);
+        if (identifying.size() >= MAX_UNKNOWN_SENDERS
+                || identifying.putIfAbsent(claim.station(), now + IDENTIFY_TIMEOUT) != null) {
             return;
         }
-        identifying = Optional.of(claim.station());
-        identifyUntil = now + IDENTIFY_TIMEOUT;
         Set<String> live = group.live();
         pods.stream()
                 .filter(pod -> !pod.node().equals(self) && !live.contains(pod.node()))
@@ -100,9 +102,7 @@ public final class SpeakerMacs {
 
     /** Processes a claim. Returns whether it is the reply to one of the probes of {@link #identify}. */
     public boolean identified(Claim claim, Supplier<Collection<SpeakerPod>> pods, long now) {
-        if (now >= identifyUntil
-                || claim.form() != Claim.Form.REPLY
-                || !identifying.equals(Optional.of(claim.station()))) {
+        if (claim.form() != Claim.Form.REPLY || now >= identifying.getOrDefault(claim.station(), now)) {
             return false;
         }
         Optional<String> node = nodeWith(List.of(claim.ip()), pods.get());

@@ -5,14 +5,10 @@ import dev.metallbj.election.Decision;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.election.Members;
 import dev.metallbj.election.NodeSnapshot;
-import dev.metallbj.election.Placement;
 import dev.metallbj.election.RuleSet;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.speaker.gossip.Group;
 import dev.metallbj.speaker.layer2.ownership.AnnouncementPlan.Announce;
-import dev.metallbj.speaker.layer2.ownership.AnnouncementPlan.Unable;
-import dev.metallbj.speaker.layer2.ownership.AnnouncementPlan.Withdraw;
-import dev.metallbj.speaker.layer2.ownership.Origin.Cause;
 import dev.metallbj.speaker.layer2.probe.Neighbors;
 import dev.metallbj.speaker.layer2.probe.Prober;
 import dev.metallbj.speaker.layer2.standin.StandIn;
@@ -21,43 +17,34 @@ import dev.metallbj.speaker.memberlist.meta.MemberMeta;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Evaluates one Service at a time: it ranks the nodes, steps the Service's {@link Ownership} state machines, and turns
- * their states into a plan. Owned by the announcer's loop thread. Times are monotonic nanoseconds.
+ * Evaluates one Service at a time: it ranks the nodes, steps the Service's {@link Ownership} state machines, and returns
+ * a plan. Owned by the announcer's loop thread. Times are monotonic nanoseconds.
  */
 public final class AnnouncementPlanner {
-    /** After a switch restart, nodes regain their links one by one. What the first ones take, they give back. */
-    private static final long LINK_RECOVERY_PERIOD = Duration.ofSeconds(5).toNanos();
 
     private final String node;
     private final PlanningContext context;
     private final Elections elections;
     private final OwnershipTable table;
     private final NodeSegmentLocator places;
-    private final MoveTracker moves;
+    private final PlanBuilder plans;
     private final ForeignHosts foreign;
     private final UnannouncedServices unannounced;
     private final NewEndpointDelay newEndpoints = new NewEndpointDelay();
     private final NodeAddressPrecedence servicesFirst;
 
-    /** The Services that this node took over from a failed node, and whose home it is not yet. */
-    private final Set<String> takenOver = new HashSet<>();
-
     private NodeSnapshot nodes = new NodeSnapshot(List.of(), Members.EVERY_NODE, false, RuleSet.CLASSIC);
     private Set<String> watched = Set.of();
     private boolean watchedChanged;
     private boolean started;
-    private long linkRecoveredAt = Long.MIN_VALUE / 2;
 
     /**
      * @param standIn how long to stand in for a speaker whose node is up; zero turns the feature off
@@ -77,7 +64,7 @@ public final class AnnouncementPlanner {
                 node, cluster, neighbors, prober, new StandIns(standIn, places, neighbors), notices);
         this.elections = context.elections;
         this.table = new OwnershipTable(context, this::situation);
-        this.moves = new MoveTracker(context);
+        this.plans = new PlanBuilder(context, table, foreign);
         this.foreign = foreign;
         this.unannounced = new UnannouncedServices(node, notices);
         this.servicesFirst = new NodeAddressPrecedence(table.sharers);
@@ -104,14 +91,14 @@ public final class AnnouncementPlanner {
      * @param mayTakeOver false while this speaker is joining the group
      */
     public void follow(Group group, OpenInterfaces open, boolean mayTakeOver, long now) {
-        if (mayTakeOver && !context.mayTakeOver) {
+        if (mayTakeOver != context.mayTakeOver) {
             context.prober.restart();
         }
         context.mayTakeOver = mayTakeOver;
         Group before = context.group;
         if (!group.equals(before) || !open.equals(context.open)) {
             if (started && !context.open.names().containsAll(open.names())) {
-                linkRecoveredAt = now;
+                plans.linkRecovered(now);
             }
             context.open = open;
             context.neighbors.follow(group);
@@ -161,7 +148,7 @@ public final class AnnouncementPlanner {
 
     /** Returns what this speaker gossips about its takeovers. */
     public MemberMeta.Takeovers takeovers() {
-        return new MemberMeta.Takeovers(!takenOver.isEmpty(), context.contestRevision);
+        return new MemberMeta.Takeovers(plans.hasTakenOverIps(), context.contestRevision);
     }
 
     /** Returns the digests of the Node addresses that a Service had first. */
@@ -196,9 +183,8 @@ public final class AnnouncementPlanner {
         if (service != null) {
             table.replace(service, List.of());
             context.standIns.release(name, Ownership.NO_NODE);
-            foreign.release(name);
             newEndpoints.forget(name);
-            takenOver.remove(name);
+            plans.release(name);
             watchedChanged |= !service.watched.isEmpty();
         }
     }
@@ -246,7 +232,7 @@ public final class AnnouncementPlanner {
             context.standIns.release(name, situation.requestedStandIn());
             reportIfUnannounced(service, view, situation.decision(), now);
         }
-        AnnouncementPlan plan = toPlan(service, situation, view, allowed, current);
+        AnnouncementPlan plan = plans.build(service, situation, view, allowed, current);
         service.homeRequested &= !context.mayTakeOver;
         updateWatched(service, situation);
         Coverage planned = plan instanceof Announce announce ? announce.coverage() : Coverage.NOTHING;
@@ -282,7 +268,7 @@ public final class AnnouncementPlanner {
             List<IpAddress> knownIps) {
         List<Ownership> ownerships = new ArrayList<>(service.ownerships.size());
         for (IpAddress ip : new LinkedHashSet<>(view.ips())) {
-            if (!decider(service, ip).equals(service) || elections.isOfAnotherNode(ip, node)) {
+            if (!table.decider(service, ip).equals(service) || elections.isOfAnotherNode(ip, node)) {
                 continue;
             }
             List<Ownership> existing = service.ownerships(ip);
@@ -308,149 +294,6 @@ public final class AnnouncementPlanner {
             }
         }
         return ownerships;
-    }
-
-    /** Returns the Service that decides where an IP is announced: the first one that shares it and has a winner. */
-    private ServiceState decider(ServiceState service, IpAddress ip) {
-        for (String name : elections.rules().firstServiceDecides() ? table.sharers.inOrder(ip) : List.<String>of()) {
-            ServiceState sharer = table.services.get(name);
-            if (sharer != null && (sharer.equals(service) || !sharer.winner.isEmpty())) {
-                return sharer;
-            }
-        }
-        return service;
-    }
-
-    private AnnouncementPlan toPlan(
-            ServiceState service, Situation situation, ServiceView view, Interfaces allowed, Coverage current) {
-        List<Ownership> all = new ArrayList<>();
-        for (IpAddress ip : new LinkedHashSet<>(view.ips())) {
-            ServiceState decider = decider(service, ip);
-            if (decider.equals(service) || service.isCandidate && context.open.hasAny(ip.family(), allowed)) {
-                all.addAll(decider.ownerships(ip));
-            }
-        }
-        List<Ownership> held = all.stream().filter(Ownership::isHeld).toList();
-        String owner = held.isEmpty() ? expectedOwner(service, all) : heldOwner(held);
-        if (!current.ips().isEmpty() && current.standIn().isEmpty() && service.origin.cause() == Cause.NEW) {
-            service.origin = Origin.HERE;
-        }
-        moves.setLeader(service, owner, situation.now());
-
-        List<IpAddress> unanswerable = !service.winner.equals(node) || !context.mayTakeOver
-                ? List.of()
-                : view.ips().stream()
-                        .distinct()
-                        .filter(ip -> !context.open.hasAny(ip.family(), allowed))
-                        .toList();
-        if (held.isEmpty() || !owner.equals(node)) {
-            foreign.release(service.name);
-            takenOver.remove(service.name);
-        }
-        if (held.isEmpty()) {
-            return unanswerable.containsAll(view.ips())
-                    ? new Unable(unanswerable, allowed)
-                    : new Withdraw(withdrawalReason(service, situation.decision(), all));
-        }
-        Coverage coverage = coverage(service, all, owner, allowed, situation.now());
-        if (coverage.ips().isEmpty()) {
-            return new Withdraw("addressConflict");
-        }
-        boolean away = owner.equals(node)
-                && elections.rules().homes()
-                && view.home().filter(home -> home.name().equals(node)).isEmpty();
-        updateTakenOver(
-                service, away, current.ips().isEmpty() || current.standIn().isPresent(), situation.now());
-        return new Announce(
-                coverage,
-                unanswerable,
-                service.placement.map(Placement::pool).orElse(""),
-                service.origin,
-                isFromLiveNode(owner.equals(node) ? service.origin.from() : owner, view),
-                held.stream().anyMatch(ownership -> !context.prober.isCutOff(ownership.interfaceName)),
-                away);
-    }
-
-    /** With the Local policy, an owner without an endpoint stops without waiting for a claim. */
-    private boolean isFromLiveNode(String previous, ServiceView view) {
-        boolean dead = !previous.isEmpty() && context.neighbors.status(previous) == Group.Status.DEAD;
-        return !dead && context.group.hasLive() && view.canServeFrom(previous);
-    }
-
-    private String expectedOwner(ServiceState service, List<Ownership> ownerships) {
-        String owner =
-                ownerships.isEmpty() ? service.winner : ownerships.getFirst().owner();
-        return owner.equals(node) || owner.equals(Ownership.UNKNOWN) || !context.mayTakeOver && ownerships.isEmpty()
-                ? Ownership.NO_NODE
-                : owner;
-    }
-
-    /** A stand-in applies to a whole Service. If any of its IPs has been taken over, all are. */
-    private String heldOwner(List<Ownership> held) {
-        String owner = held.getFirst().owner();
-        return held.stream().allMatch(ownership -> ownership.owner().equals(owner)) ? owner : node;
-    }
-
-    private static String withdrawalReason(ServiceState service, Decision decision, List<Ownership> ownerships) {
-        if (decision instanceof Decision.Nobody nobody) {
-            return nobody.reason().toString();
-        }
-        if (service.ownerships.isEmpty()) {
-            return ownerships.isEmpty() ? "noInterface" : "announcedForAnotherService";
-        }
-        return service.withdrawalReason;
-    }
-
-    private Coverage coverage(ServiceState service, List<Ownership> all, String owner, Interfaces allowed, long now) {
-        List<IpAddress> ips = new ArrayList<>(2);
-        Map<IpAddress, Interfaces> limits = new HashMap<>();
-        Set<IpAddress> releasing = new HashSet<>();
-        Set<String> interfaces = new HashSet<>();
-        for (IpAddress ip :
-                all.stream().map(ownership -> ownership.ip).distinct().toList()) {
-            Set<String> heldOn = new HashSet<>();
-            boolean everywhere = true;
-            boolean claimed = false;
-            for (Ownership ownership : all) {
-                if (ownership.ip.equals(ip)) {
-                    everywhere &= ownership.isHeld();
-                    claimed |= ownership.state() == Ownership.State.ANNOUNCING;
-                    if (ownership.isHeld()) {
-                        heldOn.add(ownership.interfaceName);
-                    }
-                }
-            }
-            if (heldOn.isEmpty()
-                    || owner.equals(node)
-                            && !foreign.admits(ip, service.name, service.isNew, context.open, allowed, now)) {
-                continue;
-            }
-            ips.add(ip);
-            interfaces.addAll(heldOn);
-            if (!everywhere) {
-                limits.put(ip, Interfaces.named(heldOn));
-            }
-            if (!claimed) {
-                releasing.add(ip);
-            }
-        }
-        Optional<StandIn> standIn =
-                owner.equals(node) ? Optional.empty() : Optional.of(context.standIns.identity(owner, interfaces));
-        return new Coverage(
-                ips.equals(service.placedIps) ? service.placedIps : ips, allowed, limits, releasing, standIn);
-    }
-
-    private void updateTakenOver(ServiceState service, boolean away, boolean acquired, long now) {
-        if (!away) {
-            takenOver.remove(service.name);
-        } else if (acquired && now - linkRecoveredAt > LINK_RECOVERY_PERIOD) {
-            Origin origin = service.origin;
-            boolean ownerWasGone = origin.cause() == Cause.FAILOVER
-                    || origin.cause() == Cause.DRAIN && !elections.isLive(origin.from());
-            if (ownerWasGone || !service.winner.equals(node)) {
-                takenOver.add(service.name);
-            }
-        }
     }
 
     /** Gossip probes a speaker more often if this one is next in line for one of its IPs. */

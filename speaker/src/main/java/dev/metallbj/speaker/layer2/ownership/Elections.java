@@ -67,12 +67,12 @@ final class Elections {
     }
 
     /** Updates the Service's node order and placement. Call it before {@link #decide}. */
-    void prepare(ServiceState known, ServiceView view) {
+    void prepare(ServiceState service, ServiceView view) {
         IpAddress ip = view.rankingIp();
-        known.order = known.order.ip().equals(ip) ? known.order.over(nodes) : NodeOrder.of(ip, nodes);
-        known.placement = placement(known, view.ips());
-        if (!known.placedIps.equals(view.ips())) {
-            known.placedIps = view.ips();
+        service.order = service.order.ip().equals(ip) ? service.order.over(nodes) : NodeOrder.of(ip, nodes);
+        service.placement = placement(service, view.ips());
+        if (!service.placedIps.equals(view.ips())) {
+            service.placedIps = view.ips();
         }
     }
 
@@ -81,15 +81,15 @@ final class Elections {
      *
      * @param alsoLive a node that counts as live although gossip does not consider it so, or the empty string
      */
-    Decision decide(ServiceState known, ServiceView view, String alsoLive) {
-        return known.placement.isPresent()
-                ? Election.decide(view, known.placement.get(), with(alsoLive), known.order)
+    Decision decide(ServiceState service, ServiceView view, String alsoLive) {
+        return service.placement.isPresent()
+                ? Election.decide(view, service.placement.get(), with(alsoLive), service.order)
                 : new Decision.Nobody(Decision.Reason.IP_NOT_ALLOWED, List.of());
     }
 
     /** Returns the interfaces on which the node may announce the Service. */
-    Interfaces interfaces(ServiceState known, ServiceView view, String node) {
-        return known.placement
+    Interfaces interfaces(ServiceState service, ServiceView view, String node) {
+        return service.placement
                 .map(placement -> Election.interfaces(node, view, placement, snapshot))
                 .orElse(Interfaces.NONE);
     }
@@ -106,10 +106,10 @@ final class Elections {
     }
 
     // An IP whose pool is deleted keeps its last advertisements until the status drops it (behaviour 6.8).
-    private Optional<Placement> placement(ServiceState known, List<IpAddress> ips) {
+    private Optional<Placement> placement(ServiceState service, List<IpAddress> ips) {
         Optional<Placement> current = Placement.of(cluster.config(), ips);
         if (current.isEmpty()) {
-            return known.placedIps.equals(ips) ? known.placement : current;
+            return service.placedIps.equals(ips) ? service.placement : current;
         }
         if (!current.equals(lastPlacement)) {
             lastPlacement = current;

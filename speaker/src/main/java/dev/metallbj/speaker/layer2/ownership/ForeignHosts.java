@@ -35,7 +35,7 @@ public final class ForeignHosts {
     private final Set<String> concerned = new HashSet<>();
 
     /** The interfaces on which conflict probes have been scheduled for all announced IPs. */
-    private OpenInterfaces known = OpenInterfaces.NONE;
+    private OpenInterfaces scheduledInterfaces = OpenInterfaces.NONE;
 
     private boolean on;
 
@@ -56,15 +56,15 @@ public final class ForeignHosts {
     }
 
     /** Turns conflict detection on or off. It is off under the classic rule set. */
-    public void lookAt(boolean present) {
-        if (present && !on) {
-            known = OpenInterfaces.NONE;
-        } else if (!present && on) {
+    public void lookAt(boolean enable) {
+        if (enable && !on) {
+            scheduledInterfaces = OpenInterfaces.NONE;
+        } else if (!enable && on) {
             conflicts.clear().forEach(ip -> notices.accept(new Notice.ConflictOver(ip, false)));
             refused.values().forEach(concerned::addAll);
             refused.clear();
         }
-        on = present;
+        on = enable;
     }
 
     /**
@@ -88,11 +88,11 @@ public final class ForeignHosts {
     void release(String service) {
         probes.release(service);
         if (!refused.isEmpty()) {
-            refused.entrySet().removeIf(one -> {
+            refused.entrySet().removeIf(entry -> {
                 boolean isLast =
-                        one.getValue().remove(service) && one.getValue().isEmpty();
+                        entry.getValue().remove(service) && entry.getValue().isEmpty();
                 if (isLast) {
-                    forget(one.getKey());
+                    forget(entry.getKey());
                 }
                 return isLast;
             });
@@ -158,13 +158,13 @@ public final class ForeignHosts {
      * @param announced returns the IPs that are announced on an interface
      */
     public void follow(OpenInterfaces open, Function<String, List<IpAddress>> announced, long now) {
-        if (!on || open.equals(known)) {
+        if (!on || open.equals(scheduledInterfaces)) {
             return;
         }
-        Set<String> fresh = open.names();
-        fresh.removeAll(known.names());
-        known = open;
-        for (String name : fresh) {
+        Set<String> opened = open.names();
+        opened.removeAll(scheduledInterfaces.names());
+        scheduledInterfaces = open;
+        for (String name : opened) {
             announced.apply(name).forEach(ip -> conflicts.announced(new Target(ip, name), now));
         }
     }
@@ -194,10 +194,10 @@ public final class ForeignHosts {
     }
 
     /** Returns the broadcast probes to send now. */
-    public List<ProbeRequest> collect(ProbeRateLimiter budget, long now) {
-        List<ProbeRequest> questions = new ArrayList<>(probes.collect(budget, now));
-        questions.addAll(conflicts.collect(budget, now));
-        return questions;
+    public List<ProbeRequest> collect(ProbeRateLimiter rateLimiter, long now) {
+        List<ProbeRequest> requests = new ArrayList<>(probes.collect(rateLimiter, now));
+        requests.addAll(conflicts.collect(rateLimiter, now));
+        return requests;
     }
 
     /** Adds the IPs that this node does not announce, but whose claims it must process. */

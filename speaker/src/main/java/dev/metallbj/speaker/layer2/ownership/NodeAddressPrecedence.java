@@ -6,6 +6,7 @@ import dev.metallbj.speaker.gossip.Group;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Tracks the IPs that a Service had before a Node reported them. These remain the Service's (behaviour 5.8). Only a
@@ -39,13 +40,11 @@ final class NodeAddressPrecedence {
             }
         }
         ofNodes = present;
-        Set<Integer> said = new HashSet<>();
-        group.peers().values().forEach(peer -> {
-            if (peer.isLive()) {
-                peer.meta().ifPresent(meta -> said.addAll(meta.servicesFirst()));
-            }
-        });
-        heard = said;
+        heard = group.peers().values().stream()
+                .filter(Group.Peer::isLive)
+                .flatMap(peer -> peer.meta().stream())
+                .flatMap(meta -> meta.servicesFirst().stream())
+                .collect(Collectors.toSet());
         dropOld();
     }
 
@@ -68,12 +67,7 @@ final class NodeAddressPrecedence {
 
     /** Returns the digests that this speaker gossips. */
     Set<Integer> known() {
-        if (known.isEmpty()) {
-            return Set.of();
-        }
-        Set<Integer> digests = new HashSet<>();
-        known.forEach(ip -> digests.add(digest(ip)));
-        return digests;
+        return known.stream().map(NodeAddressPrecedence::digest).collect(Collectors.toSet());
     }
 
     /** Returns the digests known to this speaker or to any other. */

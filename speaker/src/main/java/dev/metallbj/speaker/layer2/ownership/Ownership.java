@@ -9,7 +9,7 @@ import dev.metallbj.speaker.layer2.standin.StandIns.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
  * The state machine that decides whether this speaker announces one IP on one interface (behaviour 7).
@@ -86,8 +86,11 @@ final class Ownership {
     /** The node that is being probed. */
     private String probed = NO_NODE;
 
-    /** When to probe. While releasing, when the release began. */
-    private long time = NEVER;
+    /** When to probe, while this speaker does not reply. */
+    private long probeAt = NEVER;
+
+    /** When the state {@code RELEASING} began. */
+    private long releasedAt;
 
     /** Whether the IP may be taken regardless of rank, because no host replies for it. */
     private boolean unclaimed;
@@ -98,7 +101,7 @@ final class Ownership {
     /** The view with which this speaker lost a disagreement. It does not try again until that has changed. */
     private long lostWithView = NO_VIEW;
 
-    private @Nullable Contest contest;
+    private List<Contest> contests = List.of();
 
     /** @param owner {@link #NO_NODE} for a new IP, otherwise {@link #UNKNOWN} */
     Ownership(IpAddress ip, String interfaceName, String owner) {
@@ -135,9 +138,9 @@ final class Ownership {
             String probe = follow(situation);
             if (!isHeld()) {
                 probe(situation, probe);
-                boolean waits = time != NEVER && heardAt == NOT_HEARD;
+                boolean waits = probeAt != NEVER && heardAt == NOT_HEARD;
                 enter(situation, !probe.isEmpty() ? State.PROBING : waits ? State.WAITING : State.IDLE, "");
-                return unclaimed ? situation.now() + RECHECK_DELAY : probe.isEmpty() ? time : NEVER;
+                return unclaimed ? situation.now() + RECHECK_DELAY : probe.isEmpty() ? probeAt : NEVER;
             }
         }
         long next = hold(situation);
@@ -197,7 +200,7 @@ final class Ownership {
         if (ranksFirst && heardAt == NOT_HEARD) {
             return Neighbors.EVERYONE;
         }
-        deferring = ranksFirst && ownerKeepsIp;
+        deferring = ranksFirst && ownerKeepsIp && (deferring || situation.isLive(owner));
         if (ownerKeepsIp && heardAt != NOT_HEARD) {
             awaited = NO_NODE;
         } else if (!ownerKeepsIp && !ranksFirst && !first.equals(awaited)) {
@@ -207,11 +210,11 @@ final class Ownership {
     }
 
     private String probeIfDue(Situation situation) {
-        if (time != NEVER && heardAt == NOT_HEARD) {
+        if (probeAt != NEVER && heardAt == NOT_HEARD) {
             // A node that is still working through its Services gets more time.
-            time = Math.max(time, situation.tookIpAt(replier, interfaceName) + DELAY_PER_RANK);
+            probeAt = Math.max(probeAt, situation.tookIpAt(replier, interfaceName) + DELAY_PER_RANK);
         }
-        return situation.now() < time ? NO_NODE : heardAt == NOT_HEARD ? Neighbors.EVERYONE : replier;
+        return situation.now() < probeAt ? NO_NODE : heardAt == NOT_HEARD ? Neighbors.EVERYONE : replier;
     }
 
     /** Expects the first node to claim the IP. Its silence counts only if this node would hear all higher ranks. */
@@ -220,7 +223,7 @@ final class Ownership {
         awaited = replier;
         int rank = order.indexOf(situation.self());
         if (rank > 0 && situation.canHearAll(order.subList(0, rank), interfaceName)) {
-            time = situation.now() + rank * DELAY_PER_RANK;
+            probeAt = situation.now() + rank * DELAY_PER_RANK;
         }
     }
 
@@ -228,7 +231,7 @@ final class Ownership {
         owner = situation.mayStandIn(node, owner, interfaceName) ? owner : node;
         replier = node;
         heardAt = NOT_HEARD;
-        time = NEVER;
+        probeAt = NEVER;
     }
 
     private void take(Situation situation, String first, String reason) {
@@ -251,7 +254,7 @@ final class Ownership {
         unclaimed = false;
         deferring = false;
         lostWithView = NO_VIEW;
-        time = NEVER;
+        probeAt = NEVER;
         probe(situation, NO_NODE);
         enter(situation, State.ANNOUNCING, reason);
     }
@@ -262,13 +265,12 @@ final class Ownership {
         if (!situation.isSelf(owner) && situation.standIn(owner) == Verdict.NO) {
             owner = situation.self();
         }
-        if (contest != null && now - contest.lastClaim > CONTEST_TIMEOUT) {
-            contest = null;
+        contests = currentContests(now).toList();
+        for (Contest contest : contests) {
+            if (losesContest(situation, contest)) {
+                return NEVER;
+            }
         }
-        if (contest != null && losesContest(situation, contest)) {
-            return NEVER;
-        }
-
         // A stand-in returns the IP as soon as the owner's speaker is back.
         boolean standsIn = !situation.isSelf(owner);
         String first = standsIn && situation.isLive(owner) ? owner : situation.first(interfaceName);
@@ -284,18 +286,23 @@ final class Ownership {
             return releasing(situation, limit);
         }
         // The claiming speaker's gossip, which tells whose view is newer, arrives a moment after its claim.
-        return contest != null && now - contest.lastClaim < GOSSIP_DELAY ? now + GOSSIP_DELAY / 4 : NEVER;
+        boolean awaitsGossip = contests.stream().anyMatch(contest -> now - contest.lastClaim < GOSSIP_DELAY);
+        return awaitsGossip ? now + GOSSIP_DELAY / 4 : NEVER;
+    }
+
+    private Stream<Contest> currentContests(long now) {
+        return contests.stream().filter(contest -> now - contest.lastClaim <= CONTEST_TIMEOUT);
     }
 
     private void release(Situation situation, String node) {
         awaited = node;
-        time = situation.now();
+        releasedAt = situation.now();
         probe(situation, NO_NODE);
         enter(situation, State.RELEASING, "node " + node + " should take over");
     }
 
     private long releasing(Situation situation, long limit) {
-        long elapsed = situation.now() - time;
+        long elapsed = situation.now() - releasedAt;
         if (elapsed >= limit) {
             situation.withdrawn(limit == 0 ? "notOwner" : "handedOverUnseen");
             owner = awaited;
@@ -309,17 +316,17 @@ final class Ownership {
             return NEVER;
         }
         if (elapsed < RELEASE_PROBE_DELAY) {
-            return time + Math.min(limit, RELEASE_PROBE_DELAY);
+            return releasedAt + Math.min(limit, RELEASE_PROBE_DELAY);
         }
         probe(situation, situation.canProbe(awaited, interfaceName) ? awaited : NO_NODE);
-        return time + Math.min(limit, RELEASE_TIMEOUT);
+        situation.probeWhereAudible(awaited, target());
+        return releasedAt + Math.min(limit, RELEASE_TIMEOUT);
     }
 
     /** Yields if the claiming node now ranks higher, or if the two speakers disagree and the other knows better. */
     private boolean losesContest(Situation situation, Contest current) {
         boolean outranked = situation.isOutrankedBy(current.node);
-        if (!outranked
-                && !situation.losesDisagreement(current.node, interfaceName, current.lastClaim - current.firstClaim)) {
+        if (!outranked && !situation.losesDisagreement(current.node, current.lastClaim - current.firstClaim)) {
             return false;
         }
         lostWithView = outranked ? lostWithView : situation.viewOf(current.node);
@@ -342,16 +349,22 @@ final class Ownership {
             boolean planned = gratuitous && state == State.RELEASING && node.equals(awaited);
             deferring = node.equals(owner);
             yieldTo(situation, node, situation.isSelf(named) ? node : named, "it announces the IP");
-            time = planned ? NEVER : time;
+            probeAt = planned ? NEVER : probeAt;
             if (!gratuitous) {
                 // Clients may have this node's MAC address, and the winner does not know that it should correct them.
                 situation.notifyWinner(node, target());
             }
         } else if (gratuitous || !situation.isLive(node)) {
             long now = situation.now();
-            boolean continues =
-                    contest != null && contest.node.equals(node) && now - contest.lastClaim <= CONTEST_TIMEOUT;
-            contest = new Contest(node, contest != null && continues ? contest.firstClaim : now, now);
+            long since = currentContests(now)
+                    .filter(contest -> contest.node.equals(node))
+                    .mapToLong(Contest::firstClaim)
+                    .findAny()
+                    .orElse(now);
+            contests = Stream.concat(
+                            currentContests(now).filter(contest -> !contest.node.equals(node)),
+                            Stream.of(new Contest(node, since, now)))
+                    .toList();
             situation.contested();
             situation.defend(ip);
         }
@@ -363,9 +376,9 @@ final class Ownership {
         replier = node;
         owner = named;
         awaited = NO_NODE;
-        contest = null;
+        contests = List.of();
         heardAt = situation.now();
-        time = situation.canProbe(node, interfaceName) ? heardAt + RECHECK_DELAY : NEVER;
+        probeAt = situation.canProbe(node, interfaceName) ? heardAt + RECHECK_DELAY : NEVER;
         probe(situation, NO_NODE);
         enter(situation, State.IDLE, "yielded to node " + node + ": " + reason);
     }
@@ -384,7 +397,7 @@ final class Ownership {
         replier = node;
         owner = named;
         heardAt = now;
-        time = NEVER;
+        probeAt = NEVER;
         unclaimed = namesSelf;
         return changed;
     }
@@ -396,7 +409,7 @@ final class Ownership {
             return false;
         }
         if (!broadcast && situation.isLive(node) && !situation.canHearAll(List.of(node), interfaceName)) {
-            time = NEVER;
+            probeAt = NEVER;
             return true;
         }
         probed = NO_NODE;
@@ -408,7 +421,8 @@ final class Ownership {
             List<String> others = new ArrayList<>(situation.order(interfaceName));
             others.remove(node);
             heardAt = NOT_HEARD;
-            time = Math.min(time, situation.now() + Math.max(0, others.indexOf(situation.self())) * DELAY_PER_RANK);
+            probeAt =
+                    Math.min(probeAt, situation.now() + Math.max(0, others.indexOf(situation.self())) * DELAY_PER_RANK);
         } else {
             replier = NO_NODE;
         }
@@ -417,7 +431,7 @@ final class Ownership {
 
     /** Records that a host that is not a speaker uses the IP, so that the higher-ranked nodes are right to be silent. */
     void occupied() {
-        time = isHeld() ? time : NEVER;
+        probeAt = isHeld() ? probeAt : NEVER;
     }
 
     /** Records that a node that was out of reach is heard again. It may have taken over the IP meanwhile. */

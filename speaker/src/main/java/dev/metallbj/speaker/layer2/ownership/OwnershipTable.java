@@ -70,6 +70,17 @@ public final class OwnershipTable {
         samples.invalidate();
     }
 
+    /** Returns the Service that decides where an IP is announced: the first one that shares it and has a winner. */
+    ServiceState decider(ServiceState service, IpAddress ip) {
+        for (String name : context.elections.rules().firstServiceDecides() ? sharers.inOrder(ip) : List.<String>of()) {
+            ServiceState sharer = services.get(name);
+            if (sharer != null && (sharer.equals(service) || !sharer.winner.isEmpty())) {
+                return sharer;
+            }
+        }
+        return service;
+    }
+
     /** Steps the Service's state machines. */
     void step(ServiceState service, Situation situation) {
         long next = Ownership.NEVER;
@@ -90,9 +101,12 @@ public final class OwnershipTable {
      * @param named the node whose MAC address it names, which differs during a stand-in
      */
     public void heard(String node, String named, Claim claim, long now) {
-        context.prober.heard(node, claim.station(), new Target(claim.ip(), claim.interfaceName()), now);
-        if (!claim.form().isGratuitous()) {
-            context.neighbors.answered(node, claim.interfaceName(), now);
+        Target target = new Target(claim.ip(), claim.interfaceName());
+        context.prober.heard(node, claim.station(), target, claim.form().isGratuitous(), now);
+        if (context.neighbors.isSilent(node, claim.interfaceName())) {
+            // Until the node replies, its claim only misleads clients.
+            context.defenses.add(claim.ip());
+            return;
         }
         for (String name : sharers.inOrder(claim.ip())) {
             ServiceState service = services.get(name);
@@ -274,6 +288,11 @@ public final class OwnershipTable {
                 }
             });
         }
+    }
+
+    /** Returns whether any Service has the IP. */
+    public boolean isServiceIp(IpAddress ip) {
+        return !sharers.inOrder(ip).isEmpty();
     }
 
     /** Passes on the name of every known Service. */

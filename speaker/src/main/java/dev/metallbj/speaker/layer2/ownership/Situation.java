@@ -39,7 +39,10 @@ final class Situation {
     /** A claim that is repeated after this time was sent despite this speaker's defense. */
     private static final long PERSISTENT_CLAIM = Duration.ofMillis(500).toNanos();
 
-    /** After this time, two speakers that cannot tell whose view is newer fall back to their names. */
+    /** Without gossip, the names decide once the other speaker has sent its second round of claims. */
+    private static final long REPEATED_CLAIM = Duration.ofSeconds(1).toNanos();
+
+    /** How long gossip may take to show whose view is newer. After that, the names decide. */
     private static final long DEADLOCKED_CLAIM = Duration.ofSeconds(2).toNanos();
 
     private final PlanningContext context;
@@ -210,6 +213,17 @@ final class Situation {
         return service.ownerships.stream().anyMatch(ownership -> neighbors.isAudible(node, ownership.interfaceName));
     }
 
+    /** Probes the node on the other interfaces if it has never been heard on the target's, as on isolated ports. */
+    void probeWhereAudible(String node, Target target) {
+        for (Ownership other : service.ownerships(target.ip())) {
+            if (neighbors.mac(node, target.interfaceName()).isEmpty()
+                    && neighbors.mac(node, other.interfaceName).isPresent()
+                    && canProbe(node, other.interfaceName)) {
+                context.prober.probe(node, other.target(), ProbeRateLimiter.Purpose.HAND_OVER);
+            }
+        }
+    }
+
     /** Returns whether this speaker claims the IP on any interface. */
     boolean announces(IpAddress ip) {
         return service.ownerships(ip).stream().anyMatch(ownership -> ownership.state() == Ownership.State.ANNOUNCING);
@@ -248,7 +262,7 @@ final class Situation {
      *
      * @param duration from the other speaker's first claim to its latest
      */
-    boolean losesDisagreement(String node, String interfaceName, long duration) {
+    boolean losesDisagreement(String node, long duration) {
         Optional<MemberMeta> meta = neighbors.isLive(node) ? neighbors.meta(node) : Optional.empty();
         long homes = context.cluster.homeRevision();
         long otherHomes = meta.map(other -> other.homes().seen()).orElse(0L);
@@ -256,11 +270,9 @@ final class Situation {
                 meta.map(other -> other.takeovers().contestRevision()).orElse(0L);
         return rules().homes() && otherHomes > homes
                 || duration >= PERSISTENT_CLAIM && otherRevision > revision()
-                || duration >= DEADLOCKED_CLAIM
+                || duration >= (meta.isPresent() ? DEADLOCKED_CLAIM : REPEATED_CLAIM)
                         && rules().keepsTakenOverIps()
-                        && node.compareTo(self()) < 0
-                        // A node that sends but does not receive keeps claiming, and serves no client.
-                        && now - neighbors.answeredAt(node, interfaceName) < DEADLOCKED_CLAIM;
+                        && node.compareTo(self()) < 0;
     }
 
     /** Returns how long to reply without a claim from the next owner. Where its claim would be heard, there is no limit. */

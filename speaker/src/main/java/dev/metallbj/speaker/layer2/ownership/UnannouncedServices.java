@@ -90,15 +90,15 @@ final class UnannouncedServices {
     /**
      * Records the result of a Service's election, and reports a failure if it is due.
      *
-     * @param known provides the node order for the Service's IP, and its pool
+     * @param state provides the node order for the Service's IP, and its pool
      */
-    void decided(String service, ServiceView view, ServiceState known, Decision decision, long now) {
-        if (!(decision instanceof Nobody nobody) || !isReportable(nobody, known)) {
+    void decided(String service, ServiceView view, ServiceState state, Decision decision, long now) {
+        if (!(decision instanceof Nobody failed) || !isReportable(failed, state)) {
             close(service);
             return;
         }
         Failure failure = failures.computeIfAbsent(service, _ -> new Failure());
-        int cause = causeHash(view, known.placement, nobody);
+        int cause = causeHash(view, state.placement, failed);
         long settledAt = failure.earliestReport(cause, now + SETTLE_TIME);
         if (!failure.active) {
             failure.active = true;
@@ -110,7 +110,7 @@ final class UnannouncedServices {
             schedule(failure, Math.min(failure.dueAt, settledAt));
             return;
         }
-        String message = UnannouncedText.of(view, known.placement, nobody);
+        String message = UnannouncedText.of(view, state.placement, failed);
         if (failure.reported && message.hashCode() == failure.messageHash) {
             failure.dueAt = NEVER;
         } else if (failure.dueAt == NEVER || failure.earliestReport(cause, now) > now) {
@@ -121,7 +121,7 @@ final class UnannouncedServices {
             failure.messageHash = message.hashCode();
             failure.causeHash = cause;
             failure.reportedAt = now;
-            failure.reportedBy = selectReporter(known.order);
+            failure.reportedBy = selectReporter(state.order);
             if (failure.reportedBy.equals(node)) {
                 notices.accept(new Notice.Unannounced(service, view.rankingIp(), message));
             }
@@ -129,21 +129,21 @@ final class UnannouncedServices {
     }
 
     /** A new Service normally has no endpoints at first, but losing the last one is an outage. */
-    private static boolean isReportable(Nobody nobody, ServiceState known) {
-        return switch (nobody.reason()) {
+    private static boolean isReportable(Nobody failed, ServiceState state) {
+        return switch (failed.reason()) {
             case NO_CANDIDATE, NO_MATCHING_ADVERTISEMENT, SHARED_IP_WITH_SERVICE_SELECTOR -> true;
-            case NO_ENDPOINTS -> !known.leader.isEmpty();
+            case NO_ENDPOINTS -> !state.leader.isEmpty();
             case IP_NOT_ALLOWED -> false; // The controller reports this, or the IP is another load balancer's.
         };
     }
 
     /** Hashes the rules and the configuration behind a failure, but not which nodes exist or have a live speaker. */
-    private static int causeHash(ServiceView view, Optional<Placement> placement, Nobody nobody) {
-        List<Exclusion> rules = nobody.excluded().stream()
+    private static int causeHash(ServiceView view, Optional<Placement> placement, Nobody failed) {
+        List<Exclusion> rules = failed.excluded().stream()
                 .map(Excluded::rule)
                 .filter(rule -> rule != Exclusion.NO_LIVE_SPEAKER)
                 .toList();
-        return Objects.hash(nobody.reason(), rules, placement, view.rankingIp(), view.labels());
+        return Objects.hash(failed.reason(), rules, placement, view.rankingIp(), view.labels());
     }
 
     /** Ends the failure of a Service that is announced again, was deleted or needs no announcement. */

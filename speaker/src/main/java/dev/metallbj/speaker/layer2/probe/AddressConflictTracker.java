@@ -109,51 +109,42 @@ public final class AddressConflictTracker {
 
     /** Ends the conflicts whose hosts have fallen silent. Returns their IPs. */
     public Set<IpAddress> conclude(long now) {
-        Set<IpAddress> over = Set.of();
-        for (Iterator<Map.Entry<IpAddress, Conflict>> all = conflicts.entrySet().iterator(); all.hasNext(); ) {
-            Map.Entry<IpAddress, Conflict> one = all.next();
-            if (now - one.getValue().heardAt >= OVER) {
-                over = over.isEmpty() ? new HashSet<>() : over;
-                over.add(one.getKey());
-                all.remove();
-            }
-        }
-        return over;
+        Set<IpAddress> ended = new HashSet<>();
+        conflicts.entrySet().removeIf(entry -> now - entry.getValue().heardAt >= OVER && ended.add(entry.getKey()));
+        return ended;
     }
 
     /** Returns the broadcast probes to send now. */
-    public List<ProbeRequest> collect(ProbeRateLimiter budget, long now) {
-        List<ProbeRequest> questions = new ArrayList<>();
+    public List<ProbeRequest> collect(ProbeRateLimiter rateLimiter, long now) {
+        List<ProbeRequest> requests = new ArrayList<>();
         conflicts.forEach((ip, conflict) -> {
             if (conflict.nextProbe <= now) {
                 conflict.nextProbe = now + AGAIN;
                 for (String one : conflict.interfaces) {
-                    add(new Target(ip, one), budget, now, questions);
+                    add(new Target(ip, one), rateLimiter, now, requests);
                 }
             }
         });
         for (Iterator<Map.Entry<Target, Long>> all = probes.entrySet().iterator(); all.hasNext(); ) {
             Map.Entry<Target, Long> one = all.next();
-            if (one.getValue() > now || !add(one.getKey(), budget, now, questions)) {
+            if (one.getValue() > now || !add(one.getKey(), rateLimiter, now, requests)) {
                 break;
             }
             all.remove();
         }
-        return questions;
+        return requests;
     }
 
-    private static boolean add(Target target, ProbeRateLimiter budget, long now, List<ProbeRequest> questions) {
-        return budget.take(target.interfaceName(), 1, Purpose.BACKGROUND, now)
-                && questions.add(new ProbeRequest(target, List.of(), Purpose.BACKGROUND));
+    private static boolean add(Target target, ProbeRateLimiter rateLimiter, long now, List<ProbeRequest> requests) {
+        return rateLimiter.take(target.interfaceName(), 1, Purpose.BACKGROUND, now)
+                && requests.add(new ProbeRequest(target, List.of(), Purpose.BACKGROUND));
     }
 
     /** Returns when {@link #conclude} or {@link #collect} has work next, or {@link Prober#NEVER}. */
     public long nextDue(long now) {
-        long next = Prober.NEVER;
-        for (long due : probes.values()) {
-            next = Math.max(due, now + BUDGET_PAUSE); // The first entry is the earliest.
-            break;
-        }
+        long next = probes.isEmpty()
+                ? Prober.NEVER
+                : Math.max(probes.values().iterator().next(), now + BUDGET_PAUSE);
         for (Conflict conflict : conflicts.values()) {
             next = Math.min(next, Math.min(conflict.nextProbe, conflict.heardAt + OVER));
         }

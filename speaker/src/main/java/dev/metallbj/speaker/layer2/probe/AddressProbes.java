@@ -54,8 +54,8 @@ public final class AddressProbes {
 
     private Probe begin(IpAddress ip, Set<String> interfaces, long now) {
         Probe probe = new Probe(now + MAX_WAIT);
-        for (String one : interfaces) {
-            probe.rounds.put(new Target(ip, one), new ProbeRound(now));
+        for (String name : interfaces) {
+            probe.rounds.put(new Target(ip, name), new ProbeRound(now));
         }
         return probe;
     }
@@ -68,39 +68,35 @@ public final class AddressProbes {
 
     /** Removes the Service from all probes. */
     public void release(String service) {
-        if (!probes.isEmpty()) {
-            probes.values().forEach(probe -> probe.services.remove(service));
-            probes.values().removeIf(probe -> probe.services.isEmpty());
-        }
+        probes.values().removeIf(probe -> probe.services.remove(service) && probe.services.isEmpty());
     }
 
     /** Ends the probes that have timed out. Returns the Services that waited for them. */
     public Set<String> conclude(long now) {
-        Set<String> concerned = Set.of();
+        Set<String> affected = new HashSet<>();
         for (Probe probe : probes.values()) {
             if (!probe.isOver && probe.isOver(now)) {
                 probe.isOver = true;
-                concerned = concerned.isEmpty() ? new HashSet<>() : concerned;
-                concerned.addAll(probe.services);
+                affected.addAll(probe.services);
             }
         }
-        return concerned;
+        return affected;
     }
 
     /** Returns the broadcast probes to send now. */
-    public List<ProbeRequest> collect(ProbeRateLimiter budget, long now) {
-        List<ProbeRequest> questions = new ArrayList<>();
+    public List<ProbeRequest> collect(ProbeRateLimiter rateLimiter, long now) {
+        List<ProbeRequest> requests = new ArrayList<>();
         for (Probe probe : probes.values()) {
             probe.rounds.forEach((target, round) -> {
                 if (!probe.isOver
                         && round.nextDue() <= now
-                        && budget.take(target.interfaceName(), 1, Purpose.STANDBY, now)
+                        && rateLimiter.take(target.interfaceName(), 1, Purpose.STANDBY, now)
                         && round.takeQuestion(now)) {
-                    questions.add(new ProbeRequest(target, List.of(), Purpose.BACKGROUND));
+                    requests.add(new ProbeRequest(target, List.of(), Purpose.BACKGROUND));
                 }
             });
         }
-        return questions;
+        return requests;
     }
 
     /** Adds the IPs for which replies are expected. */

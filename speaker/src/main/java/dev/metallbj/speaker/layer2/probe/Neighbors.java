@@ -78,18 +78,27 @@ public final class Neighbors {
                 .forEach(neighbor -> neighbor.reachability = Reachability.UNKNOWN);
     }
 
-    /** Records a frame. Returns whether the node was out of reach before, so that both may announce the same IPs. */
-    boolean heard(Neighbor neighbor, MacAddress mac, long now) {
+    /**
+     * Records a frame. Returns whether the node was out of reach before, so that both may announce the same IPs.
+     *
+     * @param isReply only a reply ends silence, because a node that sends but does not receive still claims IPs
+     */
+    boolean heard(Neighbor neighbor, MacAddress mac, boolean isReply, long now) {
+        neighbor.mac = mac;
+        neighbor.heardAt = Math.max(neighbor.heardAt, now);
+        interfaceHeardAt.put(neighbor.interfaceName, now);
+        if (isReply) {
+            neighbor.answeredAt = now;
+        } else if (neighbor.reachability == Reachability.SILENT) {
+            return false;
+        }
         boolean reconnected = neighbor.reachability == Reachability.SILENT
                 || neighbor.reachability == Reachability.UNKNOWN && status(neighbor.node) == Status.DEAD;
         if (reconnected) {
             neighbor.nextAudit = now + FIRST_AUDIT_DELAY;
         }
-        neighbor.mac = mac;
-        neighbor.heardAt = Math.max(neighbor.heardAt, now);
         neighbor.reachability = Reachability.REPLYING;
         neighbor.unansweredAudits = 0;
-        interfaceHeardAt.put(neighbor.interfaceName, now);
         return reconnected;
     }
 
@@ -123,16 +132,6 @@ public final class Neighbors {
                 || meta(node).isPresent()
                         && !repliesToLivenessProbes(node)
                         && interfaceHeardAt.containsKey(interfaceName);
-    }
-
-    /** Records a reply to one of this speaker's probes. Unlike a claim, it shows that the node also receives frames. */
-    public void answered(String node, String interfaceName, long now) {
-        get(node, interfaceName).answeredAt = now;
-    }
-
-    /** Returns the last time that was passed to {@link #answered}. */
-    public long answeredAt(String node, String interfaceName) {
-        return find(node, interfaceName).map(neighbor -> neighbor.answeredAt).orElse(Neighbor.LONG_AGO);
     }
 
     /** Returns whether the node's speaker has stopped replying on the interface. */

@@ -70,17 +70,26 @@ public final class Prober {
     }
 
     /** Records a claim or reply from a speaker. */
-    public void heard(String node, MacAddress mac, Target target, long now) {
+    public void heard(String node, MacAddress mac, Target target, boolean gratuitous, long now) {
         Neighbor neighbor = neighbors.get(node, target.interfaceName());
-        if (neighbors.heard(neighbor, mac, now)) {
+        Neighbor everyone = neighbors.get(Neighbors.EVERYONE, target.interfaceName());
+        if (neighbors.heard(neighbor, mac, !gratuitous, now)) {
             results.add(new ProbeResult.Reconnected(node, target.interfaceName()));
         }
         restorePath(target.interfaceName());
-        neighbor.cancel(LivenessProbe.TARGET);
-        for (Neighbor probed : List.of(neighbor, neighbors.get(Neighbors.EVERYONE, target.interfaceName()))) {
-            if (probed.cancel(target.ip())) {
-                probed.repliedAt = now;
+        if (neighbor.reachability == Reachability.SILENT) {
+            if (neighbor.queue.isEmpty()) {
+                probe(node, target, Purpose.BACKGROUND);
             }
+            return;
+        }
+        // With IPv6, the reply to a broadcast probe looks like a claim.
+        if (everyone.cancel(target.ip())) {
+            everyone.repliedAt = now;
+        }
+        if (!gratuitous) {
+            neighbor.cancel(LivenessProbe.TARGET);
+            neighbor.repliedAt = neighbor.cancel(target.ip()) ? now : neighbor.repliedAt;
         }
     }
 
@@ -127,7 +136,7 @@ public final class Prober {
             }
             if (pace == Pace.SINGLE) {
                 neighbor.cancel(ip);
-            } else if (neighbor.heardAt < round.startedAt() && isConclusiveForNode(neighbor)) {
+            } else if (neighbor.answeredAt < round.startedAt() && isConclusiveForNode(neighbor)) {
                 nodeSilent(neighbor, round, now);
             } else if (neighbor.repliedAt < round.startedAt() && neighbor.rounds.size() >= SAMPLE_SIZE) {
                 neighbor.cancelAll().forEach(each -> ipSilent(neighbor, each));
@@ -205,7 +214,7 @@ public final class Prober {
                         && neighbor.rounds.size() < SAMPLE_SIZE
                         && !neighbors.isLive(neighbor.node)
                         && neighbor.rounds.values().stream()
-                                .anyMatch(round -> round.probesSent() == 2 && neighbor.heardAt < round.startedAt()))
+                                .anyMatch(round -> round.probesSent() == 2 && neighbor.answeredAt < round.startedAt()))
                 .toList();
     }
 

@@ -37,6 +37,8 @@ final class GratuitousSchedule {
 
     private static final long ROUND_NANOS = 1_100_000_000L;
     private static final int ROUNDS = 5;
+    private static final int DEFENSE_ROUNDS = 4;
+    private static final long DEFENSE_DELAY = 300_000_000L;
     private static final Pace FIRST_ROUND = new Pace(250_000L, 5_000_000L);
     private static final Pace LATER_ROUNDS = new Pace(2_000_000L, 10_000_000L);
 
@@ -102,12 +104,24 @@ final class GratuitousSchedule {
 
     /** Schedules one round at the lower rate, unless a burst is in progress. */
     void refresh(IpAddress ip, int interfaceIndex, long now) {
-        Key key = new Key(ip, interfaceIndex);
-        if (!live.containsKey(key)) {
-            Burst burst = new Burst(key, orders++, 1, now);
-            live.put(key, burst);
-            lane(interfaceIndex).later.add(burst);
-        }
+        extend(ip, interfaceIndex, 1, now);
+    }
+
+    /**
+     * Answers another speaker's claim (behaviour 7.3). The first round is delayed, in case one speaker's view only
+     * lags. The others correct the clients that missed it, or that received a claim that this node missed.
+     */
+    void defend(IpAddress ip, int interfaceIndex, long now) {
+        extend(ip, interfaceIndex, DEFENSE_ROUNDS, now + DEFENSE_DELAY);
+    }
+
+    private void extend(IpAddress ip, int interfaceIndex, int rounds, long due) {
+        Burst burst = live.computeIfAbsent(new Key(ip, interfaceIndex), key -> {
+            Burst created = new Burst(key, orders++, rounds, due);
+            lane(interfaceIndex).later.add(created);
+            return created;
+        });
+        burst.roundsLeft = Math.max(burst.roundsLeft, rounds);
     }
 
     /** Cancels all frames for the IP on the interface. */
@@ -187,8 +201,8 @@ final class GratuitousSchedule {
         }
         lane.laterFree = afterOne(lane.laterFree, now, LATER_ROUNDS);
         if (burst.next == Form.REPLY) {
-            burst.next = Form.REQUEST; // The burst stays at the head of the queue, so that both forms of a round are
-            // sent together.
+            // The burst stays at the head of the queue, so that both forms of a round are sent together.
+            burst.next = Form.REQUEST;
             return Optional.of(frame(burst, Form.REPLY));
         }
         lane.later.remove();

@@ -2,14 +2,7 @@ package dev.metallbj.speaker.layer2.send;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
-import dev.metallbj.election.Interfaces;
 import dev.metallbj.speaker.layer2.packet.AnnouncedAddresses.Presence;
-import dev.metallbj.speaker.layer2.packet.ArpWriter;
-import dev.metallbj.speaker.layer2.packet.EthernetFrame;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
-import dev.metallbj.speaker.layer2.packet.NdpWriter;
-import dev.metallbj.speaker.layer2.probe.Target;
-import dev.metallbj.speaker.layer2.standin.SpoofCheckFrame;
 import dev.metallbj.speaker.layer2.table.AddressTable;
 import dev.metallbj.speaker.layer2.table.Announcement;
 import dev.metallbj.speaker.layer2.table.Announcements;
@@ -22,9 +15,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Sends claims and probes. An IP is claimed on an interface when it is first announced there, and when the interface
+ * Broadcasts claims. An IP is claimed on an interface when it is first announced there, and when the interface
  * appears or changes its MAC address (behaviour 6.2). Owned by the announcer's loop thread.
  */
 public final class GratuitousSender {
@@ -32,10 +26,8 @@ public final class GratuitousSender {
     private final AddressTable table;
     private final long refreshNanos;
     private final AnnouncementLog log;
-    private final DefenseSchedule defences = new DefenseSchedule();
     private final GratuitousSchedule schedule = new GratuitousSchedule();
-    private final byte[] arp = new byte[EthernetFrame.MIN_LENGTH];
-    private final byte[] ndp = new byte[NdpWriter.LENGTH];
+    private final FrameSender frames;
     // The open interfaces, by family and index.
     private Map<IpFamily, Map<Integer, Link>> known = Map.of();
 
@@ -49,6 +41,7 @@ public final class GratuitousSender {
      */
     public GratuitousSender(OpenLinks links, AddressTable table, Duration refresh, AnnouncementLog log, long now) {
         this.links = links;
+        this.frames = new FrameSender(links);
         this.table = table;
         this.refreshNanos = refresh.toNanos();
         this.nextRefresh = refresh.isZero() ? GratuitousSchedule.NEVER : now + refreshNanos;
@@ -104,27 +97,26 @@ public final class GratuitousSender {
 
     /** Schedules one rate-limited round for all IPs on all interfaces. */
     public void refresh(long now) {
-        table.announcements().forEach(one -> refresh(one, now));
+        table.announcements()
+                .forEach(announcement -> claimedOn(announcement)
+                        .forEach(link -> schedule.refresh(announcement.ip(), link.index(), now)));
     }
 
-    private void refresh(Announcement one, long now) {
-        for (Link link : open(one.ip().family())) {
-            if (one.owned() && one.interfaces().contains(link.name())) {
-                schedule.refresh(one.ip(), link.index(), now);
-            }
-        }
+    private Stream<Link> claimedOn(Announcement announcement) {
+        return open(announcement.ip().family()).stream()
+                .filter(link ->
+                        announcement.owned() && announcement.interfaces().contains(link.name()));
     }
 
     /** Schedules the defense of an IP that a lower-ranked speaker claims. */
     public void contradict(IpAddress ip, long now) {
-        defences.claimed(ip, now);
+        table.announcement(ip).stream()
+                .flatMap(this::claimedOn)
+                .forEach(link -> schedule.defend(ip, link.index(), now));
     }
 
     /** Sends the frames that are due, after checking that this node still owns each IP on the interface. */
     public void sendDue(Announcements current, long now) {
-        for (IpAddress ip : defences.takeDue(now)) {
-            table.announcement(ip).ifPresent(one -> refresh(one, now));
-        }
         if (now >= nextRefresh) {
             nextRefresh = now + refreshNanos;
             refresh(now);
@@ -136,84 +128,12 @@ public final class GratuitousSender {
         }
     }
 
-    /**
-     * Sends a unicast probe for the IP on each of the interfaces. IPv4 uses the unspecified sender address (RFC 5227
-     * section 2.1.1). IPv6 uses the interface's address, because the reply would otherwise be multicast (RFC 4861
-     * section 7.2.4). The reply is received as a claim.
-     */
-    public void ask(IpAddress ip, MacAddress mac, Interfaces interfaces) {
-        for (Link link : open(ip.family())) {
-            if (interfaces.contains(link.name())) {
-                switch (ip.family()) {
-                    case IPV4 -> ArpWriter.probe(arp, mac.bits(), link.mac().bits(), ip.v4Bits());
-                    case IPV6 -> writeSolicitation(ip, mac, link);
-                }
-                send(link, ip);
-            }
-        }
-    }
-
-    /**
-     * Broadcasts a probe from the unspecified address (RFC 5227 section 2.1.1, RFC 4862 section 5.4.2). A reply is
-     * received as a claim. In IPv6 it goes to all nodes and appears to be unsolicited.
-     *
-     * @param interfaceName nothing is sent unless this interface is open for the IP's family
-     */
-    public void probe(IpAddress ip, String interfaceName) {
-        for (Link link : open(ip.family())) {
-            if (interfaceName.equals(link.name())) {
-                long mac = link.mac().bits();
-                switch (ip.family()) {
-                    case IPV4 -> {
-                        ArpWriter.probe(arp, MacAddress.BROADCAST.bits(), mac, ip.v4Bits());
-                        links.send(link.index(), arp, arp.length);
-                    }
-                    case IPV6 -> {
-                        NdpWriter.duplicateAddressDetection(ndp, mac, ip.high(), ip.low());
-                        links.send(link.index(), ndp, NdpWriter.SHORT_LENGTH);
-                    }
-                }
-            }
-        }
-    }
-
-    /** Sends an anti-spoofing check frame to a speaker that can acknowledge it. */
-    public void test(SpoofCheckFrame test) {
-        for (Link link : List.copyOf(open(test.ip().family()))) {
-            if (link.name().equals(test.interfaceName())) {
-                long mac = test.mac().bits();
-                switch (test.ip().family()) {
-                    case IPV4 -> ArpWriter.gratuitousReply(arp, mac, test.ip().v4Bits());
-                    case IPV6 -> writeAdvertisement(test.ip(), mac, link);
-                }
-                EthernetFrame.writeDestination(
-                        test.ip().isV4() ? arp : ndp, test.witness().bits());
-                send(link, test.ip());
-            }
-        }
-    }
-
-    /** Sends a claim to one speaker only. If that speaker announces the IP, it claims the IP again. */
-    public void claimTo(MacAddress speaker, Target target) {
-        open(target.ip().family()).stream()
-                .filter(link -> link.name().equals(target.interfaceName()))
-                .findFirst()
-                .ifPresent(link -> test(new SpoofCheckFrame(target.ip(), link.mac(), link.name(), speaker)));
-    }
-
     /** Claims the IP once on all its interfaces, immediately, if this node still owns it. */
     public void defend(IpAddress ip, Announcements current) {
-        table.announcement(ip).ifPresent(one -> defend(one, current));
-    }
-
-    private void defend(Announcement one, Announcements current) {
-        for (Link link : List.copyOf(open(one.ip().family()))) {
-            if (one.owned() && one.interfaces().contains(link.name())) {
-                GratuitousSchedule.Form form =
-                        one.ip().isV4() ? GratuitousSchedule.Form.REPLY : GratuitousSchedule.Form.ADVERTISEMENT;
-                send(new GratuitousSchedule.Frame(one.ip(), link.index(), form), current);
-            }
-        }
+        table.announcement(ip).stream()
+                .flatMap(this::claimedOn)
+                .forEach(link ->
+                        send(new GratuitousSchedule.Frame(ip, link.index(), GratuitousSchedule.Form.REPLY), current));
     }
 
     /** Returns whether first rounds, which clients are waiting for, are still queued. */
@@ -223,7 +143,7 @@ public final class GratuitousSender {
 
     /** Returns when {@link #sendDue} has work next. */
     public long nextDue() {
-        return Math.min(Math.min(schedule.nextDue(), defences.nextDue()), nextRefresh);
+        return Math.min(schedule.nextDue(), nextRefresh);
     }
 
     private void send(GratuitousSchedule.Frame due, Announcements current) {
@@ -233,37 +153,9 @@ public final class GratuitousSender {
             return;
         }
         long mac = current.mac(ip, link.name(), link.mac().bits());
-        switch (due.form()) {
-            case REPLY -> ArpWriter.gratuitousReply(arp, mac, ip.v4Bits());
-            case REQUEST -> ArpWriter.gratuitousRequest(arp, mac, ip.v4Bits());
-            case ADVERTISEMENT -> writeAdvertisement(ip, mac, link);
-        }
-        if (send(link, ip)) {
+        if (frames.broadcastClaim(link, ip, mac, due.form() == GratuitousSchedule.Form.REQUEST)) {
             current.counters(ip).gratuitous().increment();
         }
-    }
-
-    private void writeAdvertisement(IpAddress ip, long mac, Link link) {
-        IpAddress source = source(link);
-        NdpWriter.unsolicitedAdvertisement(ndp, mac, source.high(), source.low(), ip.high(), ip.low());
-    }
-
-    private void writeSolicitation(IpAddress ip, MacAddress mac, Link link) {
-        IpAddress source = source(link);
-        NdpWriter.unicastSolicitation(
-                ndp, mac.bits(), link.mac().bits(), source.high(), source.low(), ip.high(), ip.low());
-    }
-
-    // Returns the link-local address, which every interface that is open for NDP has.
-    private static IpAddress source(Link link) {
-        return link.linkLocal().orElseThrow();
-    }
-
-    /** Sends the frame that has been prepared for the IP. */
-    private boolean send(Link link, IpAddress ip) {
-        byte[] frame = ip.isV4() ? arp : ndp;
-        EthernetFrame.writeSource(frame, link.mac().bits());
-        return links.send(link.index(), frame, frame.length);
     }
 
     private Collection<Link> open(IpFamily family) {
@@ -271,9 +163,11 @@ public final class GratuitousSender {
     }
 
     private void burstOn(Link link, IpFamily family, Collection<Announcement> announced, long now) {
-        for (Announcement one : announced) {
-            if (one.owned() && one.ip().family() == family && one.interfaces().contains(link.name())) {
-                burst(one.ip(), link, now);
+        for (Announcement announcement : announced) {
+            if (announcement.owned()
+                    && announcement.ip().family() == family
+                    && announcement.interfaces().contains(link.name())) {
+                burst(announcement.ip(), link, now);
             }
         }
     }

@@ -1,6 +1,5 @@
 package dev.metallbj.speaker.layer2.send;
 
-import dev.metallbj.election.Interfaces;
 import dev.metallbj.speaker.layer2.members.SpeakerMacs;
 import dev.metallbj.speaker.layer2.ownership.AnnouncementPlanner;
 import dev.metallbj.speaker.layer2.ownership.ForeignHosts;
@@ -10,7 +9,7 @@ import dev.metallbj.speaker.layer2.probe.ProbeRequest;
 import dev.metallbj.speaker.layer2.probe.Prober;
 import dev.metallbj.speaker.layer2.probe.Target;
 import dev.metallbj.speaker.layer2.telemetry.OwnershipMetrics;
-import java.util.Set;
+import java.util.Optional;
 
 /** Sends the probes that are due (behaviour 7). Owned by the announcer's loop thread. */
 public final class ProbeSender {
@@ -19,7 +18,7 @@ public final class ProbeSender {
     private final ForeignHosts foreign;
     private final SpeakerMacs macs;
     private final ProbeRateLimiter budget;
-    private final GratuitousSender sender;
+    private final FrameSender sender;
     private final OwnershipMetrics metrics;
 
     /** @param budget the rate limit that all probes share */
@@ -29,7 +28,7 @@ public final class ProbeSender {
             ForeignHosts foreign,
             SpeakerMacs macs,
             ProbeRateLimiter budget,
-            GratuitousSender sender,
+            FrameSender sender,
             OwnershipMetrics metrics) {
         this.prober = prober;
         this.planner = planner;
@@ -45,24 +44,27 @@ public final class ProbeSender {
         prober.collect(now).forEach(this::send);
         planner.standIns().questions(now).forEach(this::send);
         if (planner.rules().standsIn()) {
-            planner.standIns().tests(now).forEach(sender::test);
+            planner.standIns()
+                    .tests(now)
+                    .forEach(check -> sender.sendClaim(
+                            new Target(check.ip(), check.interfaceName()), Optional.of(check.mac()), check.witness()));
         }
         macs.takeProbes().forEach(this::send);
         foreign.collect(budget, now).forEach(this::send);
         for (ProbeRequest notification : planner.ownerships().takeNotifications()) {
-            notification.to().forEach(mac -> sender.claimTo(mac, notification.target()));
+            notification.to().forEach(mac -> sender.sendClaim(notification.target(), Optional.empty(), mac));
         }
     }
 
-    private void send(ProbeRequest question) {
-        Target target = question.target();
-        for (MacAddress mac : question.to()) {
-            sender.ask(target.ip(), mac, Interfaces.named(Set.of(target.interfaceName())));
-            metrics.asked(question.purpose());
+    private void send(ProbeRequest request) {
+        Target target = request.target();
+        for (MacAddress mac : request.to()) {
+            sender.sendProbe(target, mac);
+            metrics.asked(request.purpose());
         }
-        if (question.to().isEmpty()) {
-            sender.probe(target.ip(), target.interfaceName());
-            metrics.asked(question.purpose());
+        if (request.to().isEmpty()) {
+            sender.broadcastProbe(target);
+            metrics.asked(request.purpose());
         }
     }
 }

@@ -7,12 +7,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the anti-spoofing check, which shows whether a segment's switches forward frames sent on behalf of another node.
@@ -78,39 +76,24 @@ final class SpoofChecker {
      * @param speakers the MAC addresses of the live speakers; silence from any other proves nothing
      */
     void follow(Collection<Link> open, Set<MacAddress> speakers) {
-        Set<String> names = new HashSet<>();
-        for (Link link : open) {
-            names.add(link.name());
-            Segment known = segments.get(link.name());
-            if (known == null || !known.own.equals(link.mac())) {
-                forget(segments.put(link.name(), new Segment(link.name(), link.mac())));
+        for (Segment segment : List.copyOf(segments.values())) {
+            if (open.stream()
+                    .noneMatch(link ->
+                            link.name().equals(segment.name) && link.mac().equals(segment.own))) {
+                segments.remove(segment.name);
+                if (segment.isToldClosed) {
+                    news.put(segment.name, true);
+                }
             }
+            segment.tests = segment.tests.stream()
+                    .filter(frame -> speakers.contains(frame.witness()))
+                    .toList();
         }
-        for (String gone : Set.copyOf(segments.keySet())) {
-            if (!names.contains(gone)) {
-                forget(segments.remove(gone));
-            }
-        }
-        for (Segment segment : segments.values()) {
-            if (!segment.tests.isEmpty()) {
-                segment.tests = segment.tests.stream()
-                        .filter(test -> speakers.contains(test.witness()))
-                        .toList();
-            }
-        }
-    }
-
-    private void forget(@Nullable Segment before) {
-        if (before != null && before.isToldClosed) {
-            news.put(before.name, true);
-        }
+        open.forEach(link -> segments.computeIfAbsent(link.name(), name -> new Segment(name, link.mac())));
     }
 
     /** Returns the interfaces that have got a conclusive result since the last call, with that result. */
     Map<String, Boolean> takeNews() {
-        if (news.isEmpty()) {
-            return Map.of();
-        }
         Map<String, Boolean> taken = Map.copyOf(news);
         news.clear();
         return taken;
@@ -129,15 +112,10 @@ final class SpoofChecker {
 
     /** Returns the interfaces that are due for a periodic check. */
     List<String> due(long now) {
-        List<String> due = List.of();
-        for (Map.Entry<String, Segment> one : segments.entrySet()) {
-            Segment segment = one.getValue();
-            if (segment.tests.isEmpty() && (segment.againAt == Long.MIN_VALUE || now - segment.againAt >= 0)) {
-                due = due.isEmpty() ? new ArrayList<>() : due;
-                due.add(one.getKey());
-            }
-        }
-        return due;
+        return segments.values().stream()
+                .filter(segment -> segment.tests.isEmpty() && now >= segment.againAt)
+                .map(segment -> segment.name)
+                .toList();
     }
 
     /**
@@ -159,11 +137,9 @@ final class SpoofChecker {
         if (segment == null || witnesses.isEmpty() || !segment.tests.isEmpty() && (segment.isUrgent || !isUrgent)) {
             return;
         }
-        List<SpoofCheckFrame> tests = new ArrayList<>(witnesses.size());
-        for (MacAddress witness : witnesses) {
-            tests.add(new SpoofCheckFrame(ip, mac, interfaceName, witness));
-        }
-        segment.tests = tests;
+        segment.tests = witnesses.stream()
+                .map(witness -> new SpoofCheckFrame(ip, mac, interfaceName, witness))
+                .toList();
         segment.isUrgent = isUrgent;
         long limit = segment.passage == Passage.OPEN ? LIMIT_IF_OPEN : LIMIT;
         segment.endsAt = now + (isUrgent ? limit : PATIENT_LIMIT);
@@ -219,11 +195,10 @@ final class SpoofChecker {
 
     /** Returns the frames to send now. */
     List<SpoofCheckFrame> collect(long now) {
-        List<SpoofCheckFrame> frames = List.of();
+        List<SpoofCheckFrame> frames = new ArrayList<>();
         for (Segment segment : segments.values()) {
             if (!segment.tests.isEmpty() && now - segment.nextFrame >= 0) {
                 segment.nextFrame = now + PAUSE;
-                frames = frames.isEmpty() ? new ArrayList<>() : frames;
                 frames.addAll(segment.tests);
             }
         }

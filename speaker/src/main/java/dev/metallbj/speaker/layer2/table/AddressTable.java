@@ -146,19 +146,13 @@ public final class AddressTable {
      * @param millis the same moment in epoch milliseconds, the clock of captured frames
      */
     public void publishing(long nanos, long millis) {
-        for (OwnerChange ownerChange : takenOver) {
-            ownerChange.takenOver(nanos, millis);
-        }
+        takenOver.forEach(change -> change.takenOver(nanos, millis));
         takenOver.clear();
     }
 
     /** Returns the announcement of every held IP. */
     public List<Announcement> announcements() {
-        List<Announcement> all = new ArrayList<>(entries.size());
-        for (Entry entry : entries.values()) {
-            all.add(entry.announcement);
-        }
-        return all;
+        return entries.values().stream().map(entry -> entry.announcement).toList();
     }
 
     /** Returns every held IP. */
@@ -174,13 +168,10 @@ public final class AddressTable {
 
     /** Returns the IPs that are claimed on the interface, which excludes those being released. */
     public List<IpAddress> ownedOn(String interfaceName) {
-        List<IpAddress> owned = new ArrayList<>();
-        for (Entry entry : entries.values()) {
-            if (entry.claimedOn().contains(interfaceName)) {
-                owned.add(entry.announcement.ip());
-            }
-        }
-        return owned;
+        return entries.values().stream()
+                .filter(entry -> entry.claimedOn().contains(interfaceName))
+                .map(entry -> entry.announcement.ip())
+                .toList();
     }
 
     /** Returns the number of held IPs. */

@@ -66,8 +66,8 @@ public final class Announcements implements AnnouncedAddresses {
     /** Returns a snapshot of the announcements, which must have distinct IPs. */
     public static Announcements of(Collection<Announcement> announced, Validity validity) {
         Map<IpAddress, Announcement> byIp = HashMap.newHashMap(announced.size());
-        for (Announcement one : announced) {
-            byIp.put(one.ip(), one);
+        for (Announcement announcement : announced) {
+            byIp.put(announcement.ip(), announcement);
         }
         return new Announcements(new IpMap<>(byIp), validity);
     }
@@ -178,8 +178,8 @@ public final class Announcements implements AnnouncedAddresses {
     }
 
     private static Announcement notAnnounced() {
-        Metrics unseen = new Metrics();
-        Counter counter = unseen.counter("unseen", "").series();
+        Metrics unregistered = new Metrics();
+        Counter counter = unregistered.counter("unseen", "").series();
         return new Announcement(
                 IpAddress.ofV4(0), Interfaces.ALL, false, new AddressCounters(counter, counter, counter));
     }

@@ -5,21 +5,11 @@ import dev.metallbj.election.Interfaces;
 import dev.metallbj.runtime.report.Move;
 import dev.metallbj.runtime.report.Move.Cause;
 import dev.metallbj.speaker.layer2.ownership.Notice;
-import dev.metallbj.speaker.layer2.ownership.Notice.AddressConflict;
 import dev.metallbj.speaker.layer2.ownership.Notice.ConflictOver;
-import dev.metallbj.speaker.layer2.ownership.Notice.DuplicateAnswer;
-import dev.metallbj.speaker.layer2.ownership.Notice.Failover;
-import dev.metallbj.speaker.layer2.ownership.Notice.LeaderChanged;
-import dev.metallbj.speaker.layer2.ownership.Notice.SplitBrainAvoided;
-import dev.metallbj.speaker.layer2.ownership.Notice.Unannounced;
 import dev.metallbj.speaker.layer2.ownership.Origin;
-import dev.metallbj.speaker.layer2.packet.Claim;
-import dev.metallbj.speaker.layer2.probe.Target;
-import dev.metallbj.speaker.layer2.standin.StandInChange;
 import dev.metallbj.speaker.link.Link;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -36,10 +26,10 @@ public final class AnnouncementLog {
     private static final Logger LOG = LoggerFactory.getLogger(AnnouncementLog.class);
     private static final String PROTOCOL = "layer2";
     private static final int SHOWN = 20;
-    private static final String ANNOUNCE_FAILED = "announceFailed";
 
     private final String node;
     private final ServiceLines lines;
+    private final NoticeLog notices;
     private final ServiceEvents events;
     private final AnnouncedServices listener;
     private final ArrayDeque<Runnable> unsaid = new ArrayDeque<>();
@@ -54,6 +44,7 @@ public final class AnnouncementLog {
     public AnnouncementLog(String node, ServiceEvents events, AnnouncedServices listener) {
         this.node = node;
         this.lines = new ServiceLines(LOG, PROTOCOL, node);
+        this.notices = new NoticeLog(LOG, node, events, listener);
         this.events = events;
         this.listener = listener;
     }
@@ -105,7 +96,7 @@ public final class AnnouncementLog {
     private void sayAssigned(String service, Origin origin, Move move) {
         String cause = origin.cause() != Origin.Cause.FAILOVER
                 ? ""
-                : ", failover " + millis(origin.silentNanos()) + " ms after its previous node was last heard from";
+                : ", failover " + move.silent().toMillis() + " ms after its previous node was last heard from";
         events.normal(service, "nodeAssigned", lines.assigned() + cause, move.annotations());
     }
 
@@ -221,11 +212,7 @@ public final class AnnouncementLog {
      * @param reason one word in camel case
      */
     public void withdrawn(String service, List<IpAddress> ips, String reason) {
-        unsaid.add(() -> sayWithdrawn(service, ips, reason));
-    }
-
-    private void sayWithdrawn(String service, List<IpAddress> ips, String reason) {
-        lines.withdrawn(service, ips, reason);
+        unsaid.add(() -> lines.withdrawn(service, ips, reason));
     }
 
     /** Reports that this node should announce the Service, but has no usable interface. */
@@ -244,18 +231,8 @@ public final class AnnouncementLog {
                             + PROTOCOL + "\": it needs one that is up, not excluded and "
                             + (ip.isV4() ? "listening for ARP" : "listening for NDP, which needs a link-local address");
             };
-            sayFailed(service, ip, message);
+            notices.announceFailed(service, ip, message);
         }
-    }
-
-    private void sayFailed(String service, IpAddress ip, String message) {
-        LOG.atWarn()
-                .addKeyValue("event", ANNOUNCE_FAILED)
-                .addKeyValue("ip", ip.toString())
-                .addKeyValue("service", service)
-                .addKeyValue("node", node)
-                .log(message);
-        events.warning(service, ANNOUNCE_FAILED, message);
     }
 
     /** Reports a notice. */
@@ -265,196 +242,18 @@ public final class AnnouncementLog {
         }
         problems.tell(notice);
         if (!(notice instanceof ConflictOver over) || over.isSolved()) {
-            unsaid.add(() -> say(notice));
+            unsaid.add(() -> notices.write(notice));
         }
-    }
-
-    private void say(Notice notice) {
-        switch (notice) {
-            case LeaderChanged changed -> say(changed);
-            case Failover failover -> say(failover);
-            case Notice.Transition transition -> say(transition);
-            case Notice.PathChanged path -> say(path);
-            case Unannounced(String service, IpAddress ip, String message) -> sayFailed(service, ip, message);
-            case SplitBrainAvoided avoided -> say(avoided);
-            case Notice.StandIn(StandInChange news) -> say(news);
-            case DuplicateAnswer duplicate -> say(duplicate);
-            case Notice.DuplicateOver _,
-                    Notice.Passage _ -> {} // Not logged, because these are reported as ongoing problems.
-            case AddressConflict conflict -> say(conflict);
-            case ConflictOver over ->
-                LOG.atInfo()
-                        .addKeyValue("event", "addressConflictOver")
-                        .addKeyValue("ip", over.ip().toString())
-                        .log("address conflict resolved: no other host claims the IP");
-        }
-    }
-
-    private void say(Notice.Transition transition) {
-        LOG.atDebug()
-                .addKeyValue("event", "ownership")
-                .addKeyValue("service", transition.service())
-                .addKeyValue("ip", transition.target().ip().toString())
-                .addKeyValue("interface", transition.target().interfaceName())
-                .addKeyValue("from", transition.from())
-                .addKeyValue("to", transition.to())
-                .addKeyValue(
-                        "ranking", transition.ranking().stream().limit(SHOWN).toList())
-                .log(transition.reason());
-    }
-
-    private void say(Notice.PathChanged path) {
-        if (path.silentNodes().isEmpty()) {
-            LOG.atInfo()
-                    .addKeyValue("event", "interfaceReachable")
-                    .addKeyValue("interface", path.interfaceName())
-                    .log("other speakers reply on interface " + path.interfaceName() + " again");
-            return;
-        }
-        String message = "node \"" + node + "\": " + AnnouncerProblemTracker.describe(path) + ". "
-                + AnnouncerProblemTracker.UNREACHABLE_FIX;
-        LOG.atWarn()
-                .addKeyValue("event", "interfaceUnreachable")
-                .addKeyValue("interface", path.interfaceName())
-                .addKeyValue("node", node)
-                .log(message);
-        events.node("InterfaceUnreachable", message);
-    }
-
-    private void say(StandInChange news) {
-        if (news.kind() == StandInChange.Kind.BEGUN) {
-            LOG.atInfo()
-                    .addKeyValue("event", "standIn")
-                    .addKeyValue("for", news.node())
-                    .addKeyValue("node", node)
-                    .log("standing in for node " + news.node() + ", which keeps its IPs while its speaker is down");
-        } else {
-            LOG.atInfo()
-                    .addKeyValue("event", "standInOver")
-                    .addKeyValue("for", news.node())
-                    .addKeyValue("reason", news.kind().toString())
-                    .addKeyValue("node", node)
-                    .log("no longer standing in for node " + news.node());
-        }
-    }
-
-    private void say(LeaderChanged changed) {
-        LOG.atInfo()
-                .addKeyValue("event", "leaderChanged")
-                .addKeyValue("service", changed.service())
-                .addKeyValue("ip", changed.ip().toString())
-                .addKeyValue("from", changed.from())
-                .addKeyValue("to", changed.to())
-                .log("the service moves from node " + changed.from() + " to " + changed.to());
-    }
-
-    private void say(Failover failover) {
-        listener.deadPeerProbed(failover.from(), false);
-        long millis = millis(failover.silentNanos());
-        LOG.atWarn()
-                .addKeyValue("event", "failover")
-                .addKeyValue("service", failover.service())
-                .addKeyValue("ip", failover.ip().toString())
-                .addKeyValue("from", failover.from())
-                .addKeyValue("to", node)
-                .addKeyValue("silentMillis", millis)
-                .log("failover from dead node " + failover.from() + " to " + node + ", " + millis
-                        + " ms after it was last heard from");
-    }
-
-    private void say(AddressConflict conflict) {
-        Claim claim = conflict.claim();
-        String message = "another host (MAC "
-                + claim.mac()
-                + " on interface "
-                + claim.interfaceName()
-                + ") claims "
-                + claim.ip()
-                + ": node \""
-                + node
-                + "\" "
-                + (conflict.refused() ? "does not announce it until the conflict ends" : "announces it anyway")
-                + " (--on-conflict); give that host a different address, or remove this IP from the pool";
-        LOG.atWarn()
-                .addKeyValue("event", "addressConflict")
-                .addKeyValue("ip", claim.ip().toString())
-                .addKeyValue("mac", claim.mac().toString())
-                .addKeyValue("interface", claim.interfaceName())
-                .addKeyValue("form", claim.form().name())
-                .addKeyValue("announced", !conflict.refused())
-                .addKeyValue("services", List.copyOf(conflict.services()))
-                .addKeyValue("node", node)
-                .log(message);
-        for (String service : conflict.services()) {
-            events.warning(service, "AddressConflict", message);
-        }
-    }
-
-    private void say(DuplicateAnswer duplicate) {
-        Claim claim = duplicate.claim();
-        String message = "node \""
-                + duplicate.other()
-                + "\" (MAC "
-                + claim.mac()
-                + " on interface "
-                + claim.interfaceName()
-                + ") also replies for "
-                + claim.ip()
-                + ", although its speaker does not announce it: the replies come from its kernel. Common"
-                + " causes: kube-proxy runs in IPVS mode without strictARP, or the IP is configured on an"
-                + " interface of that node";
-        LOG.atWarn()
-                .addKeyValue("event", "duplicateAnswer")
-                .addKeyValue("service", duplicate.service())
-                .addKeyValue("ip", claim.ip().toString())
-                .addKeyValue("mac", claim.mac().toString())
-                .addKeyValue("other", duplicate.other())
-                .addKeyValue("node", node)
-                .log(message);
-        events.warning(duplicate.service(), "DuplicateAnswer", message);
-    }
-
-    private void say(SplitBrainAvoided avoided) {
-        listener.deadPeerProbed(avoided.other(), true);
-        Target target = avoided.target();
-        String message = "gossip cannot reach the speaker on node \""
-                + avoided.other()
-                + "\", but that node still replies for "
-                + target.ip()
-                + " on interface "
-                + target.interfaceName()
-                + ", so node \""
-                + node
-                + "\" does not take over its IPs; allow gossip (TCP and UDP) between the nodes";
-        LOG.atWarn()
-                .addKeyValue("event", "splitBrainAvoided")
-                .addKeyValue("service", avoided.service())
-                .addKeyValue("ip", target.ip().toString())
-                .addKeyValue("interface", target.interfaceName())
-                .addKeyValue("other", avoided.other())
-                .addKeyValue("node", node)
-                .log(message);
-        events.warning(avoided.service(), "SplitBrainAvoided", message);
     }
 
     /** Writes the periodic log line of an idle speaker. */
     public void atRest(List<IpAddress> announced) {
         LOG.atInfo()
                 .addKeyValue("count", announced.size())
-                .addKeyValue("ips", texts(announced.subList(0, Math.min(SHOWN, announced.size()))))
+                .addKeyValue(
+                        "ips",
+                        announced.stream().limit(SHOWN).map(IpAddress::toString).toList())
                 .addKeyValue("node", node)
                 .log("announcing");
-    }
-
-    private static long millis(long nanos) {
-        return nanos / 1_000_000;
-    }
-
-    private static List<String> texts(List<IpAddress> ips) {
-        List<String> texts = new ArrayList<>(ips.size());
-        for (IpAddress ip : ips) {
-            texts.add(ip.toString());
-        }
-        return texts;
     }
 }

@@ -82,9 +82,9 @@ public final class OwnershipMetrics {
             case Notice.AddressConflict conflict ->
                 conflicts.set(1, conflict.claim().ip().toString());
             case Notice.ConflictOver over -> conflicts.remove(over.ip().toString());
-            case Notice.StandIn(StandInChange news)
-            when news.kind() == StandInChange.Kind.BEGUN -> standIns.set(1, news.node());
-            case Notice.StandIn(StandInChange news) -> standIns.remove(news.node());
+            case Notice.StandIn(StandInChange change)
+            when change.kind() == StandInChange.Kind.BEGUN -> standIns.set(1, change.node());
+            case Notice.StandIn(StandInChange change) -> standIns.remove(change.node());
             case Notice.LeaderChanged _,
                     Notice.Unannounced _,
                     Notice.DuplicateOver _,

@@ -25,6 +25,19 @@ class GratuitousScheduleTest {
     private long now;
 
     @Test
+    void aDefenseStartsAfterADelayAndEndsFourRoundsAfterTheLastClaim() {
+        schedule.defend(ipv6(1), ETH0, now);
+        runUntil(100 * MILLI);
+        schedule.defend(ipv6(1), ETH0, now);
+        runUntil(400 * MILLI);
+        schedule.defend(ipv6(1), ETH0, now);
+        runToEnd();
+        assertEquals(
+                List.of(300L, 1400L, 2500L, 3600L, 4700L),
+                sent.stream().map(Sent::millis).toList());
+    }
+
+    @Test
     void fiveRoundsOfBothForms() {
         schedule.burst(ip(1), ETH0, now);
         runToEnd();

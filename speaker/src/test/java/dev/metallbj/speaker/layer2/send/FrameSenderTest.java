@@ -5,57 +5,45 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
-import dev.metallbj.election.Interfaces;
-import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.speaker.layer2.AnnouncerBench;
 import dev.metallbj.speaker.layer2.packet.ArpPacket;
 import dev.metallbj.speaker.layer2.packet.ArpView;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.NdpPacket;
-import dev.metallbj.speaker.layer2.table.AddressTable;
+import dev.metallbj.speaker.layer2.probe.Target;
 import dev.metallbj.speaker.layer2.table.Announcement;
-import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
-import dev.metallbj.speaker.layer2.telemetry.AnnouncedServices;
-import dev.metallbj.speaker.layer2.telemetry.AnnouncementLog;
-import dev.metallbj.speaker.layer2.telemetry.ServiceEvents;
 import dev.metallbj.speaker.link.Link;
 import dev.metallbj.speaker.link.Links;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The questions; bursts are the matter of the announcer's tests. */
-class GratuitousSenderTest implements OpenLinks, ServiceEvents {
+/** Checks the probe frames. The tests of the announcer cover claims. */
+class FrameSenderTest implements OpenLinks {
     private static final Link ETH0 = AnnouncerBench.dualStack(2, "eth0", "02:00:5e:10:00:02");
     private static final Link ETH1 = AnnouncerBench.link(3, "eth1", "02:00:5e:10:00:03");
     private static final MacAddress OTHER = MacAddress.parse("02:00:5e:10:00:07");
     private static final IpAddress V4 = IpAddress.parse("198.51.100.1");
     private static final IpAddress V6 = IpAddress.parse("2001:db8::ab:cd01");
-    private static final IpAddress NOBODY = IpAddress.parse("0.0.0.0");
+    private static final IpAddress UNSPECIFIED = IpAddress.parse("0.0.0.0");
 
     private record Sent(int interfaceIndex, Object packet) {}
 
     private final List<Sent> sent = new ArrayList<>();
-    private final GratuitousSender sender = new GratuitousSender(
-            this,
-            new AddressTable(new AnnounceMetrics(new Metrics(), "node-1")),
-            Duration.ZERO,
-            new AnnouncementLog("node-1", this, AnnouncedServices.UNTOLD),
-            0);
+    private final FrameSender sender = new FrameSender(this);
 
     @Test
-    void asksOneStation() {
-        sender.followLinks(0);
-        sender.ask(V4, OTHER, Interfaces.ALL);
+    void aUnicastProbeGoesToOneMacAddress() {
+        sender.sendProbe(new Target(V4, "eth0"), OTHER);
+        sender.sendProbe(new Target(V4, "eth1"), OTHER);
         assertEquals(List.of(new Sent(2, arp(ETH0, OTHER)), new Sent(3, arp(ETH1, OTHER))), sent);
         sent.clear();
-        sender.ask(V6, OTHER, Interfaces.ALL);
-        NdpPacket question = new NdpPacket(
+        sender.sendProbe(new Target(V6, "eth0"), OTHER);
+        sender.sendProbe(new Target(V6, "eth1"), OTHER);
+        NdpPacket solicitation = new NdpPacket(
                 OTHER,
                 ETH0.mac(),
                 IpAddress.parse("fe80::2"),
@@ -64,21 +52,20 @@ class GratuitousSenderTest implements OpenLinks, ServiceEvents {
                 V6,
                 Optional.of(ETH0.mac()),
                 Optional.empty());
-        assertEquals(List.of(new Sent(2, question)), sent, "eth1 has no link-local address");
+        assertEquals(List.of(new Sent(2, solicitation)), sent, "eth1 has no link-local address");
         sent.clear();
-        sender.ask(V6, OTHER, Interfaces.named(Set.of("eth1")));
+        sender.sendProbe(new Target(V6, "eth1"), OTHER);
         assertEquals(List.of(), sent);
     }
 
     @Test
-    void asksEverybodyFromNobodysAddress() {
-        sender.followLinks(0);
-        sender.probe(V4, "eth1");
+    void aBroadcastProbeHasTheUnspecifiedSenderAddress() {
+        sender.broadcastProbe(new Target(V4, "eth1"));
         assertEquals(List.of(new Sent(3, arp(ETH1, MacAddress.BROADCAST))), sent);
         sent.clear();
-        sender.probe(V6, "eth1");
+        sender.broadcastProbe(new Target(V6, "eth1"));
         assertEquals(List.of(), sent);
-        sender.probe(V6, "eth0");
+        sender.broadcastProbe(new Target(V6, "eth0"));
         NdpPacket detection = new NdpPacket(
                 MacAddress.parse("33:33:ff:ab:cd:01"),
                 ETH0.mac(),
@@ -92,7 +79,7 @@ class GratuitousSenderTest implements OpenLinks, ServiceEvents {
     }
 
     private static ArpPacket arp(Link from, MacAddress to) {
-        return new ArpPacket(to, from.mac(), ArpView.REQUEST, from.mac(), NOBODY, MacAddress.ZERO, V4);
+        return new ArpPacket(to, from.mac(), ArpView.REQUEST, from.mac(), UNSPECIFIED, MacAddress.ZERO, V4);
     }
 
     @Override
@@ -126,10 +113,4 @@ class GratuitousSenderTest implements OpenLinks, ServiceEvents {
 
     @Override
     public void close() {}
-
-    @Override
-    public void normal(String service, String reason, String message, Map<String, String> annotations) {}
-
-    @Override
-    public void warning(String service, String reason, String message) {}
 }

@@ -1,0 +1,202 @@
+package dev.metallbj.speaker.layer2.telemetry;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.layer2.ownership.Notice;
+import dev.metallbj.speaker.layer2.ownership.Notice.AddressConflict;
+import dev.metallbj.speaker.layer2.ownership.Notice.ConflictOver;
+import dev.metallbj.speaker.layer2.ownership.Notice.DuplicateAnswer;
+import dev.metallbj.speaker.layer2.ownership.Notice.Failover;
+import dev.metallbj.speaker.layer2.ownership.Notice.LeaderChanged;
+import dev.metallbj.speaker.layer2.ownership.Notice.SplitBrainAvoided;
+import dev.metallbj.speaker.layer2.ownership.Notice.Unannounced;
+import dev.metallbj.speaker.layer2.packet.Claim;
+import dev.metallbj.speaker.layer2.probe.Target;
+import dev.metallbj.speaker.layer2.standin.StandInChange;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+
+/** Writes the log line and the Events for each {@link Notice}. Users rely on the log keys and their order. */
+record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedServices listener) {
+    private static final int MAX_NODES_SHOWN = 20;
+    private static final String ANNOUNCE_FAILED = "announceFailed";
+
+    void write(Notice notice) {
+        switch (notice) {
+            case LeaderChanged changed -> write(changed);
+            case Failover failover -> write(failover);
+            case Notice.Transition transition -> write(transition);
+            case Notice.PathChanged path -> write(path);
+            case Unannounced(String service, IpAddress ip, String message) -> announceFailed(service, ip, message);
+            case SplitBrainAvoided avoided -> write(avoided);
+            case Notice.StandIn(StandInChange change) -> write(change);
+            case DuplicateAnswer duplicate -> write(duplicate);
+            case Notice.DuplicateOver _,
+                    Notice.Passage _ -> {} // Not logged, because these are reported as ongoing problems.
+            case AddressConflict conflict -> write(conflict);
+            case ConflictOver over ->
+                log.atInfo()
+                        .addKeyValue("event", "addressConflictOver")
+                        .addKeyValue("ip", over.ip().toString())
+                        .log("address conflict resolved: no other host claims the IP");
+        }
+    }
+
+    private void write(Notice.Transition transition) {
+        log.atDebug()
+                .addKeyValue("event", "ownership")
+                .addKeyValue("service", transition.service())
+                .addKeyValue("ip", transition.target().ip().toString())
+                .addKeyValue("interface", transition.target().interfaceName())
+                .addKeyValue("from", transition.from())
+                .addKeyValue("to", transition.to())
+                .addKeyValue(
+                        "ranking",
+                        transition.ranking().stream().limit(MAX_NODES_SHOWN).toList())
+                .log(transition.reason());
+    }
+
+    private void write(Notice.PathChanged path) {
+        if (path.silentNodes().isEmpty()) {
+            log.atInfo()
+                    .addKeyValue("event", "interfaceReachable")
+                    .addKeyValue("interface", path.interfaceName())
+                    .log("other speakers reply on interface " + path.interfaceName() + " again");
+            return;
+        }
+        String message = "node \"" + node + "\": " + AnnouncerProblemTracker.describe(path) + ". "
+                + AnnouncerProblemTracker.UNREACHABLE_FIX;
+        log.atWarn()
+                .addKeyValue("event", "interfaceUnreachable")
+                .addKeyValue("interface", path.interfaceName())
+                .addKeyValue("node", node)
+                .log(message);
+        events.node("InterfaceUnreachable", message);
+    }
+
+    private void write(StandInChange change) {
+        if (change.kind() == StandInChange.Kind.BEGUN) {
+            log.atInfo()
+                    .addKeyValue("event", "standIn")
+                    .addKeyValue("for", change.node())
+                    .addKeyValue("node", node)
+                    .log("standing in for node " + change.node() + ", which keeps its IPs while its speaker is down");
+        } else {
+            log.atInfo()
+                    .addKeyValue("event", "standInOver")
+                    .addKeyValue("for", change.node())
+                    .addKeyValue("reason", change.kind().toString())
+                    .addKeyValue("node", node)
+                    .log("no longer standing in for node " + change.node());
+        }
+    }
+
+    private void write(LeaderChanged changed) {
+        log.atInfo()
+                .addKeyValue("event", "leaderChanged")
+                .addKeyValue("service", changed.service())
+                .addKeyValue("ip", changed.ip().toString())
+                .addKeyValue("from", changed.from())
+                .addKeyValue("to", changed.to())
+                .log("the service moves from node " + changed.from() + " to " + changed.to());
+    }
+
+    private void write(Failover failover) {
+        listener.deadPeerProbed(failover.from(), false);
+        long millis = TimeUnit.NANOSECONDS.toMillis(failover.silentNanos());
+        log.atWarn()
+                .addKeyValue("event", "failover")
+                .addKeyValue("service", failover.service())
+                .addKeyValue("ip", failover.ip().toString())
+                .addKeyValue("from", failover.from())
+                .addKeyValue("to", node)
+                .addKeyValue("silentMillis", millis)
+                .log("failover from dead node " + failover.from() + " to " + node + ", " + millis
+                        + " ms after it was last heard from");
+    }
+
+    private void write(AddressConflict conflict) {
+        Claim claim = conflict.claim();
+        String message = "another host (MAC "
+                + claim.mac()
+                + " on interface "
+                + claim.interfaceName()
+                + ") claims "
+                + claim.ip()
+                + ": node \""
+                + node
+                + "\" "
+                + (conflict.refused() ? "does not announce it until the conflict ends" : "announces it anyway")
+                + " (--on-conflict); give that host a different address, or remove this IP from the pool";
+        log.atWarn()
+                .addKeyValue("event", "addressConflict")
+                .addKeyValue("ip", claim.ip().toString())
+                .addKeyValue("mac", claim.mac().toString())
+                .addKeyValue("interface", claim.interfaceName())
+                .addKeyValue("form", claim.form().name())
+                .addKeyValue("announced", !conflict.refused())
+                .addKeyValue("services", List.copyOf(conflict.services()))
+                .addKeyValue("node", node)
+                .log(message);
+        for (String service : conflict.services()) {
+            events.warning(service, "AddressConflict", message);
+        }
+    }
+
+    private void write(DuplicateAnswer duplicate) {
+        Claim claim = duplicate.claim();
+        String message = "node \""
+                + duplicate.other()
+                + "\" (MAC "
+                + claim.mac()
+                + " on interface "
+                + claim.interfaceName()
+                + ") also replies for "
+                + claim.ip()
+                + ", although its speaker does not announce it: the replies come from its kernel. Common"
+                + " causes: kube-proxy runs in IPVS mode without strictARP, or the IP is configured on an"
+                + " interface of that node";
+        log.atWarn()
+                .addKeyValue("event", "duplicateAnswer")
+                .addKeyValue("service", duplicate.service())
+                .addKeyValue("ip", claim.ip().toString())
+                .addKeyValue("mac", claim.mac().toString())
+                .addKeyValue("other", duplicate.other())
+                .addKeyValue("node", node)
+                .log(message);
+        events.warning(duplicate.service(), "DuplicateAnswer", message);
+    }
+
+    private void write(SplitBrainAvoided avoided) {
+        listener.deadPeerProbed(avoided.other(), true);
+        Target target = avoided.target();
+        String message = "gossip cannot reach the speaker on node \""
+                + avoided.other()
+                + "\", but that node still replies for "
+                + target.ip()
+                + " on interface "
+                + target.interfaceName()
+                + ", so node \""
+                + node
+                + "\" does not take over its IPs; allow gossip (TCP and UDP) between the nodes";
+        log.atWarn()
+                .addKeyValue("event", "splitBrainAvoided")
+                .addKeyValue("service", avoided.service())
+                .addKeyValue("ip", target.ip().toString())
+                .addKeyValue("interface", target.interfaceName())
+                .addKeyValue("other", avoided.other())
+                .addKeyValue("node", node)
+                .log(message);
+        events.warning(avoided.service(), "SplitBrainAvoided", message);
+    }
+
+    void announceFailed(String service, IpAddress ip, String message) {
+        log.atWarn()
+                .addKeyValue("event", ANNOUNCE_FAILED)
+                .addKeyValue("ip", ip.toString())
+                .addKeyValue("service", service)
+                .addKeyValue("node", node)
+                .log(message);
+        events.warning(service, ANNOUNCE_FAILED, message);
+    }
+}
