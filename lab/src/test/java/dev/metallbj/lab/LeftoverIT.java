@@ -32,11 +32,11 @@ class LeftoverIT {
         Process owner = startOwner();
         try (BufferedReader output = owner.inputReader()) {
             String id = readRunId(output);
-            Path folder;
+            Path directory;
             List<ProcessId> processes;
             try (Run other = Run.begin()) {
-                folder = other.folder().resolveSibling(id);
-                processes = processesIn(folder);
+                directory = other.folder().resolveSibling(id);
+                processes = processesIn(directory);
                 assertTrue(processes.stream().allMatch(ProcessId::isAlive), "another run must not touch a running lab");
                 assertTrue(namespaces().contains("lab-" + id + "-"));
             }
@@ -44,7 +44,7 @@ class LeftoverIT {
             owner.destroyForcibly().waitFor();
             assertTrue(processes.stream().anyMatch(ProcessId::isAlive), "only the lab's JVM was killed");
             Run.begin().close();
-            assertNothingIsLeft(id, folder, processes);
+            assertNothingIsLeft(id, directory, processes);
         } finally {
             owner.destroyForcibly();
         }
@@ -55,24 +55,24 @@ class LeftoverIT {
         Process owner = startOwner();
         try (BufferedReader output = owner.inputReader()) {
             String id = readRunId(output);
-            Path folder;
+            Path directory;
             try (Run other = Run.begin()) {
-                folder = other.folder().resolveSibling(id);
+                directory = other.folder().resolveSibling(id);
             }
-            List<ProcessId> processes = processesIn(folder);
+            List<ProcessId> processes = processesIn(directory);
 
             Libc.signal(owner.pid(), Signal.INT);
             assertTrue(owner.waitFor(30, TimeUnit.SECONDS));
-            assertNothingIsLeft(id, folder, processes);
+            assertNothingIsLeft(id, directory, processes);
         } finally {
             owner.destroyForcibly();
         }
     }
 
-    private static void assertNothingIsLeft(String id, Path folder, List<ProcessId> processes) throws IOException {
+    private static void assertNothingIsLeft(String id, Path directory, List<ProcessId> processes) throws IOException {
         assertFalse(processes.stream().anyMatch(ProcessId::isAlive));
         assertFalse(namespaces().contains("lab-" + id + "-"));
-        assertFalse(Files.exists(folder));
+        assertFalse(Files.exists(directory));
         assertEquals(List.of(), cgroups(id));
     }
 
@@ -102,20 +102,20 @@ class LeftoverIT {
     }
 
     /** Waits for the records of etcd, kube-apiserver and the sleeper. Each writes its own, which can lag under load. */
-    private static List<ProcessId> processesIn(Path folder) {
+    private static List<ProcessId> processesIn(Path directory) {
         List<String> records = new ArrayList<>();
         assertTrue(
                 Await.until(Duration.ofSeconds(30), () -> {
                     records.clear();
-                    records.addAll(recordsIn(folder));
+                    records.addAll(recordsIn(directory));
                     return records.size() == 3 && records.stream().noneMatch(String::isBlank);
                 }),
                 () -> "etcd, kube-apiserver and the sleeper should be recorded: " + records);
         return records.stream().map(ProcessId::parseStat).toList();
     }
 
-    private static List<String> recordsIn(Path folder) {
-        try (Stream<Path> files = Files.list(folder.resolve("processes"))) {
+    private static List<String> recordsIn(Path directory) {
+        try (Stream<Path> files = Files.list(directory.resolve("processes"))) {
             List<String> records = new ArrayList<>();
             for (Path file : files.toList()) {
                 records.add(Files.readString(file));

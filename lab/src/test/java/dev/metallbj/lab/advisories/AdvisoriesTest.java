@@ -39,7 +39,7 @@ class AdvisoriesTest {
                "purl": "pkg:deb/debian/libc6@2.36-9+deb12u9?arch=amd64&distro=debian-12&upstream=glibc@2.36-9+deb12u9"}]}""";
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private final List<JsonNode> requests = new CopyOnWriteArrayList<>();
     private HttpServer server;
@@ -167,7 +167,7 @@ class AdvisoriesTest {
     }
 
     private SequencedSet<Dependency> dependencies() throws IOException {
-        Path sbom = Files.writeString(folder.resolve("image.cdx.json"), SBOM);
+        Path sbom = Files.writeString(directory.resolve("image.cdx.json"), SBOM);
         // The SBOMs of two architectures list the same packages.
         return SbomReader.read(List.of(sbom, sbom));
     }

@@ -97,9 +97,9 @@ class ApiServerIT {
     }
 
     @Test
-    void enforcesTheSchemaAndAppliesDefaults(@TempDir Path folder) throws IOException {
-        Files.writeString(folder.resolve("widgets.yaml"), WIDGETS);
-        server.manifests().installCrds(folder);
+    void enforcesTheSchemaAndAppliesDefaults(@TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("widgets.yaml"), WIDGETS);
+        server.manifests().installCrds(directory);
         String small = "{apiVersion: example.com/v1, kind: Widget, metadata: {name: small}, spec: {size: 3}}";
 
         var applied = server.manifests().applyText(small, "default", Map.of()).getFirst();

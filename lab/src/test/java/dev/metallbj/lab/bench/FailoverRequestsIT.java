@@ -34,11 +34,11 @@ import org.junit.jupiter.api.Test;
 class FailoverRequestsIT {
     private static final int MOVING = 30;
     private static final int STAYING = 3;
-    private static final double MOST_EACH = 4.2;
+    private static final double MAX_REQUESTS_PER_SERVICE = 4.2;
     /** A generous limit for steps that take seconds on an idle machine. */
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private static final Duration PACE = Duration.ofMillis(250);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     private static final String CONFIGURATION = """
             apiVersion: metallb.io/v1beta1
@@ -74,42 +74,46 @@ class FailoverRequestsIT {
                 .start()) {
             Crowd crowd = new Crowd(lab, 1);
             Node survivor = lab.nodes().getFirst();
-            Node doomed = crowd.nodes().getFirst();
-            Map<String, String> staying = addresses(survivor, doomed, STAYING);
-            Map<String, String> moving = addresses(doomed, survivor, MOVING);
+            Node failing = crowd.nodes().getFirst();
+            Map<String, String> staying = addresses(survivor, failing, STAYING);
+            Map<String, String> moving = addresses(failing, survivor, MOVING);
             lab.apiServer().manifests().applyText(CONFIGURATION, lab.namespace(), Map.of());
             staying.forEach((service, ip) -> create(lab, service, ip));
             moving.forEach((service, ip) -> create(lab, service, ip));
             crowd.startAll();
             Program speaker = lab.startSpeaker(survivor);
             CrowdStatuses statuses = new CrowdStatuses(lab.kubernetes(), lab.namespace());
-            moving.keySet().forEach(service -> statuses.write(doomed, "default", service));
-            speaker.awaitReady(PATIENCE);
+            moving.keySet().forEach(service -> statuses.write(failing, "default", service));
+            speaker.awaitReady(TIMEOUT);
             // A speaker that joins last takes over no IPs unless it is made their home node.
             staying.keySet().forEach(service -> ServiceHome.set(lab.kubernetes(), "default", service, survivor));
             await("statuses", lab, staying.size(), moving.size());
             assertTrue(
-                    Await.every(PACE, PATIENCE, () -> asked(lab).count("create", "events") == STAYING),
+                    Await.every(
+                            POLL_INTERVAL, TIMEOUT, () -> speakerRequests(lab).count("create", "events") == STAYING),
                     "Events of the first announcements");
-            RequestKinds before = asked(lab);
-            crowd.cut(doomed);
-            speaker.awaitLog(line -> line.tellsDeathOf(doomed.name()), PATIENCE);
-            await("statuses after the death", lab, STAYING + MOVING, 0);
+            RequestKinds before = speakerRequests(lab);
+            crowd.cut(failing);
+            speaker.awaitLog(line -> line.tellsDeathOf(failing.name()), TIMEOUT);
+            await("statuses after the node failure", lab, STAYING + MOVING, 0);
             assertTrue(
-                    Await.every(PACE, PATIENCE, () -> asked(lab).since(before).count("create", "events") == MOVING),
+                    Await.every(
+                            POLL_INTERVAL,
+                            TIMEOUT,
+                            () -> speakerRequests(lab).since(before).count("create", "events") == MOVING),
                     "Events of the takeovers");
-            RequestKinds cost = asked(lab).since(before);
+            RequestKinds cost = speakerRequests(lab).since(before);
             System.out.println("requests for " + MOVING + " Services that move: " + cost.counts());
             assertEquals(MOVING, cost.count("delete", "servicel2statuses"), cost::toString);
             assertEquals(MOVING, cost.count("create", "servicel2statuses"), cost::toString);
             assertEquals(MOVING, cost.count("patch", "servicel2statuses/status"), cost::toString);
-            assertTrue(cost.total() <= MOST_EACH * MOVING, cost::toString);
+            assertTrue(cost.total() <= MAX_REQUESTS_PER_SERVICE * MOVING, cost::toString);
             assertEquals(
                     Stream.concat(staying.values().stream(), moving.values().stream())
                             .sorted()
                             .toList(),
                     bursts(speaker),
-                    "each address is claimed by one burst, those that stay too");
+                    "exactly one gratuitous burst per IP");
         }
     }
 
@@ -121,7 +125,7 @@ class FailoverRequestsIT {
                 .toList();
     }
 
-    private static RequestKinds asked(Lab lab) {
+    private static RequestKinds speakerRequests(Lab lab) {
         return lab.apiServer().requestsOf(lab.user(Program.Kind.SPEAKER));
     }
 
@@ -154,10 +158,10 @@ class FailoverRequestsIT {
     }
 
     /** Waits until each of the two nodes has the given number of complete ServiceL2Status objects. */
-    private static void await(String what, Lab lab, int ofSurvivor, int ofDoomed) {
+    private static void await(String what, Lab lab, int ofSurvivor, int ofFailing) {
         String survivor = lab.nodes().getFirst().name();
-        Map<Boolean, Long> wanted = Map.of(true, (long) ofSurvivor, false, (long) ofDoomed);
-        boolean came = Await.every(PACE, PATIENCE, () -> {
+        Map<Boolean, Long> wanted = Map.of(true, (long) ofSurvivor, false, (long) ofFailing);
+        boolean reached = Await.every(POLL_INTERVAL, TIMEOUT, () -> {
             Map<Boolean, Long> present = new LinkedHashMap<>(Map.of(true, 0L, false, 0L));
             present.putAll(statuses(lab).stream()
                     .filter(one -> one.getStatus() != null)
@@ -166,7 +170,7 @@ class FailoverRequestsIT {
                             Collectors.counting())));
             return present.equals(wanted);
         });
-        assertTrue(came, () -> what + ": " + statuses(lab).size());
+        assertTrue(reached, () -> what + ": " + statuses(lab).size());
     }
 
     private static List<ServiceL2Status> statuses(Lab lab) {

@@ -36,21 +36,21 @@ import org.junit.jupiter.api.Test;
 @Tag("e2e")
 class FootprintIT {
     private static final int SERVICES = 1_300;
-    private static final int MORE = 50;
+    private static final int EXTRA_SERVICES = 50;
     private static final int STARTING_MILLI_CPU = 400;
     private static final int MILLI_CPU = 100;
     private static final long MEMORY = 100L << 20;
     /** The allowance for requests that are not per Service, such as list pages of 250 and minutes of Lease renewals. */
-    private static final int ONCE = 150;
+    private static final int FIXED_REQUESTS = 150;
 
     /** The class limits, with or without an AOT cache. They are 5% above the measured counts. */
     private static final int CONTROLLER_CLASSES = 7_500;
 
     private static final int SPEAKER_CLASSES = 7_500;
-    private static final int FEW = 3_000; // a lower count means that class logging failed
-    private static final int THREADS = 34; // when idle
-    private static final Duration PATIENCE = Duration.ofSeconds(150);
-    private static final Duration PACE = Duration.ofMillis(500);
+    private static final int MIN_CLASSES = 3_000; // a lower count means that class logging failed
+    private static final int MAX_THREADS = 34; // when idle
+    private static final Duration TIMEOUT = Duration.ofSeconds(150);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     private final Progress progress = new Progress(System.out);
     private Lab lab;
@@ -78,7 +78,7 @@ class FootprintIT {
         Node node = lab.nodes().getFirst();
 
         try (AddressWatch watch = new AddressWatch(lab.kubernetes(), ManyServices.NAMESPACE)) {
-            progress.step("starting both programs");
+            progress.step("starting both components");
             Program controller =
                     lab.startController(List.of(), logClasses("controller"), Optional.of(controllerLimits));
             Program speaker = lab.startSpeaker(node, List.of(), logClasses("speaker"), Optional.of(speakerLimits));
@@ -94,30 +94,31 @@ class FootprintIT {
 
             controllerLimits.limitCpu(MILLI_CPU);
             speakerLimits.limitCpu(MILLI_CPU);
-            assertWorksOn(services, watch, controller, speaker);
-            assertServes(controller, controllerLimits);
-            assertServes(speaker, speakerLimits);
-            assertAsksLittle(
+            assertHandlesExtraServices(services, watch, controller, speaker);
+            assertHealthy(controller, controllerLimits);
+            assertHealthy(speaker, speakerLimits);
+            assertRequestCounts(
                     Announced.share(node, lab.nodes(), watch.addresses().values()));
-            assertSmall(controller, "controller", CONTROLLER_CLASSES);
-            assertSmall(speaker, "speaker", SPEAKER_CLASSES);
+            assertClassAndThreadCounts(controller, "controller", CONTROLLER_CLASSES);
+            assertClassAndThreadCounts(speaker, "speaker", SPEAKER_CLASSES);
         }
     }
 
     /** Checks the class and thread counts. Each class costs about 7 KiB of memory, and each thread 100 KiB. */
-    private void assertSmall(Program program, String name, int classes) {
+    private void assertClassAndThreadCounts(Program component, String name, int classes) {
         int loaded = loadedClasses(name);
         // The threads that write statuses and Events exit after ten idle seconds.
-        Await.every(PACE, PATIENCE, () -> threads(program) <= THREADS);
-        int threads = threads(program);
-        progress.step("%s: %d classes, %d threads at rest".formatted(name, loaded, threads));
+        Await.every(POLL_INTERVAL, TIMEOUT, () -> threads(component) <= MAX_THREADS);
+        int threads = threads(component);
+        progress.step("%s: %d classes, %d threads when idle".formatted(name, loaded, threads));
         assertTrue(
-                loaded > FEW && loaded <= classes, () -> name + " has loaded " + loaded + " classes, want " + classes);
-        assertTrue(threads <= THREADS, () -> name + " has " + threads + " threads, want at most " + THREADS);
+                loaded > MIN_CLASSES && loaded <= classes,
+                () -> name + " has loaded " + loaded + " classes, want " + classes);
+        assertTrue(threads <= MAX_THREADS, () -> name + " has " + threads + " threads, want at most " + MAX_THREADS);
     }
 
-    private static int threads(Program program) {
-        return ProcessUsage.of(program.process().pid()).threads();
+    private static int threads(Program component) {
+        return ProcessUsage.of(component.process().pid()).threads();
     }
 
     private Map<String, String> logClasses(String name) {
@@ -140,16 +141,19 @@ class FootprintIT {
      * Checks the requests per Service. The controller writes a status and an Event. The announcing speaker writes a
      * ServiceL2Status, its status and an Event.
      */
-    private void assertAsksLittle(int share) {
+    private void assertRequestCounts(int share) {
         assertTrue(
-                Await.every(PACE, PATIENCE, () -> requests(Program.Kind.SPEAKER).count("create", "events") >= share),
+                Await.every(
+                        POLL_INTERVAL,
+                        TIMEOUT,
+                        () -> requests(Program.Kind.SPEAKER).count("create", "events") >= share),
                 () -> "an Event for each of " + share + ": " + requests(Program.Kind.SPEAKER));
         RequestKinds controller = requests(Program.Kind.CONTROLLER);
         RequestKinds speaker = requests(Program.Kind.SPEAKER);
         progress.step("requests of the controller " + controller.counts() + ", of the speaker " + speaker.counts());
-        assertEquals(SERVICES + MORE, controller.count("patch", "services/status"), "statuses");
-        assertTrue(controller.total() <= 2 * (SERVICES + MORE) + ONCE, controller::toString);
-        assertTrue(speaker.total() <= 3 * share + ONCE, speaker::toString);
+        assertEquals(SERVICES + EXTRA_SERVICES, controller.count("patch", "services/status"), "statuses");
+        assertTrue(controller.total() <= 2 * (SERVICES + EXTRA_SERVICES) + FIXED_REQUESTS, controller::toString);
+        assertTrue(speaker.total() <= 3 * share + FIXED_REQUESTS, speaker::toString);
     }
 
     private RequestKinds requests(Program.Kind kind) {
@@ -157,33 +161,35 @@ class FootprintIT {
     }
 
     /** Checks that 50 more Services are assigned and announced under the current limits. */
-    private void assertWorksOn(ManyServices services, AddressWatch watch, Program controller, Program speaker) {
-        services.grow(SERVICES + MORE);
-        assertTrue(watch.awaitCount(SERVICES + MORE, PATIENCE), () -> "further Services; " + state(controller));
+    private void assertHandlesExtraServices(
+            ManyServices services, AddressWatch watch, Program controller, Program speaker) {
+        services.grow(SERVICES + EXTRA_SERVICES);
+        assertTrue(
+                watch.awaitCount(SERVICES + EXTRA_SERVICES, TIMEOUT), () -> "further Services; " + state(controller));
         int share = Announced.share(
                 lab.nodes().getFirst(), lab.nodes(), watch.addresses().values());
         assertTrue(
-                Await.every(PACE, PATIENCE, () -> Announced.count(speaker) == share),
+                Await.every(POLL_INTERVAL, TIMEOUT, () -> Announced.count(speaker) == share),
                 () -> "further Services announced; " + state(speaker));
     }
 
     /** Waits until the condition is true, or the process has exited or been OOM-killed. */
-    private static void await(Program program, Cgroup limits, BooleanSupplier condition) {
+    private static void await(Program component, Cgroup limits, BooleanSupplier condition) {
         Await.every(
-                PACE,
-                PATIENCE,
-                () -> condition.getAsBoolean() || !program.process().isAlive() || limits.oomKills() > 0);
+                POLL_INTERVAL,
+                TIMEOUT,
+                () -> condition.getAsBoolean() || !component.process().isAlive() || limits.oomKills() > 0);
     }
 
-    private void assertServes(Program program, Cgroup limits) {
-        assertEquals(0, limits.oomKills(), () -> "OOM kills; " + state(program));
-        assertTrue(program.process().isAlive(), () -> state(program));
-        assertTrue(Await.every(PACE, PATIENCE, program::isReady), () -> "not ready; " + state(program));
-        assertTrue(program.isHealthy(), () -> "not healthy; " + state(program));
-        ProcessUsage usage = ProcessUsage.of(program.process().pid());
+    private void assertHealthy(Program component, Cgroup limits) {
+        assertEquals(0, limits.oomKills(), () -> "OOM kills; " + state(component));
+        assertTrue(component.process().isAlive(), () -> state(component));
+        assertTrue(Await.every(POLL_INTERVAL, TIMEOUT, component::isReady), () -> "not ready; " + state(component));
+        assertTrue(component.isHealthy(), () -> "not healthy; " + state(component));
+        ProcessUsage usage = ProcessUsage.of(component.process().pid());
         progress.step("%s: RSS %d MiB, anonymous %d MiB, %d threads, CPU %.1f s, cgroup's peak %d MiB"
                 .formatted(
-                        program.process().name(),
+                        component.process().name(),
                         usage.residentBytes() >> 20,
                         usage.anonymousBytes() >> 20,
                         usage.threads(),
@@ -191,8 +197,8 @@ class FootprintIT {
                         limits.memoryPeak() >> 20));
     }
 
-    private static String state(Program program) {
-        return program + ", exit code " + program.process().exitCode() + "; its log ends with:\n"
-                + program.process().logTail(20);
+    private static String state(Program component) {
+        return component + ", exit code " + component.process().exitCode() + "; its log ends with:\n"
+                + component.process().logTail(20);
     }
 }

@@ -37,12 +37,12 @@ class HeapPerServiceIT {
         }
     }
 
-    private static void assertBelow(String program, LiveHeap few, LiveHeap many, int limit) {
+    private static void assertBelow(String component, LiveHeap few, LiveHeap many, int limit) {
         double bytes = HeapPerService.bytes(few, many, MANY - FEW);
-        System.out.printf("%s: %.0f bytes for one Service%n", program, bytes);
+        System.out.printf("%s: %.0f bytes for one Service%n", component, bytes);
         assertTrue(
                 bytes <= limit,
-                () -> program + ": " + bytes + " bytes for one Service, more than " + limit + "; by class:\n  "
+                () -> component + ": " + bytes + " bytes for one Service, more than " + limit + "; by class:\n  "
                         + String.join("\n  ", HeapPerService.byClass(few, many, MANY - FEW)));
     }
 }

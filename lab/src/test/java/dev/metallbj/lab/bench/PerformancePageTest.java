@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class PerformancePageTest {
-    private static final String NUMBERS = "lab/bench/bench.json";
+    private static final String RESULTS = "lab/bench/bench.json";
     private static final Machine MACHINE = new Machine(2, 4096, "Linux 6", "OpenJDK 25");
     private static final List<Row> ROWS = List.of(
             Row.of("fast", Measure.of("p99", 0.25, "ms").below(1)),
@@ -86,18 +86,18 @@ class PerformancePageTest {
     void thePublishedPageShowsThePublishedNumbers() throws IOException {
         Path file = ProjectFiles.get("docs/reference/performance.md");
         String page = Files.readString(file);
-        String wanted = PerformancePage.update(page, JsonReport.read(ProjectFiles.get(NUMBERS)));
+        String wanted = PerformancePage.update(page, JsonReport.read(ProjectFiles.get(RESULTS)));
         if (Boolean.getBoolean("docs.update")) {
             Files.writeString(file, wanted);
             return;
         }
-        assertEquals(wanted, page, file + " is not what " + NUMBERS + " says; run this test with -Ddocs.update=true");
+        assertEquals(wanted, page, file + " does not match " + RESULTS + "; run this test with -Ddocs.update=true");
     }
 
     @Test
     void everyBenchmarkIsPublishedAndListed() throws IOException {
         String page = Files.readString(ProjectFiles.get("docs/development/benchmarks.md"));
-        Set<String> published = JsonReport.read(ProjectFiles.get(NUMBERS)).stream()
+        Set<String> published = JsonReport.read(ProjectFiles.get(RESULTS)).stream()
                 .map(PublishedFigure::name)
                 .collect(Collectors.toSet());
         for (String name : Bench.names()) {
@@ -117,7 +117,7 @@ class PerformancePageTest {
                 .map(row -> row.group(1))
                 .toList();
         assertTrue(names.size() > 5, names.toString());
-        for (PublishedFigure figure : JsonReport.read(ProjectFiles.get(NUMBERS))) {
+        for (PublishedFigure figure : JsonReport.read(ProjectFiles.get(RESULTS))) {
             if (names.contains(figure.name())) {
                 List<Measure> limited = figure.rows().stream()
                         .flatMap(row -> row.measures().stream())
@@ -156,8 +156,8 @@ class PerformancePageTest {
     }
 
     @Test
-    void theJsonReportHasComparableResults(@TempDir Path folder) throws IOException {
-        Path file = folder.resolve("bench.json");
+    void theJsonReportHasComparableResults(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("bench.json");
         JsonReport.write(file, MACHINE, Effort.QUICK, Instant.EPOCH, List.of(result(0.5)));
 
         JsonNode figure = new ObjectMapper().readTree(file.toFile()).at("/figures/0");
@@ -180,7 +180,7 @@ class PerformancePageTest {
     }
 
     @Test
-    void wrongArgumentsAreNamed() {
+    void optionsSelectBenchmarksAndRejectUnknownNames() {
         Figure arp = Figure.quick("arp", "ARP", 15, new ArpLatency());
         Figure noise = Figure.of("noise", "requests for others", new ArpNoise());
         var names = List.of("arp", "noise");

@@ -29,28 +29,28 @@ import org.junit.jupiter.api.Test;
 @Tag("e2e")
 class StarvedE2eIT {
     /** The duration of {@link PureWork} on the reference core, for which the CPU limits here are chosen. */
-    private static final double PURE_WORK_MILLIS = 35;
+    private static final double REFERENCE_MILLIS = 35;
 
     /** How many times slower this core is than the reference core. It is measured once, so all limits scale equally. */
-    private static final double SLOWNESS = Math.max(1, PureWork.millis() / PURE_WORK_MILLIS);
+    private static final double SLOWNESS = Math.max(1, PureWork.millis() / REFERENCE_MILLIS);
 
-    private static final int STARVED = ofThisCore(20);
-    private static final int ENOUGH = ofThisCore(200);
+    private static final int THROTTLED_MILLI_CPU = scaled(20);
+    private static final int NORMAL_MILLI_CPU = scaled(200);
     private static final long MEMORY = 100L << 20;
 
     /** The chart's startup probe allows 60 attempts, 2 s apart. The liveness probe begins only after it succeeds. */
-    private static final Duration STARTUP_LIMIT = Duration.ofMinutes(2);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(2);
 
     private static final Duration STARTUP_PERIOD = Duration.ofSeconds(2);
 
     /** The period of the chart's liveness probe. {@link Program#isHealthy} applies its 5 s timeout. */
-    private static final Duration PERIOD = Duration.ofSeconds(10);
+    private static final Duration LIVENESS_PERIOD = Duration.ofSeconds(10);
 
-    private static final int FAILURES_THAT_END = 3;
+    private static final int FAILURE_THRESHOLD = 3;
 
-    private static final Duration START_LIMIT = Duration.ofMinutes(4);
-    private static final Duration STARVING = Duration.ofSeconds(60);
-    private static final Duration TO_REST = Duration.ofSeconds(12);
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(4);
+    private static final Duration THROTTLE_DURATION = Duration.ofSeconds(60);
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(12);
     private static final Duration ARP_INTERVAL = Duration.ofMillis(100);
 
     private final Progress progress = new Progress(System.out);
@@ -65,80 +65,80 @@ class StarvedE2eIT {
     @Test
     void bothComponentsPassTheStartupProbe() {
         try (Lab lab = BenchLab.start(1, BenchLab.LARGE_POOL, progress)) {
-            Program controller = lab.startController(List.of(), Map.of(), Optional.of(starved(lab, "controller")));
-            Program speaker =
-                    lab.startSpeaker(lab.nodes().getFirst(), List.of(), Map.of(), Optional.of(starved(lab, "speaker")));
+            Program controller = lab.startController(List.of(), Map.of(), Optional.of(throttled(lab, "controller")));
+            Program speaker = lab.startSpeaker(
+                    lab.nodes().getFirst(), List.of(), Map.of(), Optional.of(throttled(lab, "speaker")));
             probeUntilReady(List.of(controller, speaker));
         }
     }
 
     @Test
     void throttledSpeakersCauseNoFailover() {
-        try (ProbedCluster cluster = ProbedCluster.start(new ProbedCluster.Settings(0, ENOUGH), progress);
+        try (ProbedCluster cluster = ProbedCluster.start(new ProbedCluster.Settings(0, NORMAL_MILLI_CPU), progress);
                 UdpProbe udp = cluster.probe();
                 AnswerProbe arp = AnswerProbe.start(cluster.lab().client(), ProbedCluster.IP, ARP_INTERVAL)) {
-            Await.pause(TO_REST);
+            Await.pause(SETTLE_TIME);
             int failovers = cluster.logged("failover");
             int moves = cluster.logged("leaderChanged");
             long begin = System.nanoTime();
-            cluster.limitCpu(STARVED);
-            for (Duration at = Duration.ZERO; at.compareTo(STARVING) < 0; at = at.plus(PERIOD)) {
-                Await.pause(PERIOD);
+            cluster.limitCpu(THROTTLED_MILLI_CPU);
+            for (Duration at = Duration.ZERO; at.compareTo(THROTTLE_DURATION) < 0; at = at.plus(LIVENESS_PERIOD)) {
+                Await.pause(LIVENESS_PERIOD);
                 cluster.speakers().forEach(this::probe);
             }
             long end = System.nanoTime();
-            cluster.limitCpu(ENOUGH);
-            AnswerReport answers = arp.report().between(begin, end);
-            progress.step("within " + STARVED + "m: " + answers + ", left unanswered because they stood still: "
-                    + cluster.unansweredFor("fenced"));
+            cluster.limitCpu(NORMAL_MILLI_CPU);
+            AnswerReport replies = arp.report().between(begin, end);
+            progress.step("with a CPU limit of " + THROTTLED_MILLI_CPU + "m: " + replies
+                    + ", requests ignored while fenced: " + cluster.unansweredFor("fenced"));
             assertEquals(0, cluster.logged("failover") - failovers, "failovers");
             assertEquals(0, cluster.logged("leaderChanged") - moves, "changes of owner");
-            assertEquals(0, answers.doubled().count(), answers::toString);
+            assertEquals(0, replies.doubled().count(), replies::toString);
             assertEquals(0, udp.settledReport().between(begin, end).lost(), "lost datagrams");
             cluster.awaitMembers(cluster.lab().nodes().size(), ProbedCluster.PATIENCE);
         }
     }
 
     /** Scales a CPU limit to this machine, because a slower core needs more CPU time for the same work. */
-    private static int ofThisCore(int milliCpu) {
+    private static int scaled(int milliCpu) {
         return (int) Math.round(milliCpu * SLOWNESS);
     }
 
-    private static Cgroup starved(Lab lab, String name) {
-        return Cgroup.create(lab.run(), "starved-" + name, STARVED, MEMORY);
+    private static Cgroup throttled(Lab lab, String name) {
+        return Cgroup.create(lab.run(), "starved-" + name, THROTTLED_MILLI_CPU, MEMORY);
     }
 
-    private void probeUntilReady(List<Program> programs) {
+    private void probeUntilReady(List<Program> components) {
         long begin = System.nanoTime();
-        for (Program program : programs) {
+        for (Program component : components) {
             assertTrue(
-                    Await.every(STARTUP_PERIOD, STARTUP_LIMIT, program::isHealthy),
-                    () -> program + " gives no sign of life: "
-                            + program.process().logTail(20));
-            progress.step(program + " gives a sign of life");
+                    Await.every(STARTUP_PERIOD, STARTUP_TIMEOUT, component::isHealthy),
+                    () -> component + " fails its startup probe: "
+                            + component.process().logTail(20));
+            progress.step(component + " passes its startup probe");
         }
-        while (!programs.stream().allMatch(Program::isReady)) {
+        while (!components.stream().allMatch(Program::isReady)) {
             assertTrue(
-                    System.nanoTime() - begin < START_LIMIT.toNanos(),
+                    System.nanoTime() - begin < READY_TIMEOUT.toNanos(),
                     () -> "not ready: "
-                            + programs.stream()
-                                    .filter(program -> !program.isReady())
+                            + components.stream()
+                                    .filter(component -> !component.isReady())
                                     .toList());
-            programs.forEach(this::probe);
-            Await.pause(PERIOD);
+            components.forEach(this::probe);
+            Await.pause(LIVENESS_PERIOD);
         }
         progress.step("both are ready");
     }
 
-    private void probe(Program program) {
-        int inARow = program.isHealthy() ? 0 : failures.getOrDefault(program, 0) + 1;
-        failures.put(program, inARow);
+    private void probe(Program component) {
+        int inARow = component.isHealthy() ? 0 : failures.getOrDefault(component, 0) + 1;
+        failures.put(component, inARow);
         assertTrue(
-                program.process().isAlive(),
-                () -> program + " has ended: " + program.process().logTail(20));
+                component.process().isAlive(),
+                () -> component + " has exited: " + component.process().logTail(20));
         assertTrue(
-                inARow < FAILURES_THAT_END,
-                () -> "the kubelet would end " + program + ": "
-                        + program.process().logTail(20));
+                inARow < FAILURE_THRESHOLD,
+                () -> "the kubelet would restart " + component + ": "
+                        + component.process().logTail(20));
     }
 }

@@ -42,7 +42,7 @@ class ArchitecturesIT {
             "{key: kubernetes.io/arch, operator: In, values: [amd64, arm64]}";
 
     @TempDir
-    static Path folder = Path.of("");
+    static Path directory = Path.of("");
 
     @AutoClose
     private static ChartCluster cluster;
@@ -51,9 +51,9 @@ class ArchitecturesIT {
 
     @BeforeAll
     static void makeRelease() {
-        cluster = new ChartCluster(folder);
+        cluster = new ChartCluster(directory);
         release("PROCESSORS=amd64 arm64", IMAGE);
-        release = folder.resolve(CHART_FILE).toString();
+        release = directory.resolve(CHART_FILE).toString();
     }
 
     @Test
@@ -118,11 +118,14 @@ class ArchitecturesIT {
 
     @Test
     void aChartWithoutArchitecturesMatchesTheSource() {
-        Path plain = folder.resolve("plain");
+        Path plain = directory.resolve("plain");
         Commands.run(ProjectFiles.get("lab/helm/repository.sh").toString(), plain.toString(), IMAGE);
         Rendered rendered = render(plain.resolve(CHART_FILE).toString(), "");
         assertEquals(
-                Charts.render(cluster.helm(), folder, "image: {repository: registry.example/you/metallb-java, tag: 7}")
+                Charts.render(
+                                cluster.helm(),
+                                directory,
+                                "image: {repository: registry.example/you/metallb-java, tag: 7}")
                         .text(),
                 rendered.text());
         assertFalse(rendered.text().contains("kubernetes.io/arch"));
@@ -131,7 +134,7 @@ class ArchitecturesIT {
     @Test
     void anImageCanBePinnedByDigest() {
         String image = "registry.example:5000/you/metallb-java@sha256:" + "0123456789abcdef".repeat(4);
-        Path pinned = folder.resolve("pinned");
+        Path pinned = directory.resolve("pinned");
         Commands.run(ProjectFiles.get("lab/helm/repository.sh").toString(), pinned.toString(), image);
         Rendered rendered = render(pinned.resolve(CHART_FILE).toString(), "");
         assertEquals(image, rendered.container(DAEMON_SET).path("image").asText());
@@ -143,7 +146,7 @@ class ArchitecturesIT {
                 .contains("PROCESSORS: \"x86_64\" is not a CPU architecture"));
         assertTrue(releaseError("PROCESSORS=amd64", "").contains("IMAGE is not set"));
         String values = "speaker: {affinity: {nodeAffinity: everywhere}}";
-        String error = Charts.renderError(cluster.helm(), folder, values);
+        String error = Charts.renderError(cluster.helm(), directory, values);
         assertTrue(error.contains("at '/speaker/affinity/nodeAffinity'"), error);
     }
 
@@ -193,7 +196,11 @@ class ArchitecturesIT {
 
     private static String release(String architectures, String image) {
         return Commands.run(
-                "env", architectures, ProjectFiles.get("lab/helm/repository.sh").toString(), folder.toString(), image);
+                "env",
+                architectures,
+                ProjectFiles.get("lab/helm/repository.sh").toString(),
+                directory.toString(),
+                image);
     }
 
     private static String releaseError(String architectures, String image) {
@@ -207,7 +214,7 @@ class ArchitecturesIT {
 
     private static Rendered render(String chart, String values) {
         return Rendered.of(
-                cluster.helm().run("template", "metallb", chart, "-n", SYSTEM, "-f", Charts.file(folder, values)));
+                cluster.helm().run("template", "metallb", chart, "-n", SYSTEM, "-f", Charts.file(directory, values)));
     }
 
     /** Returns the speaker architectures that the chart passes to the controller. */

@@ -34,15 +34,15 @@ class ChartIT {
     private static final String CRD = "CustomResourceDefinition/";
 
     @TempDir
-    static Path folder = Path.of("");
+    static Path directory = Path.of("");
 
     private static Helm helm;
     private static Rendered plain;
 
     @BeforeAll
     static void render() {
-        helm = Helm.without(folder);
-        plain = Charts.render(helm, folder, "");
+        helm = Helm.without(directory);
+        plain = Charts.render(helm, directory, "");
     }
 
     @Test
@@ -99,7 +99,8 @@ class ChartIT {
                             .path("helm.sh/resource-policy")
                             .asText());
         }
-        assertFalse(Charts.render(helm, folder, "crds: {enabled: false}").text().contains(CRD.replace("/", "")));
+        assertFalse(
+                Charts.render(helm, directory, "crds: {enabled: false}").text().contains(CRD.replace("/", "")));
     }
 
     @Test
@@ -107,7 +108,7 @@ class ChartIT {
         String crd = CRD + "bgpsessionstates.frrk8s.metallb.io";
         assertTrue(plain.find(crd).isPresent());
         for (String values : List.of("crds: {bgpSessionState: false}", "frrk8s: {external: true}")) {
-            assertTrue(Charts.render(helm, folder, values).find(crd).isEmpty(), values);
+            assertTrue(Charts.render(helm, directory, values).find(crd).isEmpty(), values);
         }
     }
 
@@ -116,21 +117,21 @@ class ChartIT {
         assertFalse(args(plain, DAEMON_SET).toString().contains("--bgp"));
         assertEquals(
                 plain.text(),
-                Charts.render(helm, folder, "speaker: {bgp: null}").text());
+                Charts.render(helm, directory, "speaker: {bgp: null}").text());
         Rendered set = Charts.render(
-                helm, folder, "speaker: {bgp: {enabled: false, cordon: ignore, drainTime: 0, localDelay: 1s}}");
+                helm, directory, "speaker: {bgp: {enabled: false, cordon: ignore, drainTime: 0, localDelay: 1s}}");
         assertTrue(args(set, DAEMON_SET)
                 .containsAll(
                         List.of("--bgp=false", "--bgp-cordon=ignore", "--bgp-drain-time=0", "--bgp-local-delay=1s")));
         assertFalse(set.get("Role/metallb-speaker").toString().contains("bgp"));
-        assertTrue(Charts.renderError(helm, folder, "speaker: {bgp: {drainTime: 2}}")
+        assertTrue(Charts.renderError(helm, directory, "speaker: {bgp: {drainTime: 2}}")
                 .contains("drainTime"));
     }
 
     @ParameterizedTest
     @CsvSource({"0, 5", "2500ms, 6", "10s, 13", "1m0.5s, 64"})
     void theSpeakersGracePeriodCoversTheDrainTime(String drainTime, int seconds) {
-        Rendered rendered = Charts.render(helm, folder, "speaker: {bgp: {drainTime: " + drainTime + "}}");
+        Rendered rendered = Charts.render(helm, directory, "speaker: {bgp: {drainTime: " + drainTime + "}}");
         assertEquals(
                 seconds,
                 rendered.pod(DAEMON_SET)
@@ -163,7 +164,7 @@ class ChartIT {
         // Every copy of MetalLB's values contains this setting.
         assertEquals(
                 plain.text(),
-                Charts.render(helm, folder, "controller: {strategy: {type: RollingUpdate}}")
+                Charts.render(helm, directory, "controller: {strategy: {type: RollingUpdate}}")
                         .text());
     }
 
@@ -192,7 +193,7 @@ class ChartIT {
 
     @Test
     void twoReplicasGetARollingUpdateAndADisruptionBudget() {
-        Rendered two = Charts.render(helm, folder, "controller: {replicas: 2}");
+        Rendered two = Charts.render(helm, directory, "controller: {replicas: 2}");
         assertEquals(
                 "RollingUpdate", two.get(DEPLOYMENT).at("/spec/strategy/type").asText());
         assertEquals(
@@ -213,7 +214,7 @@ class ChartIT {
         assertTrue(other.pod("DaemonSet/lb-metallb-speaker").toString().contains("\"lb-metallb-memberlist\""));
         Rendered contained = Rendered.of(helm.run("template", "my-metallb-2", Charts.CHART));
         contained.get("Deployment/my-metallb-2-controller");
-        Rendered overridden = Charts.render(helm, folder, "{fullnameOverride: x, nameOverride: why}");
+        Rendered overridden = Charts.render(helm, directory, "{fullnameOverride: x, nameOverride: why}");
         JsonNode selector = overridden.get("Deployment/x-controller").at("/spec/selector/matchLabels");
         assertEquals("why", selector.path("app.kubernetes.io/name").asText());
     }
@@ -231,20 +232,20 @@ class ChartIT {
     /** Without the file, the speaker uses its default list. It reads the file once, so a new name forces a restart. */
     @Test
     void disablingExcludeInterfacesExcludesNothing() {
-        Rendered rendered = Charts.render(helm, folder, "speaker: {excludeInterfaces: {enabled: false}}");
+        Rendered rendered = Charts.render(helm, directory, "speaker: {excludeInterfaces: {enabled: false}}");
         JsonNode volume = rendered.pod(DAEMON_SET).at("/spec/volumes/2");
         assertEquals("metallb-excludel2", volume.path("name").asText());
         String map = volume.at("/configMap/name").asText();
         assertNotEquals("metallb-excludel2", map);
         String file =
                 rendered.get("ConfigMap/" + map).at("/data/excludel2.yaml").asText();
-        InterfaceExcludes excludes = ExcludeFile.read(Path.of(Charts.file(folder, file)), problem -> fail(problem));
+        InterfaceExcludes excludes = ExcludeFile.read(Path.of(Charts.file(directory, file)), problem -> fail(problem));
         assertFalse(excludes.excludes("docker0") || excludes.excludes("dummy0"));
     }
 
     @Test
     void theSpeakerSelectorIsSetEvenWithoutGossip() {
-        Rendered rendered = Charts.render(helm, folder, "speaker: {memberlist: {enabled: false}}");
+        Rendered rendered = Charts.render(helm, directory, "speaker: {memberlist: {enabled: false}}");
         List<String> names = rendered.container(DAEMON_SET).path("env").findValuesAsText("name");
         assertEquals(
                 List.of("METALLB_ML_LABELS"),
@@ -254,7 +255,7 @@ class ChartIT {
 
     @Test
     void aCustomProbePortSetsTheFlagAndTheContainerPort() {
-        Rendered rendered = Charts.render(helm, folder, "speaker: {livenessProbe: {port: 18000}}");
+        Rendered rendered = Charts.render(helm, directory, "speaker: {livenessProbe: {port: 18000}}");
         assertTrue(args(rendered, DAEMON_SET).contains("--health-probe-port=18000"));
         assertEquals(
                 18000,
@@ -274,7 +275,7 @@ class ChartIT {
                 List.of("crds", "prometheus.serviceMonitor.speaker", "controller.securityContext")));
         List<String> wrong = sections.stream()
                 .filter(section ->
-                        !Charts.render(helm, folder, emptied(section)).text().equals(plain.text()))
+                        !Charts.render(helm, directory, emptied(section)).text().equals(plain.text()))
                 .toList();
         assertEquals(List.of(), wrong);
     }
@@ -294,7 +295,7 @@ class ChartIT {
 
     @Test
     void omitsEmptyPoolFields() {
-        Rendered rendered = Charts.render(helm, folder, """
+        Rendered rendered = Charts.render(helm, directory, """
                 ipAddressPools:
                 - name: 7
                   labels:
@@ -314,7 +315,7 @@ class ChartIT {
 
     @Test
     void convertsNumbersWhereStringsAreRequired() {
-        Rendered rendered = Charts.render(helm, folder, """
+        Rendered rendered = Charts.render(helm, directory, """
                 image: {tag: 20250101}
                 tls: {curvePreferences: 29}
                 speaker: {nodeSelector: {rack: 12345678, lb: true}, podAnnotations: {since: 2025}}
@@ -332,7 +333,7 @@ class ChartIT {
 
     @Test
     void passesTheLoadBalancerClassToBothComponents() {
-        Rendered rendered = Charts.render(helm, folder, "loadBalancerClass: metallb");
+        Rendered rendered = Charts.render(helm, directory, "loadBalancerClass: metallb");
         for (String workload : List.of(DEPLOYMENT, DAEMON_SET)) {
             assertTrue(args(rendered, workload).contains("--lb-class=metallb"));
             assertFalse(args(plain, workload).toString().contains("lb-class"));
@@ -341,17 +342,17 @@ class ChartIT {
 
     @Test
     void userTolerationsFollowTheControlPlaneOnes() {
-        Rendered rendered = Charts.render(helm, folder, "speaker: {tolerations: [{key: mine, operator: Exists}]}");
+        Rendered rendered = Charts.render(helm, directory, "speaker: {tolerations: [{key: mine, operator: Exists}]}");
         assertEquals(
                 List.of("node-role.kubernetes.io/master", "node-role.kubernetes.io/control-plane", "mine"),
                 keys(rendered.pod(DAEMON_SET).path("spec")));
-        Rendered none = Charts.render(helm, folder, "speaker: {tolerateMaster: false}");
+        Rendered none = Charts.render(helm, directory, "speaker: {tolerateMaster: false}");
         assertEquals(List.of(), keys(none.pod(DAEMON_SET).path("spec")));
     }
 
     @Test
     void inlinePoolsAndAdvertisementsBecomeOneConfigMap() throws Exception {
-        Rendered rendered = Charts.render(helm, folder, """
+        Rendered rendered = Charts.render(helm, directory, """
                 ipAddressPools: [{name: a, addresses: [192.0.2.0/28], labels: {zone: one}, serviceAllocation: {priority: 50}}]
                 spec:
                   bgpPeers: []
@@ -390,13 +391,13 @@ class ChartIT {
             prometheus: {serviceMonitor: {enabled: true}}                  | prometheus.serviceAccount is empty
             """)
     void rejectsInvalidValuesWithTheirPath(String values, String expected) {
-        String error = Charts.renderError(helm, folder, values);
+        String error = Charts.renderError(helm, directory, values);
         assertTrue(error.contains(expected), error);
     }
 
     @Test
     void monitorsFindTheServicesPort() {
-        Rendered rendered = Charts.render(helm, folder, """
+        Rendered rendered = Charts.render(helm, directory, """
                 prometheus:
                   scrapeAnnotations: true
                   serviceAccount: prometheus
@@ -431,11 +432,11 @@ class ChartIT {
 
     @Test
     void aCertificateEnablesAuthenticatedHttpsMetrics() {
-        Rendered old = Charts.render(helm, folder, """
+        Rendered old = Charts.render(helm, directory, """
                 prometheus: {secureMetricsPort: 9120, controllerMetricsTLSSecret: c, speakerMetricsTLSSecret: s}
                 """);
         Rendered recent =
-                Charts.render(helm, folder, "tls: {controllerMetricsTLSSecret: c, speakerMetricsTLSSecret: s}");
+                Charts.render(helm, directory, "tls: {controllerMetricsTLSSecret: c, speakerMetricsTLSSecret: s}");
         for (Rendered one : List.of(old, recent)) {
             assertTrue(args(one, DAEMON_SET).contains("--metrics-cert-dir=/etc/metrics"));
             assertFalse(args(one, DAEMON_SET).contains("--metrics-secure"));
@@ -454,7 +455,7 @@ class ChartIT {
             {secureMetrics: true, secureMetricsPort: 9443} | 9443
             """)
     void secureMetricsNeedNoCertificate(String values, String port) {
-        Rendered rendered = Charts.render(helm, folder, "prometheus: " + values);
+        Rendered rendered = Charts.render(helm, directory, "prometheus: " + values);
         for (String workload : List.of(DEPLOYMENT, DAEMON_SET)) {
             assertTrue(args(rendered, workload).containsAll(List.of("--port=" + port, "--metrics-secure")));
             assertEquals(
@@ -468,7 +469,7 @@ class ChartIT {
     /** As with MetalLB, users select HTTPS endpoints by the port name. */
     @Test
     void httpsScrapesUseTheHttpsPortName() {
-        Rendered rendered = Charts.render(helm, folder, """
+        Rendered rendered = Charts.render(helm, directory, """
                 prometheus:
                   secureMetrics: true
                   scrapeAnnotations: true
@@ -515,7 +516,7 @@ class ChartIT {
     @Test
     void networkPoliciesAllowTheWebhookAndTheApiServer() {
         Rendered rendered =
-                Charts.render(helm, folder, "networkpolicies: {enabled: true, defaultDeny: true, apiPort: 443}");
+                Charts.render(helm, directory, "networkpolicies: {enabled: true, defaultDeny: true, apiPort: 443}");
         String controller = rendered.get("NetworkPolicy/controller").toString();
         assertTrue(controller.contains("webhook-server") && controller.contains("\"port\":443"), controller);
         rendered.get("NetworkPolicy/default-deny");
@@ -524,7 +525,7 @@ class ChartIT {
 
     @Test
     void disablingWebhooksRemovesTheirObjects() {
-        Rendered rendered = Charts.render(helm, folder, "controller: {webhookMode: disabled}");
+        Rendered rendered = Charts.render(helm, directory, "controller: {webhookMode: disabled}");
         assertTrue(rendered.find("ValidatingWebhookConfiguration/metallb-webhook-configuration")
                 .isEmpty());
         assertFalse(rendered.get("Role/metallb-controller").toString().contains("metallb-webhook-cert"));
@@ -534,7 +535,7 @@ class ChartIT {
     @Test
     void renderingIsDeterministic() {
         String values = Charts.file(
-                folder,
+                directory,
                 "ipAddressPools: [{name: a, addresses: [192.0.2.0/28]}, {name: b, addresses: [203.0.113.0/28]}]");
         String[] command = {"template", "metallb", Charts.CHART, "-f", values};
         assertEquals(helm.run(command), helm.run(command));

@@ -17,30 +17,30 @@ final class Charts {
     private Charts() {}
 
     /** Renders the release {@code metallb} in {@code metallb-system}, which takes about 0.1 s. */
-    static Rendered render(Helm helm, Path folder, String values, String... arguments) {
-        return Rendered.of(helm.run(withValues(folder, values, arguments)));
+    static Rendered render(Helm helm, Path directory, String values, String... arguments) {
+        return Rendered.of(helm.run(withValues(directory, values, arguments)));
     }
 
     /** Returns Helm's error message for invalid values. */
-    static String renderError(Helm helm, Path folder, String values) {
-        Helm.Answer answer = helm.ask(withValues(folder, values));
+    static String renderError(Helm helm, Path directory, String values) {
+        Helm.Answer answer = helm.ask(withValues(directory, values));
         if (answer.code() == 0) {
             throw new AssertionError("accepted: " + values);
         }
         return answer.errors();
     }
 
-    private static String[] withValues(Path folder, String values, String... arguments) {
+    private static String[] withValues(Path directory, String values, String... arguments) {
         List<String> all = new ArrayList<>(
-                List.of("template", "metallb", CHART, "-n", "metallb-system", "-f", file(folder, values)));
+                List.of("template", "metallb", CHART, "-n", "metallb-system", "-f", file(directory, values)));
         all.addAll(List.of(arguments));
         return all.toArray(String[]::new);
     }
 
     /** Writes a values file and returns its path. */
-    static String file(Path folder, String values) {
+    static String file(Path directory, String values) {
         try {
-            return Files.writeString(Files.createTempFile(folder, "values", ".yaml"), values)
+            return Files.writeString(Files.createTempFile(directory, "values", ".yaml"), values)
                     .toString();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -54,8 +54,8 @@ final class Charts {
         return files;
     }
 
-    private static List<Path> below(Path folder) {
-        try (Stream<Path> files = Files.walk(folder)) {
+    private static List<Path> below(Path directory) {
+        try (Stream<Path> files = Files.walk(directory)) {
             return files.filter(file -> file.getFileName().toString().matches("values.*\\.yaml"))
                     .sorted()
                     .toList();

@@ -123,7 +123,7 @@ class CopiedValuesIT {
             Pattern.compile("(controller|speaker)\\.image\\.\\w+|prometheus\\.serviceMonitor\\.\\w+\\.tlsConfig\\..*");
 
     @TempDir
-    static Path folder = Path.of("");
+    static Path directory = Path.of("");
 
     private static Helm helm;
     private static ValuesSchema schema;
@@ -131,7 +131,7 @@ class CopiedValuesIT {
 
     @BeforeAll
     static void read() throws Exception {
-        helm = Helm.without(folder);
+        helm = Helm.without(directory);
         schema = ValuesSchema.read(ProjectFiles.get("helm/metallb/values.schema.json"));
         chartDefaults = new ObjectMapper()
                 .valueToTree(Serialization.unmarshal(
@@ -146,9 +146,9 @@ class CopiedValuesIT {
     @MethodSource("versions")
     void everyMetalLbDefaultKeepsItsEffect(String version) {
         String copy = MetalLbDefaults.file(version);
-        Rendered rendered = Charts.render(helm, folder, copy);
+        Rendered rendered = Charts.render(helm, directory, copy);
         ObjectNode view = view(rendered);
-        view.set("on", view(Charts.render(helm, folder, copy, "-f", Charts.file(folder, ALL_ON))));
+        view.set("on", view(Charts.render(helm, directory, copy, "-f", Charts.file(directory, ALL_ON))));
         Map<String, String> wrong = new TreeMap<>();
         MetalLbDefaults.of(version).forEach((path, value) -> {
             if (!isWithoutEffect(path) && !CHECKED_SEPARATELY.matcher(path).matches()) {
@@ -185,11 +185,11 @@ class CopiedValuesIT {
     /** A partial copy of the 0.16 values cannot be recognized, so the chart's notes explain how to enable HTTPS. */
     @Test
     void onlyAFullCopyOf016EnablesHttpsAutomatically() {
-        assertFalse(Charts.render(helm, folder, "prometheus: {metricsPort: 9120}")
+        assertFalse(Charts.render(helm, directory, "prometheus: {metricsPort: 9120}")
                 .text()
                 .contains("metricshttps"));
-        String off = Charts.file(folder, "prometheus: {secureMetrics: false}");
-        Rendered plain = Charts.render(helm, folder, MetalLbDefaults.file("0.16.1"), "-f", off);
+        String off = Charts.file(directory, "prometheus: {secureMetrics: false}");
+        Rendered plain = Charts.render(helm, directory, MetalLbDefaults.file("0.16.1"), "-f", off);
         assertFalse(plain.text().contains("metricshttps"));
         assertTrue(plain.text().contains("--port=9120"));
     }

@@ -17,13 +17,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("chart")
 class ImagesIT {
     @TempDir
-    static Path folder = Path.of("");
+    static Path directory = Path.of("");
 
     private static Helm helm;
 
     @BeforeAll
     static void find() {
-        helm = Helm.without(folder);
+        helm = Helm.without(directory);
     }
 
     /** MetalLB's default image values are treated as a request for the chart's own image. */
@@ -54,13 +54,13 @@ class ImagesIT {
                 "registry.example/mirror/metallb/speaker:v0.13.12"
             })
     void rejectsMirrorsOfMetalLbsImage(String repository) {
-        String error = Charts.renderError(helm, folder, "speaker: {image: {repository: \"" + repository + "\"}}");
+        String error = Charts.renderError(helm, directory, "speaker: {image: {repository: \"" + repository + "\"}}");
         assertTrue(error.contains("speaker.image.repository: " + repository), error);
     }
 
     @Test
     void oneErrorListsEveryRejectedImage() {
-        String error = Charts.renderError(helm, folder, """
+        String error = Charts.renderError(helm, directory, """
                 image: {repository: quay.io/metallb/speaker}
                 controller: {image: {repository: registry.example/mirror/metallb/controller, tag: v0.14.9}}
                 speaker: {image: {repository: bitnami/metallb-speaker, tag: 0.14.9}}
@@ -93,7 +93,7 @@ class ImagesIT {
     }
 
     private static String speakerImage(String values) {
-        return Charts.render(helm, folder, values)
+        return Charts.render(helm, directory, values)
                 .container("DaemonSet/metallb-speaker")
                 .path("image")
                 .asText();

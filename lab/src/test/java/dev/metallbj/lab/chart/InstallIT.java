@@ -40,14 +40,14 @@ class InstallIT {
             """ + WITHOUT_WEBHOOKS;
 
     @TempDir
-    static Path folder = Path.of("");
+    static Path directory = Path.of("");
 
     @AutoClose
     private static ChartCluster cluster;
 
     @BeforeAll
     static void start() {
-        cluster = new ChartCluster(folder);
+        cluster = new ChartCluster(directory);
     }
 
     @AfterEach
@@ -267,7 +267,7 @@ class InstallIT {
     /** Follows a user's steps, except for {@code --wait}, because no Pods run here. */
     @Test
     void installsFromAChartRepository() throws Exception {
-        Path files = Files.createDirectories(folder.resolve("repository"));
+        Path files = Files.createDirectories(directory.resolve("repository"));
         for (String version : List.of("0.1.0", "0.1.1")) {
             dev.metallbj.lab.linux.Commands.run(
                     ProjectFiles.get("lab/helm/repository.sh").toString(),

@@ -31,9 +31,9 @@ final class MetalLbFixture {
      *
      * @param unknown the plural names of the kinds that this version lacks
      */
-    static String chart(Path folder, String version, List<String> unknown) {
+    static String chart(Path directory, String version, List<String> unknown) {
         try {
-            Path chart = Files.createDirectories(folder.resolve("original-" + version));
+            Path chart = Files.createDirectories(directory.resolve("original-" + version));
             Path templates = Files.createDirectories(chart.resolve("templates"));
             Path crds = Files.createDirectories(chart.resolve("files/crds"));
             Path source = RESOURCES.resolve("metallb-release");
@@ -55,14 +55,14 @@ final class MetalLbFixture {
     }
 
     /** Writes the manifests into a single file, as MetalLB publishes them. */
-    static String manifests(Path folder) {
+    static String manifests(Path directory) {
         try {
             List<String> documents = new ArrayList<>();
             for (Path file : crdFiles()) {
                 documents.add(readCrd(file));
             }
             documents.add(Files.readString(RESOURCES.resolve("metallb-manifests.yaml")));
-            return Files.writeString(folder.resolve("metallb-native.yaml"), String.join("\n---\n", documents))
+            return Files.writeString(directory.resolve("metallb-native.yaml"), String.join("\n---\n", documents))
                     .toString();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("chart")
 class MigrationIT {
     @TempDir
-    static Path folder = Path.of("");
+    static Path directory = Path.of("");
 
     @AutoClose
     private static ChartCluster cluster;
@@ -35,9 +35,9 @@ class MigrationIT {
 
     @BeforeAll
     static void installMetalLb() {
-        cluster = new ChartCluster(folder);
-        commands = new DocumentedCommands(cluster, folder);
-        String manifests = MetalLbFixture.manifests(folder);
+        cluster = new ChartCluster(directory);
+        commands = new DocumentedCommands(cluster, directory);
+        String manifests = MetalLbFixture.manifests(directory);
         cluster.kubectl("apply", "-f", manifests);
         // MetalLB's controller would validate the pools, but it does not run here.
         cluster.kubectl("delete", "validatingwebhookconfigurations", "--all");
@@ -88,6 +88,6 @@ class MigrationIT {
         cluster.kubectl("apply", "-k", ProjectFiles.get("deploy").toString());
         cluster.assertMigrated();
         cluster.kubectl("delete", "deployment/metallb-controller", "daemonset/metallb-speaker", "-n", SYSTEM);
-        cluster.kubectl("apply", "-f", folder.resolve("metallb-native.yaml").toString());
+        cluster.kubectl("apply", "-f", directory.resolve("metallb-native.yaml").toString());
     }
 }

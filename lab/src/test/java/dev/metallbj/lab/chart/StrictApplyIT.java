@@ -26,7 +26,7 @@ class StrictApplyIT {
             StrictApplyIT.class.getResource("monitoring-kinds.yaml").getPath();
 
     @TempDir
-    static Path folder = Path.of("");
+    static Path directory = Path.of("");
 
     @AutoClose
     private static ChartCluster cluster;
@@ -35,7 +35,7 @@ class StrictApplyIT {
 
     @BeforeAll
     static void start() {
-        cluster = new ChartCluster(folder);
+        cluster = new ChartCluster(directory);
         kubectl = new Kubectl(Binaries.find().kubectl(), cluster.server().kubeconfig());
         kubectl.run("apply", "--validate=strict", "-f", KINDS);
         kubectl.run("wait", "--for=condition=Established", "-f", KINDS);
@@ -53,12 +53,12 @@ class StrictApplyIT {
     void aFullCopyOfMetalLbsDefaultsApplies(String version) {
         String copy = MetalLbDefaults.file(version);
         apply(rendered(copy));
-        apply(rendered(copy, "-f", Charts.file(folder, CopiedValuesIT.ALL_ON)));
+        apply(rendered(copy, "-f", Charts.file(directory, CopiedValuesIT.ALL_ON)));
     }
 
     @Test
     void allHttpsSettingsApply() {
-        String on = Charts.file(folder, CopiedValuesIT.ALL_ON);
+        String on = Charts.file(directory, CopiedValuesIT.ALL_ON);
         apply(rendered("{controller: {replicas: 2}, prometheus: {secureMetrics: true}}", "-f", on));
         apply(rendered("tls: {controllerMetricsTLSSecret: c, speakerMetricsTLSSecret: s}", "-f", on));
         assertTrue(cluster.client()
@@ -72,7 +72,7 @@ class StrictApplyIT {
 
     @Test
     void convertsConfigInlineToCustomResources() {
-        Map<String, String> specs = appliedFrom(Charts.renderError(cluster.helm(), folder, """
+        Map<String, String> specs = appliedFrom(Charts.renderError(cluster.helm(), directory, """
                 configInline:
                   peers:
                   - {peer-address: 203.0.113.1, peer-asn: 4200000000, my-asn: 64501, password: hunter2, node-selectors: [{match-labels: {rack-no: a}}]}
@@ -127,12 +127,13 @@ class StrictApplyIT {
                 "L2Advertisement/default",
                 "{ipAddressPools=[default]}");
         assertEquals(
-                wanted, appliedFrom(Charts.renderError(cluster.helm(), folder, "configInline: |\n" + text.indent(2))));
+                wanted,
+                appliedFrom(Charts.renderError(cluster.helm(), directory, "configInline: |\n" + text.indent(2))));
 
-        String file = Charts.file(folder, text);
+        String file = Charts.file(directory, text);
         kubectl.run("create", "configmap", "old", "-n", ChartCluster.SYSTEM, "--from-file=config=" + file);
         String manifest =
-                Charts.file(folder, kubectl.run("get", "configmap", "old", "-n", ChartCluster.SYSTEM, "-o", "yaml"));
+                Charts.file(directory, kubectl.run("get", "configmap", "old", "-n", ChartCluster.SYSTEM, "-o", "yaml"));
         assertEquals(
                 wanted,
                 appliedFrom(cluster.helm()
@@ -181,13 +182,13 @@ class StrictApplyIT {
                         "--dry-run=server",
                         "--take-ownership",
                         "-f",
-                        Charts.file(folder, values))
+                        Charts.file(directory, values))
                 .replaceFirst("(?s).*\nNOTES:\n", "");
     }
 
     private static String rendered(String values, String... arguments) {
         // Omit the CRDs, which are already installed and slow to apply.
-        return Charts.render(cluster.helm(), folder, values, arguments)
+        return Charts.render(cluster.helm(), directory, values, arguments)
                 .text()
                 .replaceAll("(?s)\n---\n# Source: metallb/templates/crds.yaml.*?(?=\n---\n)", "");
     }
@@ -212,6 +213,6 @@ class StrictApplyIT {
     private static void apply(String manifest) {
         // A Pod is immutable, so delete it first, as helm test does.
         kubectl.run("delete", "pod", "metallb-test", "-n", ChartCluster.SYSTEM, "--ignore-not-found");
-        kubectl.run("apply", "--validate=strict", "-n", ChartCluster.SYSTEM, "-f", Charts.file(folder, manifest));
+        kubectl.run("apply", "--validate=strict", "-n", ChartCluster.SYSTEM, "-f", Charts.file(directory, manifest));
     }
 }

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("chart")
 class UpgradeFromMetalLbIT {
     @TempDir
-    static Path folder = Path.of("");
+    static Path directory = Path.of("");
 
     @AutoClose
     private static ChartCluster cluster;
@@ -42,8 +42,8 @@ class UpgradeFromMetalLbIT {
 
     @BeforeAll
     static void start() {
-        cluster = new ChartCluster(folder);
-        commands = new DocumentedCommands(cluster, folder);
+        cluster = new ChartCluster(directory);
+        commands = new DocumentedCommands(cluster, directory);
     }
 
     @AfterEach
@@ -62,7 +62,7 @@ class UpgradeFromMetalLbIT {
     void upgradeAndRollbackPreserveObjectsAndIps(String version, String with, String unknown) {
         int upgrading = with.charAt(2) - '0';
         String metalLb =
-                MetalLbFixture.chart(folder, version, unknown.isEmpty() ? List.of() : List.of(unknown.split(" ")));
+                MetalLbFixture.chart(directory, version, unknown.isEmpty() ? List.of() : List.of(unknown.split(" ")));
         cluster.helm(with.charAt(0) - '0').run("install", "metallb", metalLb, "-n", SYSTEM);
         UserObjects objects = UserObjects.create(cluster);
         MetalLbFixture.runControllerOnce(cluster);
@@ -104,7 +104,7 @@ class UpgradeFromMetalLbIT {
     @ParameterizedTest
     @ValueSource(strings = {"--server-side --force-conflicts", "--server-side=false"})
     void migratesAndRollsBackWithKubectlApply(String how) {
-        String metalLb = rendered(MetalLbFixture.chart(folder, "0.15.3", List.of("configurationstates")));
+        String metalLb = rendered(MetalLbFixture.chart(directory, "0.15.3", List.of("configurationstates")));
         apply(metalLb, how);
         UserObjects objects = UserObjects.create(cluster);
         MetalLbFixture.runControllerOnce(cluster);
@@ -178,7 +178,7 @@ class UpgradeFromMetalLbIT {
     }
 
     private static String rendered(String chart) {
-        return Charts.file(folder, cluster.helm().run("template", "metallb", chart, "-n", SYSTEM, "--no-hooks"));
+        return Charts.file(directory, cluster.helm().run("template", "metallb", chart, "-n", SYSTEM, "--no-hooks"));
     }
 
     private static void apply(String file, String how) {
@@ -190,7 +190,7 @@ class UpgradeFromMetalLbIT {
 
     /** Extracts the chart from Git history. Skips the test if the clone lacks the commit. */
     private static String released(String commit) {
-        Path archive = folder.resolve(commit + ".tar");
+        Path archive = directory.resolve(commit + ".tar");
         try {
             String root = ProjectFiles.root().toString();
             Commands.run("git", "-C", root, "archive", "-o", archive.toString(), commit, "helm/metallb");
@@ -198,7 +198,7 @@ class UpgradeFromMetalLbIT {
             Assumptions.abort("this clone has no commit " + commit + "; run git fetch --unshallow");
         }
         try {
-            Path target = Files.createDirectories(folder.resolve(commit));
+            Path target = Files.createDirectories(directory.resolve(commit));
             Commands.run("tar", "-xf", archive.toString(), "-C", target.toString());
             return target.resolve("helm/metallb").toString();
         } catch (IOException e) {

@@ -15,11 +15,11 @@ import java.util.Map;
 final class AddressHistory implements ResourceEventHandler<Service>, AutoCloseable {
 
     private final SharedIndexInformer<Service> informer;
-    private final Map<String, List<String>> now = new HashMap<>();
-    private final Map<String, List<List<String>>> ever = new HashMap<>();
+    private final Map<String, List<String>> current = new HashMap<>();
+    private final Map<String, List<List<String>>> history = new HashMap<>();
     private boolean duplicate;
     private long duplicateSince;
-    private long longest;
+    private long longestNanos;
 
     AddressHistory(KubernetesClient client, String namespace) {
         informer = client.services().inNamespace(namespace).inform(this);
@@ -27,55 +27,55 @@ final class AddressHistory implements ResourceEventHandler<Service>, AutoCloseab
 
     @Override
     public void onAdd(Service service) {
-        saw(service.getMetadata().getName(), ServiceAddresses.of(service));
+        record(service.getMetadata().getName(), ServiceAddresses.of(service));
     }
 
     @Override
     public void onUpdate(Service before, Service service) {
-        saw(service.getMetadata().getName(), ServiceAddresses.of(service));
+        record(service.getMetadata().getName(), ServiceAddresses.of(service));
     }
 
     @Override
     public void onDelete(Service service, boolean missed) {
-        saw(service.getMetadata().getName(), List.of());
+        record(service.getMetadata().getName(), List.of());
     }
 
-    private synchronized void saw(String name, List<String> ips) {
-        now.put(name, ips);
-        List<List<String>> past = ever.computeIfAbsent(name, _ -> new ArrayList<>());
+    private synchronized void record(String name, List<String> ips) {
+        current.put(name, ips);
+        List<List<String>> past = history.computeIfAbsent(name, _ -> new ArrayList<>());
         if (!ips.isEmpty() && (past.isEmpty() || !past.getLast().equals(ips))) {
             past.add(ips);
         }
-        note();
+        trackDuplicates();
     }
 
-    private void note() {
+    private void trackDuplicates() {
         long time = System.nanoTime();
         if (duplicate) {
-            longest = Math.max(longest, time - duplicateSince);
+            longestNanos = Math.max(longestNanos, time - duplicateSince);
         }
-        List<String> all = now.values().stream().flatMap(List::stream).toList();
-        boolean twice = all.stream().distinct().count() < all.size();
-        if (twice && !duplicate) {
+        List<String> all = current.values().stream().flatMap(List::stream).toList();
+        boolean hasDuplicate = all.stream().distinct().count() < all.size();
+        if (hasDuplicate && !duplicate) {
             duplicateSince = time;
         }
-        duplicate = twice;
+        duplicate = hasDuplicate;
     }
 
     /** Returns the longest period so far in which two Services had the same IP. */
     synchronized Duration longestDuplicate() {
-        note();
-        return Duration.ofNanos(longest);
+        trackDuplicates();
+        return Duration.ofNanos(longestNanos);
     }
 
     /** Returns the IPs that a Service has had, oldest first. */
     synchronized List<List<String>> of(String name) {
-        return List.copyOf(ever.getOrDefault(name, List.of()));
+        return List.copyOf(history.getOrDefault(name, List.of()));
     }
 
     /** Returns the number of Services that currently have an IP. */
     synchronized long assigned() {
-        return now.values().stream().filter(ips -> !ips.isEmpty()).count();
+        return current.values().stream().filter(ips -> !ips.isEmpty()).count();
     }
 
     @Override

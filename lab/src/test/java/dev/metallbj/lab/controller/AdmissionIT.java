@@ -101,13 +101,13 @@ class AdmissionIT {
                   "kind": {"group": "metallb.io", "version": "v1beta1", "kind": "%s"},
                   "object": {"kind": "%s", "metadata": {"name": "%s"}, "spec": %s}}}
                 """.formatted(SYSTEM, kind, kind, name, spec);
-        HttpResponse<String> answer = client.send(
+        HttpResponse<String> httpResponse = client.send(
                 HttpRequest.newBuilder(uri)
                         .header("Content-Type", "application/json")
                         .POST(HttpRequest.BodyPublishers.ofString(review))
                         .build(),
                 HttpResponse.BodyHandlers.ofString());
-        assertEquals(200, answer.statusCode(), answer.body());
-        return new ObjectMapper().readTree(answer.body()).get("response");
+        assertEquals(200, httpResponse.statusCode(), httpResponse.body());
+        return new ObjectMapper().readTree(httpResponse.body()).get("response");
     }
 }

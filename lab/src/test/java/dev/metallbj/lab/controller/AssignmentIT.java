@@ -34,9 +34,9 @@ class AssignmentIT {
     private static int number;
 
     /** Whether the previous test left a running controller without Services or pools. */
-    private static boolean kept;
+    private static boolean controllerReusable;
 
-    private boolean withOwnFlags;
+    private boolean customFlags;
     private String shop = "";
 
     @BeforeAll
@@ -49,11 +49,11 @@ class AssignmentIT {
     void startController() {
         shop = cluster.namespace("shop-" + ++number);
         cluster.pool("green", "192.0.2.8/30");
-        if (!kept) {
+        if (!controllerReusable) {
             cluster.stopController();
             cluster.runController();
         }
-        kept = false;
+        controllerReusable = false;
         cluster.awaitMetric("metallb_allocator_addresses_total{pool=\"green\"}", 4);
     }
 
@@ -61,7 +61,7 @@ class AssignmentIT {
     void removeAll() {
         cluster.client().services().inNamespace(shop).delete();
         List<String> pools = List.of("green", "blue", "six");
-        if (withOwnFlags) {
+        if (customFlags) {
             cluster.stopController();
             pools.forEach(cluster::deletePool);
             return;
@@ -77,7 +77,7 @@ class AssignmentIT {
                     () -> cluster.metric("metallb_allocator_addresses_total{pool=\"%s\"}".formatted(pool))
                             .isEmpty());
         }
-        kept = true;
+        controllerReusable = true;
     }
 
     @Test
@@ -170,7 +170,7 @@ class AssignmentIT {
         cluster.pool("blue", "198.51.100.1/32");
         cluster.awaitIps(shop, "a-second", "198.51.100.1");
         await(
-                "nobody waits",
+                "no Service is pending",
                 () -> cluster.metric("metallb_controller_services_pending{reason=\"exhausted\"}")
                         .isEmpty());
     }
@@ -246,7 +246,7 @@ class AssignmentIT {
     @Test
     void withAClassOnlyServicesOfThatClassGetIps() {
         cluster.stopController();
-        withOwnFlags = true;
+        customFlags = true;
         cluster.runController("--lb-class=" + CLASS);
         cluster.create(shop, "without");
         setStatus("without", "203.0.113.9");
@@ -355,7 +355,7 @@ class AssignmentIT {
                             "{\"metadata\": {\"labels\": {\"touched\": \"" + label + "\"}}}"));
         }
         await(
-                "all are served",
+                "all Services have an IP",
                 () -> names.stream().allMatch(name -> cluster.ips(shop, name).size() == 1));
         for (String name : names) {
             assertEquals(

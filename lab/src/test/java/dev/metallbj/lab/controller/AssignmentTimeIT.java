@@ -43,7 +43,7 @@ class AssignmentTimeIT {
     }
 
     @Test
-    void fromCreateToStatus() throws InterruptedException {
+    void aNewServiceGetsItsIpWithin100Ms() throws InterruptedException {
         cluster.runController();
         measure("with none present", "none");
         cluster.stopController();
@@ -53,26 +53,26 @@ class AssignmentTimeIT {
         long begin = System.nanoTime();
         cluster.runController();
         cluster.awaitMetric("metallb_allocator_services_allocated_total{pool=\"green\"}", PRESENT + WARM_UP + MEASURED);
-        System.out.printf("%d Services found without address: all decided after %d ms%n", PRESENT, since(begin));
+        System.out.printf("%d existing Services: all IPs allocated after %d ms%n", PRESENT, millisSince(begin));
         assertTrue(
                 Await.until(
                         Duration.ofMinutes(1),
                         () -> cluster.client().services().inNamespace("crowd").list().getItems().stream()
                                 .noneMatch(
                                         service -> ServiceAddresses.of(service).isEmpty())),
-                "all are written");
-        System.out.printf("... and all written after %d ms%n", since(begin));
+                "all statuses are written");
+        System.out.printf("all statuses written after %d ms%n", millisSince(begin));
         measure("with " + PRESENT + " present", "more");
     }
 
     private static void measure(String what, String prefix) throws InterruptedException {
-        Map<String, CountDownLatch> served = new ConcurrentHashMap<>();
+        Map<String, CountDownLatch> assigned = new ConcurrentHashMap<>();
         double[] took = new double[MEASURED];
-        try (Watch _ = cluster.client().services().inNamespace("shop").watch(new Served(served))) {
+        try (Watch _ = cluster.client().services().inNamespace("shop").watch(new AssignmentWatcher(assigned))) {
             for (int i = -WARM_UP; i < MEASURED; i++) {
                 String name = prefix + (i + WARM_UP);
                 CountDownLatch latch = new CountDownLatch(1);
-                served.put(name, latch);
+                assigned.put(name, latch);
                 long begin = System.nanoTime();
                 cluster.create("shop", name);
                 assertTrue(latch.await(10, TimeUnit.SECONDS), name + " has no address");
@@ -90,11 +90,11 @@ class AssignmentTimeIT {
         assertTrue(median < LIMIT_MS, "median " + median + " ms");
     }
 
-    private static long since(long begin) {
+    private static long millisSince(long begin) {
         return (System.nanoTime() - begin) / 1_000_000;
     }
 
-    private record Served(Map<String, CountDownLatch> latches) implements Watcher<Service> {
+    private record AssignmentWatcher(Map<String, CountDownLatch> latches) implements Watcher<Service> {
         @Override
         public void eventReceived(Action action, Service service) {
             CountDownLatch latch = latches.get(service.getMetadata().getName());

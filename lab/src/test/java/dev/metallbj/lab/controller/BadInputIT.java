@@ -46,7 +46,7 @@ class BadInputIT {
     }
 
     @BeforeEach
-    void makePool() {
+    void createPool() {
         shop = cluster.namespace("bad-" + ++number);
         cluster.pool("green", "192.0.2.8/29");
         cluster.awaitMetric("metallb_allocator_addresses_total{pool=\"green\"}", 8);
@@ -56,7 +56,9 @@ class BadInputIT {
     @AfterEach
     void assertOtherServicesStillGetIps() {
         cluster.create(shop, "bystander", annotated("address-pool", "green"));
-        await("a bystander is served", () -> cluster.ips(shop, "bystander").size() == 1);
+        await(
+                "an unrelated Service has an IP",
+                () -> cluster.ips(shop, "bystander").size() == 1);
         cluster.client().services().inNamespace(shop).delete();
         cluster.client().resources(IPAddressPool.class).inNamespace(SYSTEM).delete();
         await(
@@ -77,14 +79,18 @@ class BadInputIT {
         cluster.pool("long", entries);
         cluster.awaitIps(shop, "six", "2001:db8:1::");
         long took = (System.nanoTime() - begin) / 1_000_000;
-        await("counted", () -> cluster.row("ipaddresspools", "long").endsWith("1,9999,0,0,1,9999]"));
+        await(
+                "the pool status has the counts",
+                () -> cluster.row("ipaddresspools", "long").endsWith("1,9999,0,0,1,9999]"));
 
         System.out.printf("%d entries: first address after %d ms%n", ENTRIES, took);
         assertTrue(took < 5000, took + " ms");
         // Change only the last entry.
         entries[ENTRIES - 1] = "2001:db8:ffff::/128";
         cluster.pool("long", entries);
-        await("counted anew", () -> cluster.row("ipaddresspools", "long").endsWith("1,9998,0,0,1,9998]"));
+        await(
+                "the pool counts are updated",
+                () -> cluster.row("ipaddresspools", "long").endsWith("1,9998,0,0,1,9998]"));
         assertEquals(List.of("2001:db8:1::"), cluster.ips(shop, "six"));
     }
 
@@ -105,7 +111,7 @@ class BadInputIT {
     }
 
     @Test
-    void twoHundredPorts() {
+    void servicesWith200PortsShareAnIp() {
         cluster.create(shop, "many", sharing(ports(1000, 200)));
         cluster.awaitIps(shop, "many", "192.0.2.8");
         cluster.create(shop, "more", sharing(ports(1200, 200)));
@@ -132,7 +138,7 @@ class BadInputIT {
                         .addToAnnotations("metallb.io/allow-shared-ip", "schlüssel 🎈")
                         .addToLabels("l".repeat(63), "v".repeat(63))
                         .endMetadata());
-        await("served", () -> cluster.ips(namespace, longest).size() == 1);
+        await("the Service has an IP", () -> cluster.ips(namespace, longest).size() == 1);
         cluster.create(namespace, "unknown", annotated("address-pool", "日本語 🎈"));
         cluster.awaitEvent(namespace, "unknown", "AllocationFailed", "unknown pool \"日本語 🎈\"");
         cluster.create(namespace, "no-address", annotated("loadBalancerIPs", "١٩٢.٠.٢.٨"));
@@ -143,7 +149,7 @@ class BadInputIT {
     }
 
     @Test
-    void emptyAndHugeLists() {
+    void handlesEmptyAndHugeLists() {
         KubernetesClientException none = assertThrows(KubernetesClientException.class, () -> cluster.pool("none"));
         assertTrue(requireNonNull(none.getMessage()).contains("spec.addresses"), none::getMessage);
         patchPool(

@@ -34,8 +34,8 @@ class BulkAssignmentIT {
 
     private static final int SERVICES = 300;
     private static final int IN_FIRST_RANGE = 32;
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
-    private static final String CROWD = "crowd";
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    private static final String NAMESPACE = "crowd";
 
     private ControllerCluster cluster;
     private int markers;
@@ -43,11 +43,11 @@ class BulkAssignmentIT {
     @BeforeEach
     void createServices() {
         cluster = ControllerCluster.start();
-        cluster.namespace(CROWD);
+        cluster.namespace(NAMESPACE);
         try (ExecutorService threads = Executors.newFixedThreadPool(4)) {
             for (int i = 0; i < SERVICES; i++) {
                 String name = "s" + i;
-                threads.execute(() -> cluster.create(CROWD, name));
+                threads.execute(() -> cluster.create(NAMESPACE, name));
             }
         }
     }
@@ -67,8 +67,8 @@ class BulkAssignmentIT {
 
         await("all have an address", () -> withAddress(services()).size() == SERVICES);
         await("one Event each", () -> ourEvents().size() >= SERVICES);
-        assertEquals(SERVICES, Set.copyOf(addresses()).size(), "no address is given twice");
-        aMarkerInForce("203.0.113.61");
+        assertEquals(SERVICES, Set.copyOf(addresses()).size(), "no IP is assigned twice");
+        awaitMarker("203.0.113.61");
         assertEquals(SERVICES + 1, statusWrites(before), "status writes");
         assertEquals(Map.of(1, SERVICES + 1L), eventsPerService(), "Services by their number of Events");
         assertEquals(Optional.of(0L), cluster.metric("metallb_k8s_events_dropped_total"));
@@ -76,18 +76,20 @@ class BulkAssignmentIT {
         cluster.stopController();
         before = cluster.server().requests();
         cluster.runController();
-        aMarkerInForce("203.0.113.62");
+        awaitMarker("203.0.113.62");
         assertEquals(1, statusWrites(before), "status writes after a restart: the marker's");
 
         before = cluster.server().requests();
         cluster.pool("green", "192.0.2.0/27", "198.51.100.0/24", "203.0.113.0/25");
-        aMarkerInForce("203.0.113.100");
+        awaitMarker("203.0.113.100");
         assertEquals(1, statusWrites(before), "status writes after an edit that moves none: the marker's");
 
         before = cluster.server().requests();
         cluster.pool("green", "192.0.2.32/27", "198.51.100.0/24", "203.0.113.0/25");
-        await("the first range is left", () -> addresses().stream().noneMatch(BulkAssignmentIT::isInFirstRange));
-        aMarkerInForce("203.0.113.63");
+        await(
+                "no Service uses the first range",
+                () -> addresses().stream().noneMatch(BulkAssignmentIT::isInFirstRange));
+        awaitMarker("203.0.113.63");
         assertEquals(IN_FIRST_RANGE + 1, statusWrites(before), "status writes after an edit that moves some");
         assertTrue(Collections.max(eventsPerService().keySet()) <= 3, () -> "Events: " + eventsPerService());
     }
@@ -96,10 +98,10 @@ class BulkAssignmentIT {
      * Creates a marker Service and waits for its IP, which shows that all earlier changes are processed. This adds one
      * status write and one Event.
      */
-    private void aMarkerInForce(String address) {
+    private void awaitMarker(String address) {
         String name = "marker" + markers++;
-        cluster.create(CROWD, name, annotated("loadBalancerIPs", address));
-        await(address, () -> cluster.ips(CROWD, name).equals(List.of(address)));
+        cluster.create(NAMESPACE, name, annotated("loadBalancerIPs", address));
+        await(address, () -> cluster.ips(NAMESPACE, name).equals(List.of(address)));
         await(
                 "its Event",
                 () -> ourEvents().stream()
@@ -107,7 +109,7 @@ class BulkAssignmentIT {
     }
 
     private List<Service> services() {
-        return cluster.client().services().inNamespace(CROWD).list().getItems();
+        return cluster.client().services().inNamespace(NAMESPACE).list().getItems();
     }
 
     private static Set<String> withAddress(List<Service> services) {
@@ -131,7 +133,7 @@ class BulkAssignmentIT {
     }
 
     private List<Event> ourEvents() {
-        return cluster.client().v1().events().inNamespace(CROWD).list().getItems().stream()
+        return cluster.client().v1().events().inNamespace(NAMESPACE).list().getItems().stream()
                 .filter(event -> "metallb-controller".equals(event.getReportingComponent()))
                 .toList();
     }
@@ -149,6 +151,6 @@ class BulkAssignmentIT {
     }
 
     private static void await(String what, BooleanSupplier condition) {
-        assertTrue(Await.every(Duration.ofMillis(100), PATIENCE, condition), () -> "not in time: " + what);
+        assertTrue(Await.every(Duration.ofMillis(100), TIMEOUT, condition), () -> "timed out waiting for: " + what);
     }
 }

@@ -131,8 +131,8 @@ final class ControllerCluster implements AutoCloseable {
             Controller started = new Controller(Controller.arguments(arguments, Map.of()), client, timers);
             started.start();
             return started;
-        } catch (Exception failed) {
-            throw new IllegalStateException("the controller does not start", failed);
+        } catch (Exception e) {
+            throw new IllegalStateException("the controller failed to start", e);
         }
     }
 
@@ -364,11 +364,11 @@ final class ControllerCluster implements AutoCloseable {
                     .filter(line -> line.startsWith(series + " "))
                     .map(line -> Long.parseLong(line.substring(series.length() + 1)))
                     .findFirst();
-        } catch (IOException failed) {
-            throw new UncheckedIOException("no metrics", failed);
-        } catch (InterruptedException stopped) {
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot scrape the metrics", e);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", stopped);
+            throw new IllegalStateException("interrupted", e);
         }
     }
 
@@ -386,8 +386,8 @@ final class ControllerCluster implements AutoCloseable {
                 }
             }
             return "";
-        } catch (Exception failed) {
-            throw new IllegalStateException("no table of " + plural, failed);
+        } catch (Exception e) {
+            throw new IllegalStateException("cannot get the table of " + plural, e);
         }
     }
 
@@ -426,8 +426,8 @@ final class ControllerCluster implements AutoCloseable {
     static int freePort() {
         try (java.net.ServerSocket socket = new java.net.ServerSocket(0)) {
             return socket.getLocalPort();
-        } catch (IOException failed) {
-            throw new UncheckedIOException("no free port", failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("no free port", e);
         }
     }
 

@@ -16,7 +16,7 @@ import java.util.List;
 
 /** Runs a controller in a separate JVM. */
 final class ControllerProcess implements AutoCloseable {
-    private static final Duration START_LIMIT = Duration.ofSeconds(60);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     private final Process process;
     private final Path log;
@@ -54,11 +54,11 @@ final class ControllerProcess implements AutoCloseable {
      * measure, because the classes load from jars while other tests run.
      */
     void awaitStart() {
-        boolean started = Await.until(START_LIMIT, () -> {
+        boolean started = Await.until(START_TIMEOUT, () -> {
             String log = log();
             return log.contains("\"event\":\"leaderAcquired\"") || log.contains("\"event\":\"standby\"");
         });
-        assertTrue(started, () -> "neither leads nor stands by after " + START_LIMIT.toSeconds() + " s: " + log());
+        assertTrue(started, () -> "neither leader nor standby after " + START_TIMEOUT.toSeconds() + " s: " + log());
     }
 
     Process process() {
@@ -82,8 +82,8 @@ final class ControllerProcess implements AutoCloseable {
     String log() {
         try {
             return Files.readString(log);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

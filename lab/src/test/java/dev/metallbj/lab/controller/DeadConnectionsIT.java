@@ -32,10 +32,10 @@ import org.junit.jupiter.api.Test;
 class DeadConnectionsIT {
 
     /** The idle timeout of a watch. In production it exceeds the API server's one-minute bookmark interval. */
-    private static final Duration SILENCE = Duration.ofSeconds(3);
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(3);
 
     private static final ApiTimeouts TIMEOUTS =
-            new ApiTimeouts(ApiTimeouts.DEFAULT.response(), SILENCE, ApiTimeouts.DEFAULT.staleCache());
+            new ApiTimeouts(ApiTimeouts.DEFAULT.response(), IDLE_TIMEOUT, ApiTimeouts.DEFAULT.staleCache());
 
     private static ControllerCluster cluster;
 
@@ -53,8 +53,8 @@ class DeadConnectionsIT {
 
     @Test
     void anIdleWatchResumesFromItsLastResourceVersion() throws IOException, InterruptedException {
-        try (HoldingRelay wire = new HoldingRelay(cluster.server().url());
-                KubernetesClient client = connect(wire);
+        try (HoldingRelay relay = new HoldingRelay(cluster.server().url());
+                KubernetesClient client = connect(relay);
                 Informers informers = new Informers(client)) {
             AtomicInteger pages = new AtomicInteger();
             AtomicInteger watches = new AtomicInteger();
@@ -83,42 +83,42 @@ class DeadConnectionsIT {
             informers.start();
             assertTrue(Await.until(ControllerCluster.LIMIT, informers::synced));
 
-            wire.die();
+            relay.die();
             cluster.client().resource(plain("unseen")).create();
 
             // The first retry reuses the list's idle connection, which is also dead.
             assertTrue(Await.until(
-                    SILENCE.multipliedBy(2).plus(ControllerCluster.LIMIT),
+                    IDLE_TIMEOUT.multipliedBy(2).plus(ControllerCluster.LIMIT),
                     () -> services.get("shop/unseen").isPresent()));
             assertEquals(1, pages.get(), "listed once");
             // A watch that receives events is not restarted.
             int before = watches.get();
-            for (long end = System.nanoTime() + SILENCE.multipliedBy(2).toNanos(); System.nanoTime() < end; ) {
+            for (long end = System.nanoTime() + IDLE_TIMEOUT.multipliedBy(2).toNanos(); System.nanoTime() < end; ) {
                 cluster.client()
                         .services()
                         .inNamespace("shop")
                         .withName("unseen")
                         .edit(DeadConnectionsIT::touched);
-                Thread.sleep(SILENCE.dividedBy(4));
+                Thread.sleep(IDLE_TIMEOUT.dividedBy(4));
             }
             assertEquals(before, watches.get());
-            assertEquals(1, comparisons.get(), "the store might have been replaced meanwhile");
+            assertEquals(1, comparisons.get(), "one check for a restored etcd after the gap");
 
             // Close the connections, as a load balancer does when they are idle. On a busy machine, the reconnect can
             // be slow enough to trigger a resourceVersion check, so allow several attempts.
             int attempts = 0;
-            int asked;
+            int previousComparisons;
             do {
-                asked = comparisons.get();
+                previousComparisons = comparisons.get();
                 String name = "later-" + attempts++;
-                wire.cut();
-                wire.mend();
+                relay.cut();
+                relay.mend();
                 cluster.client().resource(plain(name)).create();
                 assertTrue(Await.until(
                         ControllerCluster.LIMIT,
                         () -> services.get("shop/" + name).isPresent()));
-            } while (comparisons.get() > asked && attempts < 5);
-            assertEquals(asked, comparisons.get());
+            } while (comparisons.get() > previousComparisons && attempts < 5);
+            assertEquals(previousComparisons, comparisons.get());
             assertEquals(1, pages.get());
         }
     }
@@ -126,27 +126,27 @@ class DeadConnectionsIT {
     /** A controller detects dead connections sooner, because its Lease renewals time out. */
     @Test
     void theControllerRecoversWithinSeconds() throws IOException {
-        try (HoldingRelay wire = new HoldingRelay(cluster.server().url())) {
-            Controller controller = cluster.startControllerThrough(wire.url(), ControllerCluster.SHORT_LEASE);
+        try (HoldingRelay relay = new HoldingRelay(cluster.server().url())) {
+            Controller controller = cluster.startControllerThrough(relay.url(), ControllerCluster.SHORT_LEASE);
             ControllerCluster.awaitLeading(controller);
-            awaitLeaseRenewalsOnExistingConnection(wire);
+            awaitLeaseRenewalsOnExistingConnection(relay);
 
-            wire.die();
+            relay.die();
             cluster.create("shop", "web");
 
             cluster.awaitIps("shop", "web", "192.0.2.0");
-            assertTrue(controller.health().missing().isEmpty(), "ready all the time");
+            assertTrue(controller.health().missing().isEmpty(), "the controller stays ready");
             cluster.stopController();
         }
     }
 
     /** At startup, new watches take over the idle connections. The Lease must be using one that can die. */
-    private static void awaitLeaseRenewalsOnExistingConnection(HoldingRelay wire) {
+    private static void awaitLeaseRenewalsOnExistingConnection(HoldingRelay relay) {
         ControllerCluster.await("two Lease renewals without a new connection", () -> {
-            int connections = wire.connections();
+            int connections = relay.connections();
             awaitLeaseRenewal();
             awaitLeaseRenewal();
-            return wire.connections() == connections;
+            return relay.connections() == connections;
         });
     }
 
@@ -156,9 +156,9 @@ class DeadConnectionsIT {
                 "a Lease renewal", () -> !cluster.lease().orElseThrow().equals(before));
     }
 
-    private static KubernetesClient connect(HoldingRelay wire) throws IOException {
+    private static KubernetesClient connect(HoldingRelay relay) throws IOException {
         String kubeconfig = Files.readString(cluster.server().kubeconfig())
-                .replace(cluster.server().url(), wire.url());
+                .replace(cluster.server().url(), relay.url());
         return Clients.connect(Config.fromKubeconfig(kubeconfig), "test", TIMEOUTS);
     }
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 class EditedUnderneathIT {
 
     /** The time within which a recreated Service must get its IP. */
-    private static final Duration AT_ONCE = Duration.ofSeconds(1);
+    private static final Duration REASSIGNMENT_LIMIT = Duration.ofSeconds(1);
 
     private static final String ANNOTATION = "metallb.io/ip-allocated-from-pool";
 
@@ -47,7 +47,7 @@ class EditedUnderneathIT {
     }
 
     @BeforeEach
-    void makePools() {
+    void createPools() {
         shop = cluster.namespace("edited-" + ++number);
         cluster.pool("green", "192.0.2.8/29", "2001:db8::8/125");
         cluster.awaitMetric("metallb_allocator_addresses_total{pool=\"green\"}", 16);
@@ -69,9 +69,9 @@ class EditedUnderneathIT {
 
         setStatus("b", ip("192.0.2.8"));
 
-        awaitOnlyOwners("a", "b");
+        awaitDistinctIps("a", "b");
         assertEquals(List.of("192.0.2.8"), cluster.ips(shop, "a"));
-        assertEquals(owner, version("a"), "the owner was written to");
+        assertEquals(owner, version("a"), "the IP's owner must not be written");
     }
 
     @Test
@@ -89,12 +89,12 @@ class EditedUnderneathIT {
                 ip("192.0.2.8") + "," + ip("192.0.2.9") + "," + ip("2001:db8::9"),
                 ip("192.0.2.8") + "," + ip("192.0.2.8"))) {
             setStatus("web", ingress);
-            await("put right after " + ingress + ", not " + status(), () -> isServed("web"));
+            await("status corrected after " + ingress + ", not " + status(), () -> isAssigned("web"));
         }
-        assertRefused("{\"ip\": \"not an address\"}");
-        assertRefused("{\"ip\": \"192.0.2.300\"}");
-        assertRefused("{\"hostname\": \"-\"}");
-        assertTrue(isServed("web"));
+        assertRejected("{\"ip\": \"not an address\"}");
+        assertRejected("{\"ip\": \"192.0.2.300\"}");
+        assertRejected("{\"hostname\": \"-\"}");
+        assertTrue(isAssigned("web"));
     }
 
     @Test
@@ -117,7 +117,7 @@ class EditedUnderneathIT {
 
     @Test
     void aServiceRecreatedWithAnotherSpecIsTreatedAsNew() {
-        List<UnaryOperator<ServiceBuilder>> shapes = List.of(
+        List<UnaryOperator<ServiceBuilder>> specs = List.of(
                 service -> service,
                 spec(s -> s.withType("ClusterIP").withAllocateLoadBalancerNodePorts(null)),
                 spec(s -> s.withLoadBalancerClass("other.example/lb")),
@@ -138,16 +138,16 @@ class EditedUnderneathIT {
                 List.of("192.0.2.15"));
         cluster.create(shop, "web");
         // There are 42 ordered pairs of specs. A sequence that covers every kind of change is enough.
-        for (int shape : List.of(1, 0, 2, 0, 3, 4, 5, 4, 0, 6, 3, 2, 4, 1, 6, 5, 0)) {
+        for (int variant : List.of(1, 0, 2, 0, 3, 4, 5, 4, 0, 6, 3, 2, 4, 1, 6, 5, 0)) {
             cluster.delete(shop, "web");
-            cluster.create(shop, "web", shapes.get(shape));
+            cluster.create(shop, "web", specs.get(variant));
             await(
-                    "shape " + shape + " has " + ips.get(shape),
-                    () -> cluster.ips(shop, "web").equals(ips.get(shape)));
+                    "spec " + variant + " has " + ips.get(variant),
+                    () -> cluster.ips(shop, "web").equals(ips.get(variant)));
             await(
-                    "the annotation of shape " + shape,
-                    () -> cluster.poolOf(shop, "web").equals(ips.get(shape).isEmpty() ? "" : "green"));
-            long expected = ips.get(shape).size();
+                    "the annotation of spec " + variant,
+                    () -> cluster.poolOf(shop, "web").equals(ips.get(variant).isEmpty() ? "" : "green"));
+            long expected = ips.get(variant).size();
             cluster.awaitMetric("metallb_allocator_addresses_in_use_total{pool=\"green\"}", expected);
         }
     }
@@ -161,10 +161,10 @@ class EditedUnderneathIT {
             String next = "r" + round;
             cluster.delete(shop, "r" + (round - 1));
             cluster.create(shop, next, annotated("loadBalancerIPs", "192.0.2.10"));
-            took.add(awaitAtOnce(next, "192.0.2.10"));
-            noFailureOf(next);
+            took.add(timeAssignment(next, "192.0.2.10"));
+            assertNoFailureEvent(next);
         }
-        assertAtOnce(took);
+        assertFast(took);
     }
 
     @Test
@@ -177,10 +177,10 @@ class EditedUnderneathIT {
             String next = round % 2 == 0 ? "s0" : "s1";
             cluster.delete(shop, round % 2 == 0 ? "s1" : "s0");
             cluster.create(shop, next, shared(80));
-            took.add(awaitAtOnce(next, "192.0.2.10"));
-            noFailureOf(next);
+            took.add(timeAssignment(next, "192.0.2.10"));
+            assertNoFailureEvent(next);
         }
-        assertAtOnce(took);
+        assertFast(took);
         assertEquals(List.of("192.0.2.10"), cluster.ips(shop, "stays"));
     }
 
@@ -234,10 +234,12 @@ class EditedUnderneathIT {
         cluster.create(other, "web");
 
         cluster.awaitIps(shop, "inside", "192.0.2.8");
-        await("others are served", () -> cluster.ips(other, "web").size() == 1);
+        await(
+                "a Service in another namespace has an IP",
+                () -> cluster.ips(other, "web").size() == 1);
         String version = version("inside") + version("pending");
         Thread.sleep(500);
-        assertEquals(version, version("inside") + version("pending"), "written again and again");
+        assertEquals(version, version("inside") + version("pending"), "the Services must not be rewritten");
         cluster.awaitEvent(other, "web", "IPAllocated"); // The rejected Events do not delay this one.
 
         merge("inside", "{\"metadata\": {\"finalizers\": null}}");
@@ -247,7 +249,7 @@ class EditedUnderneathIT {
         shop = cluster.namespace("edited-" + ++number);
     }
 
-    private boolean isServed(String name) {
+    private boolean isAssigned(String name) {
         return status().equals("[192.0.2.8]")
                 && cluster.hasUsualIpMode(shop, name)
                 && cluster.poolOf(shop, name).equals("green");
@@ -261,8 +263,8 @@ class EditedUnderneathIT {
                 .toString();
     }
 
-    private void awaitOnlyOwners(String one, String other) {
-        await("each has an address of its own", () -> {
+    private void awaitDistinctIps(String one, String other) {
+        await("each Service has a different IP", () -> {
             List<String> first = cluster.ips(shop, one);
             List<String> second = cluster.ips(shop, other);
             return first.size() == 1 && second.size() == 1 && !first.equals(second);
@@ -270,21 +272,21 @@ class EditedUnderneathIT {
     }
 
     /** Waits for the IPs and returns the elapsed milliseconds. */
-    private long awaitAtOnce(String name, String... ips) {
+    private long timeAssignment(String name, String... ips) {
         long begin = System.nanoTime();
         cluster.awaitIps(shop, name, ips);
         return (System.nanoTime() - begin) / 1_000_000;
     }
 
     /** Asserts on the median, because the maximum mostly reflects other load on the machine. */
-    private static void assertAtOnce(List<Long> took) {
+    private static void assertFast(List<Long> took) {
         List<Long> sorted = took.stream().sorted().toList();
         long median = sorted.get(sorted.size() / 2);
-        System.out.printf("made anew to address: median %d ms, worst %d ms%n", median, sorted.getLast());
-        assertTrue(median < AT_ONCE.toMillis(), "median " + median + " ms");
+        System.out.printf("recreation to IP: median %d ms, worst %d ms%n", median, sorted.getLast());
+        assertTrue(median < REASSIGNMENT_LIMIT.toMillis(), "median " + median + " ms");
     }
 
-    private void noFailureOf(String name) {
+    private void assertNoFailureEvent(String name) {
         List<String> events = cluster.events(shop, name);
         assertTrue(events.stream().noneMatch(event -> event.contains("AllocationFailed")), events::toString);
     }
@@ -296,7 +298,7 @@ class EditedUnderneathIT {
                                 .apply(service)));
     }
 
-    private void assertRefused(String ingress) {
+    private void assertRejected(String ingress) {
         assertThrows(KubernetesClientException.class, () -> setStatus("web", ingress), ingress);
     }
 

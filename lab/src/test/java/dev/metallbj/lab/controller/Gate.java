@@ -27,13 +27,13 @@ import java.util.concurrent.TimeUnit;
  * not wait a minute.
  */
 final class Gate implements AutoCloseable {
-    private static final Duration PACE = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final KubernetesClient client;
     private final EventRecorder events;
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
     private final BackgroundScheduler scheduler = new BackgroundScheduler((delay, task) -> {
-        var _ = timer.schedule(task, PACE.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = timer.schedule(task, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     });
     private final List<String> told = new CopyOnWriteArrayList<>();
 

@@ -25,7 +25,7 @@ final class HoldingRelay implements AutoCloseable {
     private final ServerSocket listener;
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final AtomicInteger deaths = new AtomicInteger();
+    private final AtomicInteger generation = new AtomicInteger();
     private final AtomicInteger stallAfterBytes = new AtomicInteger(Integer.MAX_VALUE);
     private final AtomicInteger stalls = new AtomicInteger();
     private boolean holding;
@@ -75,7 +75,7 @@ final class HoldingRelay implements AutoCloseable {
 
     /** Silently stops forwarding on all open connections. New connections still work. */
     void die() {
-        deaths.incrementAndGet();
+        generation.incrementAndGet();
     }
 
     /** Stops forwarding on the next connection that receives more than {@code bytes} from the API server. */
@@ -97,13 +97,13 @@ final class HoldingRelay implements AutoCloseable {
     }
 
     /** Blocks until the relay closes if the connection belongs to an earlier generation. */
-    private void staySilent(int born) throws InterruptedException {
-        if (deaths.get() != born) {
+    private void blockIfDead(int createdIn) throws InterruptedException {
+        if (generation.get() != createdIn) {
             closed.await();
         }
     }
 
-    private synchronized void awaitGoingOn() throws InterruptedException {
+    private synchronized void awaitRelease() throws InterruptedException {
         while (holding) {
             wait();
         }
@@ -112,24 +112,24 @@ final class HoldingRelay implements AutoCloseable {
     private void accept() {
         while (!listener.isClosed()) {
             try {
-                Socket near = listener.accept();
+                Socket clientSide = listener.accept();
                 if (cut) {
-                    near.close();
+                    clientSide.close();
                     continue;
                 }
-                sockets.add(near);
-                Socket far = new Socket(server.getHost(), server.getPort());
-                sockets.add(far);
-                int born = deaths.get();
-                start(() -> pump(near, far, true, born));
-                start(() -> pump(far, near, false, born));
-            } catch (IOException closed) {
+                sockets.add(clientSide);
+                Socket serverSide = new Socket(server.getHost(), server.getPort());
+                sockets.add(serverSide);
+                int createdIn = generation.get();
+                start(() -> pump(clientSide, serverSide, true, createdIn));
+                start(() -> pump(serverSide, clientSide, false, createdIn));
+            } catch (IOException e) {
                 // The relay was closed, or the API server is down.
             }
         }
     }
 
-    private void pump(Socket from, Socket to, boolean held, int born) {
+    private void pump(Socket from, Socket to, boolean held, int createdIn) {
         try (from;
                 to) {
             InputStream in = from.getInputStream();
@@ -139,20 +139,20 @@ final class HoldingRelay implements AutoCloseable {
             for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
                 received += length;
                 if (held) {
-                    awaitGoingOn();
+                    awaitRelease();
                 } else {
                     stallIfDue(received);
                 }
-                staySilent(born);
+                blockIfDead(createdIn);
                 out.write(buffer, 0, length);
             }
             if (held) {
-                awaitGoingOn();
+                awaitRelease();
             }
-            staySilent(born);
-        } catch (IOException ended) {
+            blockIfDead(createdIn);
+        } catch (IOException e) {
             // One side closed the connection.
-        } catch (InterruptedException unexpected) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -170,7 +170,7 @@ final class HoldingRelay implements AutoCloseable {
             for (Socket socket : sockets) {
                 socket.close();
             }
-        } catch (IOException closed) {
+        } catch (IOException e) {
             // A failure to close does not affect the test.
         }
     }

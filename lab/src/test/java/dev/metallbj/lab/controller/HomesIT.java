@@ -38,13 +38,13 @@ class HomesIT {
     private static final String HOME = "metallb.io/home";
 
     /** The shortened home correction delay, plus time for a busy machine. */
-    private static final Duration HEARD = Duration.ofSeconds(30);
+    private static final Duration CORRECTION_TIMEOUT = Duration.ofSeconds(30);
 
     private static ControllerCluster cluster;
     private static int number;
 
     @TempDir
-    Path folder = Path.of("");
+    Path directory = Path.of("");
 
     private String shop = "";
 
@@ -68,7 +68,7 @@ class HomesIT {
     }
 
     @BeforeEach
-    void makeNamespace() {
+    void createNamespace() {
         shop = cluster.namespace("homes-" + ++number);
     }
 
@@ -81,10 +81,10 @@ class HomesIT {
     @Test
     void theHomeNodeIsSetAndRemovedWithTheIp() {
         List<String> names = create(6);
-        assertEquals(Map.of("a", 2, "b", 2, "c", 2), share(names));
+        assertEquals(Map.of("a", 2, "b", 2, "c", 2), countByHome(names));
         Service web = cluster.get(shop, names.getFirst());
         assertTrue(web.getMetadata().getAnnotations().containsKey("metallb.io/address-history"));
-        assertEquals(2, writers(web), "its user and the controller, once each");
+        assertEquals(2, writers(web), "one write by the user and one by the controller");
 
         cluster.becomeClusterIp(shop, names.getFirst());
         await("no home", () -> home(names.getFirst()).isEmpty());
@@ -115,24 +115,24 @@ class HomesIT {
     }
 
     @Test
-    void aUserWritesTheNode() {
+    void aUserCanSetTheHomeNode() {
         create(1);
         annotate("web-0", "silent");
         await("the revision is added", () -> home("web-0").matches("silent@[1-9][0-9]*"));
-        assertEquals(List.of(), complaints());
+        assertEquals(List.of(), unknownHomeEvents());
         String before = home("web-0");
         annotate("web-0", "nod-1");
-        await("an event", () -> !complaints().isEmpty());
-        assertTrue(complaints()
+        await("an event", () -> !unknownHomeEvents().isEmpty());
+        assertTrue(unknownHomeEvents()
                 .getFirst()
                 .contains("of the Service " + shop + "/web-0 has no effect: \"nod-1\" is not a node"));
-        await("the home before", () -> home("web-0").startsWith("silent@"));
+        await("the previous home node is restored", () -> home("web-0").startsWith("silent@"));
         assertTrue(revision(home("web-0")) > revision(before));
         String written = cluster.get(shop, "web-0").getMetadata().getResourceVersion();
         assertTrue(!Await.until(
                 Duration.ofSeconds(2),
                 () -> !written.equals(cluster.get(shop, "web-0").getMetadata().getResourceVersion())));
-        assertEquals(1, complaints().size());
+        assertEquals(1, unknownHomeEvents().size());
     }
 
     @Test
@@ -140,14 +140,14 @@ class HomesIT {
         List<String> names = create(9);
         cluster.create(shop, "inner", spec(one -> one.withType("ClusterIP").withAllocateLoadBalancerNodePorts(null)));
         for (String name : names) {
-            run(documented("annotate service NAME")
+            run(documentedCommand("annotate service NAME")
                     .replace("NAME", name + " -n " + shop)
                     .replace("NODE", "a"));
         }
-        await("all on one", () -> share(names).equals(Map.of("a", 9)));
-        assertTrue(run(documented("get services")).contains(home(names.getFirst())));
+        await("all Services have the same home node", () -> countByHome(names).equals(Map.of("a", 9)));
+        assertTrue(run(documentedCommand("get services")).contains(home(names.getFirst())));
 
-        String spread = documented("annotate services");
+        String spread = documentedCommand("annotate services");
         // The documentation gives this variant for older Kubernetes versions.
         run(
                 cluster.server().minorVersion() < 31
@@ -155,7 +155,7 @@ class HomesIT {
                                 "-A --field-selector spec.type=LoadBalancer",
                                 "-n " + shop + " " + String.join(" ", names))
                         : spread);
-        await("spread", () -> share(names).equals(Map.of("a", 3, "b", 3, "c", 3)));
+        await("the home nodes are balanced", () -> countByHome(names).equals(Map.of("a", 3, "b", 3, "c", 3)));
         assertEquals("", home("inner"));
     }
 
@@ -194,17 +194,17 @@ class HomesIT {
         // The home node died and left its status behind. A speaker that is gone left a report behind.
         announce("silent", "late");
         announce("cordoned", "late");
-        say("silent", List.of("late"));
-        say("cordoned", List.of(healthy, "late"));
-        say("b", moved);
+        reportAwayFromHome("silent", List.of("late"));
+        reportAwayFromHome("cordoned", List.of(healthy, "late"));
+        reportAwayFromHome("b", moved);
 
         cluster.runController();
         assertTrue(!Await.until(Duration.ofSeconds(5), () -> node(other, "").equals("b")), "not confirmed yet");
         assertEquals("", home(names.getFirst()));
         assertTrue(
-                Await.until(HEARD, () -> node(other, "").equals("b")),
-                () -> share(names).toString());
-        await("homes for all", () -> !share(names).containsKey(""));
+                Await.until(CORRECTION_TIMEOUT, () -> node(other, "").equals("b")),
+                () -> countByHome(names).toString());
+        await("homes for all", () -> !countByHome(names).containsKey(""));
         await("the dead node's status is ignored", () -> node("late", "").equals("cordoned"));
         assertFalse(
                 Await.until(Duration.ofSeconds(3), () -> !home(healthy).equals(before.get(healthy))),
@@ -231,7 +231,7 @@ class HomesIT {
     }
 
     /** Writes the ConfigurationState in which a speaker reports Services that it announces away from home. */
-    private void say(String node, List<String> services) {
+    private void reportAwayFromHome(String node, List<String> services) {
         String names = String.join(
                 ", ", services.stream().map(name -> shop + "/" + name).sorted().toList());
         cluster.server().manifests().applyText("""
@@ -260,7 +260,7 @@ class HomesIT {
             names.add("web-" + i);
             cluster.create(shop, "web-" + i);
         }
-        await("homes", () -> !share(names).containsKey(""));
+        await("homes", () -> !countByHome(names).containsKey(""));
         return names;
     }
 
@@ -280,7 +280,7 @@ class HomesIT {
     }
 
     /** Returns the kubectl command in docs/concepts/layer2.md that starts with the given arguments. */
-    private static String documented(String begin) throws IOException {
+    private static String documentedCommand(String begin) throws IOException {
         String page = Files.readString(ProjectFiles.get("docs/concepts/layer2.md"));
         int start = page.indexOf("`kubectl " + begin) + 1;
         assertTrue(start > 0, begin);
@@ -289,18 +289,18 @@ class HomesIT {
 
     /** Runs a shell command and returns its output. */
     private String run(String command) throws Exception {
-        Path output = folder.resolve("output.txt");
+        Path output = directory.resolve("output.txt");
         ProcessBuilder shell = new ProcessBuilder("bash", "-c", command)
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
-        Path programs = Binaries.find().kubectl().resolveSibling(".");
+        Path binDirectory = Binaries.find().kubectl().resolveSibling(".");
         shell.environment().put("KUBECONFIG", cluster.server().kubeconfig().toString());
-        shell.environment().merge("PATH", programs.toString(), (path, first) -> first + ":" + path);
+        shell.environment().merge("PATH", binDirectory.toString(), (path, first) -> first + ":" + path);
         Process process = shell.start();
         assertTrue(process.waitFor(60, TimeUnit.SECONDS), command);
-        String said = Files.readString(output);
-        assertEquals(0, process.exitValue(), command + "\n" + said);
-        return said;
+        String printed = Files.readString(output);
+        assertEquals(0, process.exitValue(), command + "\n" + printed);
+        return printed;
     }
 
     private String home(String name) {
@@ -318,13 +318,13 @@ class HomesIT {
         return Long.parseLong(home.substring(home.indexOf('@') + 1));
     }
 
-    private Map<String, Integer> share(List<String> names) {
-        Map<String, Integer> share = new TreeMap<>();
-        names.forEach(name -> share.merge(node(name, ""), 1, Integer::sum));
-        return share;
+    private Map<String, Integer> countByHome(List<String> names) {
+        Map<String, Integer> countByHome = new TreeMap<>();
+        names.forEach(name -> countByHome.merge(node(name, ""), 1, Integer::sum));
+        return countByHome;
     }
 
-    private List<String> complaints() {
+    private List<String> unknownHomeEvents() {
         return cluster.events(shop, "web-0").stream()
                 .filter(event -> event.contains("UnknownHome"))
                 .toList();

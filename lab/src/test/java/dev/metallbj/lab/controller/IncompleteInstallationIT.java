@@ -39,17 +39,16 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("api")
 class IncompleteInstallationIT {
     /** Covers startup, the five seconds before the first warning, and a busy machine. */
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final String ACCOUNT = "system:serviceaccount:metallb-system:metallb-controller";
-    private static final String NO_DEFINITION =
-            "the CustomResourceDefinition ipaddresspools.metallb.io is not installed";
+    private static final String NO_CRD = "the CustomResourceDefinition ipaddresspools.metallb.io is not installed";
     private static final String NO_ROLE =
             "RBAC: the service account metallb-system/metallb-controller is not allowed to list"
                     + " services at the cluster scope";
 
     @TempDir
-    Path folder = Path.of("");
+    Path directory = Path.of("");
 
     @Test
     void missingCrdsAndRolesAreLoggedAndAwaited() throws Exception {
@@ -57,9 +56,9 @@ class IncompleteInstallationIT {
             server.manifests().createNamespace(SYSTEM);
             int firstPort = freePort();
             int secondPort = freePort();
-            try (ControllerProcess undefined = run(server.kubeconfig(), "undefined.log", firstPort);
-                    ControllerProcess unbound = run(
-                            Files.copy(server.kubeconfig(ACCOUNT), folder.resolve("kubeconfig")),
+            try (ControllerProcess withoutCrds = run(server.kubeconfig(), "undefined.log", firstPort);
+                    ControllerProcess withoutRoles = run(
+                            Files.copy(server.kubeconfig(ACCOUNT), directory.resolve("kubeconfig")),
                             "unbound.log",
                             secondPort);
                     KubernetesClient client = Clients.connect(
@@ -69,34 +68,37 @@ class IncompleteInstallationIT {
                 ObjectCache<IPAddressPool> pools =
                         informers.add(Selection.in(SYSTEM, IPAddressPool.class), change -> {});
                 informers.start();
-                await(undefined, () -> undefined.log().contains(NO_DEFINITION));
-                await(unbound, () -> unbound.log().contains(NO_ROLE));
-                assertTrue(unbound.log().contains("kubectl auth can-i list services -A --as=" + ACCOUNT), unbound::log);
-                assertTrue(undefined.log().contains("crds/manifests"), undefined::log);
+                await(withoutCrds, () -> withoutCrds.log().contains(NO_CRD));
+                await(withoutRoles, () -> withoutRoles.log().contains(NO_ROLE));
+                assertTrue(
+                        withoutRoles.log().contains("kubectl auth can-i list services -A --as=" + ACCOUNT),
+                        withoutRoles::log);
+                assertTrue(withoutCrds.log().contains("crds/manifests"), withoutCrds::log);
                 // The warning is logged once a minute.
-                assertTrue(lines(undefined, "\"event\":\"waiting\"") <= 2, undefined::log);
+                assertTrue(lines(withoutCrds, "\"event\":\"waiting\"") <= 2, withoutCrds::log);
                 assertFalse(isReady(firstPort) || isReady(secondPort));
                 assertFalse(pools.synced());
-                wordsOfTheApiServer(client, server);
+                assertErrorMessages(client, server);
 
                 server.manifests().installCrds(ProjectFiles.get("crds/manifests"));
                 bind(server.client());
-                await(undefined, () -> isReady(firstPort));
-                await(unbound, () -> isReady(secondPort));
-                await(undefined, pools::synced);
+                await(withoutCrds, () -> isReady(firstPort));
+                await(withoutRoles, () -> isReady(secondPort));
+                await(withoutCrds, pools::synced);
             }
         }
     }
 
-    private static void wordsOfTheApiServer(KubernetesClient client, ApiServer server) {
+    private static void assertErrorMessages(KubernetesClient client, ApiServer server) {
         KubernetesClientException created = assertThrows(
                 KubernetesClientException.class,
                 () -> client.resource(new IPAddressPool()).inNamespace(SYSTEM).create());
         assertFalse(Causes.line(created).isEmpty());
-        try (KubernetesClient nobody = server.newClient(ACCOUNT)) {
+        try (KubernetesClient unauthorized = server.newClient(ACCOUNT)) {
             KubernetesClientException forbidden = assertThrows(
                     KubernetesClientException.class,
-                    () -> nobody.secrets()
+                    () -> unauthorized
+                            .secrets()
                             .inNamespace(SYSTEM)
                             .withName("metallb-webhook-cert")
                             .get());
@@ -126,25 +128,25 @@ class IncompleteInstallationIT {
 
     private static boolean isReady(int port) {
         try {
-            HttpURLConnection answer = (HttpURLConnection)
+            HttpURLConnection connection = (HttpURLConnection)
                     URI.create("http://127.0.0.1:" + port + "/readyz").toURL().openConnection();
-            return answer.getResponseCode() == HttpURLConnection.HTTP_OK;
-        } catch (IOException notYet) {
+            return connection.getResponseCode() == HttpURLConnection.HTTP_OK;
+        } catch (IOException e) {
             return false;
         }
     }
 
-    private static void await(ControllerProcess program, BooleanSupplier condition) {
-        if (!Await.until(LIMIT, condition)) {
-            fail(program.log());
+    private static void await(ControllerProcess controller, BooleanSupplier condition) {
+        if (!Await.until(TIMEOUT, condition)) {
+            fail(controller.log());
         }
-        assertTrue(program.process().isAlive(), program::log);
+        assertTrue(controller.process().isAlive(), controller::log);
     }
 
     private ControllerProcess run(Path kubeconfig, String log, int healthPort) throws IOException {
         return ControllerProcess.start(
                 kubeconfig,
-                folder.resolve(log),
+                directory.resolve(log),
                 "--namespace=" + SYSTEM,
                 "--port=0",
                 "--health-probe-port=" + healthPort,

@@ -30,7 +30,7 @@ class KeptAddressesIT {
     private static final String HISTORY = "metallb.io/address-history";
 
     /** The grace period for a missing pool, plus time for a busy machine. */
-    private static final Duration LATER = Duration.ofSeconds(25);
+    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(25);
 
     private static ControllerCluster cluster;
     private static int number;
@@ -50,7 +50,7 @@ class KeptAddressesIT {
 
     /** Creates two Services and deletes the first, so that any reassignment would be visible as a lower IP. */
     @BeforeEach
-    void serve() {
+    void createServices() {
         shop = cluster.namespace("kept-" + ++number);
         cluster.pool("home", "192.0.2.10-192.0.2.20", "2001:db8::a0/124");
         cluster.awaitMetric("metallb_allocator_addresses_total{pool=\"home\"}", 27);
@@ -109,7 +109,9 @@ class KeptAddressesIT {
 
         cluster.deletePool("home");
         cluster.pool("other", "192.0.2.0/24", "2001:db8::/64");
-        await("the new name", () -> cluster.poolOf(shop, "web").equals("other"));
+        await(
+                "the annotation names the new pool",
+                () -> cluster.poolOf(shop, "web").equals("other"));
         assertEquals(List.of("192.0.2.11", "2001:db8::a1"), cluster.ips(shop, "web"));
     }
 
@@ -119,7 +121,9 @@ class KeptAddressesIT {
         cluster.create(shop, "new", dual());
         cluster.awaitEvent(shop, "new", "AllocationFailed");
         assertEquals(List.of("192.0.2.11", "2001:db8::a1"), cluster.ips(shop, "web"));
-        assertTrue(Await.until(LATER, () -> cluster.ips(shop, "web").isEmpty()), "it has to let go in the end");
+        assertTrue(
+                Await.until(RELEASE_TIMEOUT, () -> cluster.ips(shop, "web").isEmpty()),
+                "the IPs are released after the grace period");
         assertEquals("192.0.2.11,2001:db8::a1", history("web"));
 
         // After the restart, neither the status nor the controller's memory has the previous IPs.

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 @Tag("api")
 class LeadershipIT {
 
-    private static final Duration TAKE_OVER = Duration.ofSeconds(2);
-    private static final Duration DUPLICATE = Duration.ofSeconds(1);
+    private static final Duration TAKEOVER_LIMIT = Duration.ofSeconds(2);
+    private static final Duration DUPLICATE_LIMIT = Duration.ofSeconds(1);
     private static final String IN_USE = "metallb_allocator_addresses_in_use{pool=\"green\"}";
 
     @AutoClose
@@ -63,8 +63,8 @@ class LeadershipIT {
         cluster.awaitIps(shop, "c", "192.0.2.10");
         Controller second = start("second", cluster.server().url());
         awaitReady(second);
-        await("counted", () -> metric(first, IN_USE).equals(Optional.of(3L)));
-        assertEquals(Optional.empty(), metric(second, IN_USE), "a standby counts nothing");
+        await("the metric counts the assigned IPs", () -> metric(first, IN_USE).equals(Optional.of(3L)));
+        assertEquals(Optional.empty(), metric(second, IN_USE), "a standby exposes no allocator metrics");
         Map<String, String> before = cluster.resourceVersions();
 
         long begin = System.nanoTime();
@@ -75,8 +75,8 @@ class LeadershipIT {
         cluster.create(shop, "d");
 
         cluster.awaitIps(shop, "d", "192.0.2.11");
-        assertTrue(took.compareTo(TAKE_OVER) < 0, "took over after " + took);
-        await("counted", () -> metric(second, IN_USE).equals(Optional.of(4L)));
+        assertTrue(took.compareTo(TAKEOVER_LIMIT) < 0, "took over after " + took);
+        await("the metric counts the assigned IPs", () -> metric(second, IN_USE).equals(Optional.of(4L)));
         Map<String, String> after = cluster.resourceVersions();
         after.remove(shop + "/d");
         assertEquals(before, after);
@@ -94,7 +94,9 @@ class LeadershipIT {
 
         Controller leading = cluster.leader().equals("first") ? first : second;
         Controller standby = leading == first ? second : first;
-        await("counted", () -> metric(leading, IN_USE).equals(Optional.of(1L)));
+        await(
+                "the metric counts the assigned IPs",
+                () -> metric(leading, IN_USE).equals(Optional.of(1L)));
         assertEquals(Optional.empty(), metric(standby, IN_USE));
         cluster.awaitEvent(shop, "web", "IPAllocated", "x1");
         assertEquals(0, cluster.lease().orElseThrow().getSpec().getLeaseTransitions());
@@ -118,16 +120,18 @@ class LeadershipIT {
             relay.hold();
             List<String> late = List.of("a", "b", "c", "d");
             late.forEach(name -> cluster.create(shop, name));
-            await("the old leader has decided", () -> metric(old, IN_USE).equals(Optional.of(5L)));
+            await(
+                    "the old leader has allocated the IPs",
+                    () -> metric(old, IN_USE).equals(Optional.of(5L)));
             assertEquals(List.of(), cluster.ips(shop, "a"));
             cluster.awaitLeader("next");
-            await("all are served", () -> history.assigned() == 5);
+            await("all Services have an IP", () -> history.assigned() == 5);
             await("the old leader has stepped down", () -> metric(old, IN_USE).isEmpty());
             Map<String, String> before = cluster.resourceVersions();
 
             relay.goOn();
             cluster.create(shop, "after");
-            await("it is served", () -> history.assigned() == 6);
+            await("the new Service has an IP", () -> history.assigned() == 6);
             Thread.sleep(1000); // Let the held requests arrive.
             Map<String, String> after = cluster.resourceVersions();
             after.remove(shop + "/after");
@@ -146,17 +150,17 @@ class LeadershipIT {
         Controller only = leader("only");
         cluster.create(shop, "web");
         cluster.awaitIps(shop, "web", "192.0.2.8");
-        await("counted", () -> metric(only, IN_USE).equals(Optional.of(1L)));
+        await("the metric counts the assigned IPs", () -> metric(only, IN_USE).equals(Optional.of(1L)));
         Map<String, String> before = cluster.resourceVersions();
 
         cluster.server().kill();
-        await("it has stepped down", () -> metric(only, IN_USE).isEmpty());
+        await("the leader has stepped down", () -> metric(only, IN_USE).isEmpty());
         assertFalse(only.leads());
         assertEquals(List.of(), only.health().stuck());
         assertEquals(List.of(), only.health().missing());
 
         cluster.server().start();
-        await("it leads again", () -> metric(only, IN_USE).equals(Optional.of(1L)));
+        await("the controller is the leader again", () -> metric(only, IN_USE).equals(Optional.of(1L)));
         cluster.create(shop, "after");
         cluster.awaitIps(shop, "after", "192.0.2.9");
         Map<String, String> after = cluster.resourceVersions();
@@ -170,7 +174,7 @@ class LeadershipIT {
         Controller only = leader("only");
         cluster.create(shop, "web");
         cluster.awaitIps(shop, "web", "192.0.2.8");
-        await("counted", () -> metric(only, IN_USE).equals(Optional.of(1L)));
+        await("the metric counts the assigned IPs", () -> metric(only, IN_USE).equals(Optional.of(1L)));
         Map<String, String> before = cluster.resourceVersions();
 
         cluster.client()
@@ -188,7 +192,7 @@ class LeadershipIT {
     void anEmptyOrExpiredLeaseIsAcquired() {
         lease("{}");
         leader("only").close();
-        assertEquals("", cluster.leader(), "given back");
+        assertEquals("", cluster.leader(), "the Lease is released");
         lease("{holderIdentity: ghost, leaseDurationSeconds: 1}");
         leader("only");
     }
@@ -204,12 +208,12 @@ class LeadershipIT {
             cluster.setIps(shop, "second", "192.0.2.8");
 
             await(
-                    "the second has another one",
+                    "the second Service loses the duplicate IP",
                     () -> !cluster.ips(shop, "second").equals(List.of("192.0.2.8")));
-            await("and keeps it", () -> cluster.ips(shop, "second").size() == 1);
+            await("the Service gets a new IP", () -> cluster.ips(shop, "second").size() == 1);
             cluster.awaitEvent(shop, "second", "ClearAssignment");
             assertEquals(List.of("192.0.2.8"), cluster.ips(shop, "first"));
-            assertTrue(history.longestDuplicate().compareTo(DUPLICATE) < 0, history.longestDuplicate() + "");
+            assertTrue(history.longestDuplicate().compareTo(DUPLICATE_LIMIT) < 0, history.longestDuplicate() + "");
         }
     }
 
@@ -224,17 +228,23 @@ class LeadershipIT {
             relay.hold();
             cluster.create(shop, "foreign");
             cluster.setIps(shop, "foreign", "192.0.2.8");
-            await("seen", () -> history.longestDuplicate().isPositive());
+            await(
+                    "the duplicate IP is observed",
+                    () -> history.longestDuplicate().isPositive());
             long begin = System.nanoTime();
             relay.goOn();
 
-            await("it has another one", () -> !cluster.ips(shop, "foreign").equals(List.of("192.0.2.8")));
+            await(
+                    "the Service loses the duplicate IP",
+                    () -> !cluster.ips(shop, "foreign").equals(List.of("192.0.2.8")));
             Duration took = Duration.ofNanos(System.nanoTime() - begin);
-            await("and keeps it", () -> cluster.ips(shop, "foreign").size() == 1);
+            await(
+                    "the Service gets a new IP",
+                    () -> cluster.ips(shop, "foreign").size() == 1);
             assertNotEquals(List.of("192.0.2.8"), cluster.ips(shop, "foreign"));
             assertEquals(List.of("192.0.2.8"), cluster.ips(shop, "first"));
             cluster.awaitEvent(shop, "foreign", "ClearAssignment");
-            assertTrue(took.compareTo(DUPLICATE) < 0, "after " + took);
+            assertTrue(took.compareTo(DUPLICATE_LIMIT) < 0, "after " + took);
         }
     }
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that the watches for the status page run only while it is in use, and for a short time afterwards. */
 @Tag("api")
 class LookedAtIT {
-    private static final Duration FORGOTTEN = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @Test
     void watchesStopSomeTimeAfterTheLastRequest() throws Exception {
@@ -34,37 +34,38 @@ class LookedAtIT {
                 HttpClient http = HttpClient.newHttpClient()) {
             cluster.shortenTimers(Duration.ofSeconds(15));
             cluster.pool("green", "192.0.2.0/24");
-            CustomResourceDefinition peers = removePeers(cluster);
+            CustomResourceDefinition peers = deletePeerCrd(cluster);
             Controller controller = cluster.startController("--status-page-port=" + port);
             cluster.create("default", "web");
             cluster.awaitIps("default", "web", "192.0.2.0");
             assertFalse(controller.isLookedAt());
 
-            JsonNode all = ask(http, port, "");
+            JsonNode all = getOverview(http, port, "");
             assertTrue(all.path("whole").asBoolean());
             assertEquals("default/web", all.at("/services/0/name").asText());
             assertTrue(controller.isLookedAt());
 
             cluster.create("default", "mail");
             cluster.awaitIps("default", "mail", "192.0.2.1");
-            assertTrue(Await.until(Duration.ofSeconds(1), () -> tellsOfMailAlone(http, port, all)));
+            assertTrue(Await.until(Duration.ofSeconds(1), () -> updateIncludesMail(http, port, all)));
 
             // Install a CRD that was missing at the first request, then recreate it to interrupt its watch.
             installPeer(cluster, peers, "first", http, port);
-            removePeers(cluster);
+            deletePeerCrd(cluster);
             installPeer(cluster, peers, "second", http, port);
 
-            assertTrue(Await.until(FORGOTTEN, () -> !controller.isLookedAt()));
+            assertTrue(Await.until(TIMEOUT, () -> !controller.isLookedAt()));
             assertTrue(
                     Await.until(Duration.ofSeconds(15), () -> threads().isEmpty()),
                     () -> "threads of the page: " + threads());
-            assertTrue(
-                    ask(http, port, all.path("revision").asText()).path("whole").asBoolean());
+            assertTrue(getOverview(http, port, all.path("revision").asText())
+                    .path("whole")
+                    .asBoolean());
         }
     }
 
     /** Deletes the BGPPeer CRD and returns a copy from which to recreate it. */
-    private static CustomResourceDefinition removePeers(ControllerCluster cluster) {
+    private static CustomResourceDefinition deletePeerCrd(ControllerCluster cluster) {
         var stored = cluster.client()
                 .apiextensions()
                 .v1()
@@ -87,8 +88,8 @@ class LookedAtIT {
          "spec": {"myASN": 64512, "peerASN": 64513, "peerAddress": "198.51.100.1"}}""".formatted(name));
         assertTrue(
                 Await.until(
-                        FORGOTTEN,
-                        () -> ask(http, port, "")
+                        TIMEOUT,
+                        () -> getOverview(http, port, "")
                                 .path("peers")
                                 .findValuesAsText("name")
                                 .equals(List.of(name))),
@@ -98,29 +99,29 @@ class LookedAtIT {
     private static boolean isServed(ControllerCluster cluster, String path) {
         try {
             return cluster.client().raw(path) != null;
-        } catch (KubernetesClientException notYet) {
+        } catch (KubernetesClientException e) {
             return false;
         }
     }
 
-    private static boolean tellsOfMailAlone(HttpClient http, int port, JsonNode all) {
-        JsonNode news = ask(http, port, all.path("revision").asText());
-        assertFalse(news.path("whole").asBoolean());
-        return news.path("services").findValuesAsText("name").contains("default/mail");
+    private static boolean updateIncludesMail(HttpClient http, int port, JsonNode all) {
+        JsonNode update = getOverview(http, port, all.path("revision").asText());
+        assertFalse(update.path("whole").asBoolean());
+        return update.path("services").findValuesAsText("name").contains("default/mail");
     }
 
-    private static JsonNode ask(HttpClient http, int port, String revision) {
+    private static JsonNode getOverview(HttpClient http, int port, String revision) {
         URI uri = URI.create("http://127.0.0.1:" + port + "/overview?after=" + revision);
         try {
-            HttpResponse<String> answer =
+            HttpResponse<String> response =
                     http.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
-            assertEquals(200, answer.statusCode(), answer::body);
-            return new ObjectMapper().readTree(answer.body());
-        } catch (IOException failed) {
-            throw new AssertionError(failed);
-        } catch (InterruptedException stopped) {
+            assertEquals(200, response.statusCode(), response::body);
+            return new ObjectMapper().readTree(response.body());
+        } catch (IOException e) {
+            throw new AssertionError(e);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new AssertionError(stopped);
+            throw new AssertionError(e);
         }
     }
 

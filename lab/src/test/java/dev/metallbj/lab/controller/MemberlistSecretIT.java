@@ -73,12 +73,12 @@ class MemberlistSecretIT {
     @Test
     void theSecretIsCreatedOnceAndOwnedByTheDeployment() {
         cluster.startController("--ml-secret-name=made", "--deployment=" + DEPLOYMENT);
-        Secret made = awaitSecret("made");
-        String text = key(made);
+        Secret created = awaitSecret("made");
+        String text = key(created);
         assertEquals(22, text.length(), text);
         assertEquals(16, Base64.getDecoder().decode(text).length);
         assertTrue(GroupKey.of(text.getBytes(UTF_8)).isPresent());
-        List<OwnerReference> owners = made.getMetadata().getOwnerReferences();
+        List<OwnerReference> owners = created.getMetadata().getOwnerReferences();
         assertEquals(1, owners.size());
         assertEquals(
                 "apps/v1 Deployment " + DEPLOYMENT,
@@ -89,17 +89,17 @@ class MemberlistSecretIT {
         cluster.stopController();
 
         cluster.runController("--ml-secret-name=made", "--deployment=" + DEPLOYMENT);
-        assertEquals(made, awaitSecret("made"), "the key of a running group stays");
+        assertEquals(created, awaitSecret("made"), "an existing gossip key is kept");
     }
 
     @Test
-    void twoControllersMakeOne() {
+    void twoControllersCreateOneSecret() {
         Controller first = cluster.startController("--ml-secret-name=raced", "--deployment=" + DEPLOYMENT);
         try {
             cluster.startController("--ml-secret-name=raced", "--deployment=" + DEPLOYMENT);
-            Secret made = awaitSecret("raced");
+            Secret created = awaitSecret("raced");
             await("both are ready", () -> first.health().missing().isEmpty());
-            assertEquals(made, awaitSecret("raced"));
+            assertEquals(created, awaitSecret("raced"));
         } finally {
             first.close();
         }
@@ -128,7 +128,7 @@ class MemberlistSecretIT {
     }
 
     @Test
-    void withoutANameNoneIsMade() {
+    void noSecretIsCreatedWithoutAName() {
         List<String> before = names();
         cluster.runController("--deployment=" + DEPLOYMENT);
         assertEquals(before, names());

@@ -31,7 +31,7 @@ class OldRoleIT {
     private static final String ACCOUNT = "system:serviceaccount:metallb-system:metallb-controller";
 
     /** Long enough for several retries of a failed watch, which are at most 8 s apart. */
-    private static final Duration SEVERAL_TRIES = Duration.ofSeconds(20);
+    private static final Duration RETRY_WINDOW = Duration.ofSeconds(20);
 
     /** The roles of commit 65ebaca, without those for webhooks and gossip. */
     private static final String ROLES = """
@@ -69,7 +69,7 @@ class OldRoleIT {
             """;
 
     @TempDir
-    Path folder = Path.of("");
+    Path directory = Path.of("");
 
     @Test
     void assignsIpsWithoutHomeNodes() throws Exception {
@@ -95,7 +95,7 @@ class OldRoleIT {
                     """, SYSTEM, Map.of());
             try (ControllerProcess controller = ControllerProcess.start(
                     server.kubeconfig(ACCOUNT),
-                    folder.resolve("controller.log"),
+                    directory.resolve("controller.log"),
                     "--namespace=" + SYSTEM,
                     "--port=0",
                     "--health-probe-port=0",
@@ -107,9 +107,9 @@ class OldRoleIT {
                                 Duration.ofSeconds(10),
                                 () -> !ServiceAddresses.of(web(server)).isEmpty()),
                         controller::log);
-                saysWhatItCannotShow(page);
+                assertStatusPageListsMissingPermissions(page);
                 assertEquals(null, web(server).getMetadata().getAnnotations().get("metallb.io/home"));
-                Thread.sleep(SEVERAL_TRIES);
+                Thread.sleep(RETRY_WINDOW);
                 for (String missing : List.of("nodes", "pods", "l2advertisements.metallb.io")) {
                     assertEquals(
                             1,
@@ -125,7 +125,7 @@ class OldRoleIT {
         }
     }
 
-    private static void saysWhatItCannotShow(int port) throws Exception {
+    private static void assertStatusPageListsMissingPermissions(int port) throws Exception {
         URI uri = URI.create("http://127.0.0.1:" + port + "/status");
         try (HttpClient http = HttpClient.newHttpClient()) {
             String text = http.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())

@@ -23,7 +23,7 @@ class OutageIT {
     private static final Duration OUTAGE = Duration.ofSeconds(4);
 
     /** Covers the maximum retry delay of 8 s and the time to list three resources. */
-    private static final Duration RESUMED = Duration.ofSeconds(12);
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(12);
 
     @AutoClose
     private static ControllerCluster cluster;
@@ -47,13 +47,13 @@ class OutageIT {
 
         Controller controller = cluster.startController();
         Thread.sleep(2000);
-        assertFalse(controller.health().missing().isEmpty(), "ready without having read anything");
+        assertFalse(controller.health().missing().isEmpty(), "must not be ready before the caches are synced");
         assertEquals(List.of(), controller.health().stuck());
 
         cluster.server().start();
         long back = System.nanoTime();
-        awaitServed("web");
-        report("absent at start", back);
+        awaitAssigned("web");
+        report("down at startup", back);
         assertEquals(List.of(), controller.health().missing());
     }
 
@@ -61,7 +61,7 @@ class OutageIT {
     void pendingWritesCompleteAfterAnOutage() throws InterruptedException {
         cluster.runController();
         cluster.create("shop", "before");
-        awaitServed("before");
+        awaitAssigned("before");
         List<String> kept = cluster.ips("shop", "before");
         List<String> late = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
@@ -73,10 +73,10 @@ class OutageIT {
 
         cluster.server().start();
         long back = System.nanoTime();
-        late.forEach(this::awaitServed);
+        late.forEach(this::awaitAssigned);
         cluster.create("shop", "after");
-        awaitServed("after");
-        report("away for " + OUTAGE.toSeconds() + " s", back);
+        awaitAssigned("after");
+        report("down for " + OUTAGE.toSeconds() + " s", back);
 
         assertEquals(kept, cluster.ips("shop", "before"));
         long different =
@@ -85,12 +85,14 @@ class OutageIT {
         late.forEach(name -> cluster.awaitEvent("shop", name, "IPAllocated"));
     }
 
-    private void awaitServed(String name) {
-        long end = System.nanoTime() + RESUMED.toNanos();
+    private void awaitAssigned(String name) {
+        long end = System.nanoTime() + RECOVERY_TIMEOUT.toNanos();
         while (cluster.ips("shop", name).isEmpty() && System.nanoTime() < end) {
-            await("the API server answers", () -> cluster.server().isReady());
+            await("the API server is ready", () -> cluster.server().isReady());
         }
-        assertTrue(cluster.ips("shop", name).size() == 1, name + " is not served " + RESUMED.toSeconds() + " s after");
+        assertTrue(
+                cluster.ips("shop", name).size() == 1,
+                name + " has no IP after " + RECOVERY_TIMEOUT.toSeconds() + " s");
     }
 
     private static void report(String what, long since) {

@@ -44,7 +44,7 @@ class PastedManifestsIT {
     }
 
     @BeforeEach
-    void nameShop() {
+    void createNamespace() {
         shop = cluster.namespace("pasted-" + ++number);
     }
 
@@ -135,14 +135,16 @@ class PastedManifestsIT {
         cluster.awaitEvent(shop, "early", "Warning AllocationFailed", "there is no IPAddressPool", named);
         cluster.create(shop, "late");
         cluster.awaitEvent(shop, "late", "Warning AllocationFailed", named);
-        await("the condition names it", () -> condition("late").contains(named));
+        await("the condition mentions the ConfigMap", () -> condition("late").contains(named));
         assertEquals(
                 1,
                 cluster.events(shop, "early").size(),
                 () -> cluster.events(shop, "early").toString());
 
         cluster.client().configMaps().inNamespace(SYSTEM).withName("config").delete();
-        await("it is gone", () -> !condition("late").contains(named));
+        await(
+                "the condition no longer mentions the ConfigMap",
+                () -> !condition("late").contains(named));
         cluster.pool("home", "192.0.2.128/28");
         cluster.awaitIps(shop, "early", "192.0.2.128");
     }

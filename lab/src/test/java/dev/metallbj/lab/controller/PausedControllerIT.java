@@ -24,35 +24,35 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("api")
 class PausedControllerIT {
 
-    private static final Duration DUPLICATE = Duration.ofSeconds(1);
+    private static final Duration DUPLICATE_LIMIT = Duration.ofSeconds(1);
     private static final int PAUSES = 2;
 
     @TempDir
-    Path folder = Path.of("");
+    Path directory = Path.of("");
 
     @Test
     void aPausedLeaderMovesNoIpWhenItResumes() throws Exception {
         try (ControllerCluster cluster = ControllerCluster.start()) {
             cluster.namespace("shop");
             cluster.pool("green", "192.0.2.0/24");
-            Path kubeconfig = Files.copy(cluster.server().kubeconfig(), folder.resolve("kubeconfig"));
+            Path kubeconfig = Files.copy(cluster.server().kubeconfig(), directory.resolve("kubeconfig"));
             try (ControllerProcess a = start(kubeconfig, "a");
                     ControllerProcess b = start(kubeconfig, "b");
                     AddressHistory history = new AddressHistory(cluster.client(), "shop")) {
                 a.awaitStart();
                 b.awaitStart();
-                AtomicBoolean enough = new AtomicBoolean();
+                AtomicBoolean stop = new AtomicBoolean();
                 AtomicInteger created = new AtomicInteger();
-                Thread creating = create(cluster, created, enough);
+                Thread creating = create(cluster, created, stop);
 
                 for (int i = 0; i < PAUSES; i++) {
                     pauseTheLeader(cluster, Map.of("a", a, "b", b));
                 }
-                enough.set(true);
+                stop.set(true);
                 creating.join();
 
-                await("all are served", () -> history.assigned() == created.get());
-                assertTrue(history.longestDuplicate().compareTo(DUPLICATE) < 0, history.longestDuplicate() + "");
+                await("all Services have an IP", () -> history.assigned() == created.get());
+                assertTrue(history.longestDuplicate().compareTo(DUPLICATE_LIMIT) < 0, history.longestDuplicate() + "");
                 List<String> moved = new ArrayList<>();
                 for (int i = 0; i < created.get(); i++) {
                     if (history.of("s" + i).size() != 1) {
@@ -72,21 +72,21 @@ class PausedControllerIT {
         String leader = cluster.leader();
         ControllerProcess process = requireNonNull(processes.get(leader), leader);
         process.pause();
-        await("another one leads", () -> !cluster.leader().equals(leader));
+        await("the other controller is the leader", () -> !cluster.leader().equals(leader));
         Thread.sleep(500);
         process.resume();
         Thread.sleep(500);
     }
 
     /** Starts a thread that creates ten Services per second. */
-    private static Thread create(ControllerCluster cluster, AtomicInteger created, AtomicBoolean enough) {
+    private static Thread create(ControllerCluster cluster, AtomicInteger created, AtomicBoolean stop) {
         return Thread.ofPlatform().start(() -> {
-            while (!enough.get()) {
+            while (!stop.get()) {
                 cluster.create("shop", "s" + created.get());
                 created.incrementAndGet();
                 try {
                     Thread.sleep(100);
-                } catch (InterruptedException unexpected) {
+                } catch (InterruptedException e) {
                     return;
                 }
             }
@@ -101,6 +101,6 @@ class PausedControllerIT {
                 "--webhook-mode=disabled",
                 "--pod-name=" + pod));
         flags.addAll(List.of(SHORT_LEASE));
-        return ControllerProcess.start(kubeconfig, folder.resolve(pod), flags.toArray(String[]::new));
+        return ControllerProcess.start(kubeconfig, directory.resolve(pod), flags.toArray(String[]::new));
     }
 }

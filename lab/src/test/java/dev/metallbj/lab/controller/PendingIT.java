@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 @Tag("api")
 class PendingIT {
 
-    private static final String OURS = "metallb.io/Assigned";
-    private static final String OTHERS = "example.com/Checked";
+    private static final String ASSIGNED = "metallb.io/Assigned";
+    private static final String FOREIGN_CONDITION = "example.com/Checked";
 
     @AutoClose
     private static ControllerCluster cluster;
@@ -58,8 +58,8 @@ class PendingIT {
     void everyReasonIsInTheConditionAndInOneEvent() {
         cluster.pool("green", "192.0.2.8/30");
         cluster.pool("six", "2001:db8::/120");
-        allocation("closed", "198.51.100.0/30", "autoAssign: false");
-        allocation("team", "198.51.100.16/30", "serviceAllocation: {priority: 1, namespaces: [team-a]}");
+        createPool("closed", "198.51.100.0/30", "autoAssign: false");
+        createPool("team", "198.51.100.16/30", "serviceAllocation: {priority: 1, namespaces: [team-a]}");
         for (int i = 0; i < 4; i++) {
             cluster.create(shop, "has-" + i, annotated("allow-shared-ip", "key-" + i));
         }
@@ -185,15 +185,15 @@ class PendingIT {
 
         expected.keySet().forEach(name -> cluster.awaitEvent(shop, name, "AllocationFailed"));
         expected.forEach((name, wanted) -> {
-            Condition condition = condition(name, OURS).orElseThrow();
+            Condition condition = condition(name, ASSIGNED).orElseThrow();
             assertEquals("False", condition.getStatus(), name);
             assertEquals(wanted.get(0), condition.getReason(), name + ": " + condition.getMessage());
             assertTrue(condition.getMessage().startsWith(wanted.get(1)), name + ": " + condition.getMessage());
             assertTrue(condition.getMessage().length() <= 1000, name);
             List<String> events = cluster.events(shop, name);
             assertEquals(1, events.size(), events.toString());
-            String told = "Warning AllocationFailed: Failed to allocate IP for \"" + shop + "/" + name + "\": ";
-            assertTrue(events.getFirst().startsWith(told + wanted.get(1)), events.getFirst());
+            String reported = "Warning AllocationFailed: Failed to allocate IP for \"" + shop + "/" + name + "\": ";
+            assertTrue(events.getFirst().startsWith(reported + wanted.get(1)), events.getFirst());
             assertTrue(events.getFirst().endsWith(" x1"), events.getFirst());
         });
         cluster.awaitMetric("metallb_controller_services_pending{reason=\"addressInUse\"}", 4);
@@ -201,12 +201,12 @@ class PendingIT {
         cluster.awaitMetric("metallb_controller_services_pending{reason=\"unknownPool\"}", 2);
         cluster.awaitMetric("metallb_controller_services_pending{reason=\"notAllowed\"}", 2);
 
-        aRestartIsSilent(expected.keySet());
+        assertRestartWritesNothing(expected.keySet());
     }
 
-    private void aRestartIsSilent(Iterable<String> names) {
-        Map<String, List<String>> told = new HashMap<>();
-        names.forEach(name -> told.put(name, cluster.events(shop, name)));
+    private void assertRestartWritesNothing(Iterable<String> names) {
+        Map<String, List<String>> reported = new HashMap<>();
+        names.forEach(name -> reported.put(name, cluster.events(shop, name)));
         var before = cluster.resourceVersions();
         cluster.stopController();
 
@@ -219,7 +219,7 @@ class PendingIT {
         var after = cluster.resourceVersions();
         after.remove(shop + "/latecomer");
         assertEquals(before, after);
-        told.forEach((name, events) -> assertEquals(events, cluster.events(shop, name)));
+        reported.forEach((name, events) -> assertEquals(events, cluster.events(shop, name)));
     }
 
     @Test
@@ -227,27 +227,27 @@ class PendingIT {
         cluster.create(shop, "web");
         awaitCondition("web", "False", "NoPools");
         cluster.awaitEvent(shop, "web", "Warning AllocationFailed", "there is no IPAddressPool");
-        addConditionOfAnother("web");
-        String since = condition("web", OURS).orElseThrow().getLastTransitionTime();
+        addForeignCondition("web");
+        String since = condition("web", ASSIGNED).orElseThrow().getLastTransitionTime();
         Thread.sleep(1100); // Timestamps have a resolution of one second.
 
-        allocation("closed", "198.51.100.0/30", "autoAssign: false");
+        createPool("closed", "198.51.100.0/30", "autoAssign: false");
         awaitCondition("web", "False", "NotAllowed");
-        assertEquals(since, condition("web", OURS).orElseThrow().getLastTransitionTime(), "the status is the same");
+        assertEquals(since, condition("web", ASSIGNED).orElseThrow().getLastTransitionTime(), "the status is the same");
 
         cluster.pool("green", "192.0.2.8/30");
         awaitCondition("web", "True", "Assigned");
-        Condition assigned = condition("web", OURS).orElseThrow();
+        Condition assigned = condition("web", ASSIGNED).orElseThrow();
         assertEquals("Assigned IP [\"192.0.2.8\"] from the pool \"green\"", assigned.getMessage());
         assertTrue(assigned.getLastTransitionTime().compareTo(since) > 0, assigned.toString());
-        assertEquals(List.of("192.0.2.8"), cluster.ips(shop, "web"), "one write for all of it");
+        assertEquals(List.of("192.0.2.8"), cluster.ips(shop, "web"), "the IP is written together with the condition");
         assertEquals("green", cluster.poolOf(shop, "web"));
         assertTrue(cluster.hasUsualIpMode(shop, "web"));
-        assertTrue(condition("web", OTHERS).isPresent());
+        assertTrue(condition("web", FOREIGN_CONDITION).isPresent());
 
         cluster.becomeClusterIp(shop, "web");
-        await("our condition is gone", () -> condition("web", OURS).isEmpty());
-        assertTrue(condition("web", OTHERS).isPresent());
+        await("our condition is gone", () -> condition("web", ASSIGNED).isEmpty());
+        assertTrue(condition("web", FOREIGN_CONDITION).isPresent());
         assertEquals("", cluster.poolOf(shop, "web"));
     }
 
@@ -258,7 +258,7 @@ class PendingIT {
 
         cluster.becomeClusterIp(shop, "web");
 
-        await("our condition is gone", () -> condition("web", OURS).isEmpty());
+        await("our condition is gone", () -> condition("web", ASSIGNED).isEmpty());
     }
 
     @Test
@@ -274,7 +274,7 @@ class PendingIT {
                         + "Add addresses of that family to a pool."
                         + " Both IPs must come from one pool; to move the Service to another pool, name it in the"
                         + " annotation metallb.io/address-pool.",
-                condition("web", OURS).orElseThrow().getMessage());
+                condition("web", ASSIGNED).orElseThrow().getMessage());
         cluster.awaitMetric("metallb_controller_services_pending{reason=\"secondFamilyMissing\"}", 1);
 
         cluster.pool("green", "192.0.2.8/30", "2001:db8::/120");
@@ -308,9 +308,9 @@ class PendingIT {
             String name,
             UnaryOperator<ServiceBuilder> change,
             String reason,
-            String words) {
+            String message) {
         cluster.create(shop, name, change);
-        expected.put(name, List.of(reason, words));
+        expected.put(name, List.of(reason, message));
     }
 
     private static UnaryOperator<ServiceBuilder> both(
@@ -331,7 +331,7 @@ class PendingIT {
         return spec.withPorts(ports).endSpec();
     }
 
-    private void allocation(String name, String address, String more) {
+    private void createPool(String name, String address, String more) {
         cluster.server().manifests().applyText("""
                         apiVersion: metallb.io/v1beta1
                         kind: IPAddressPool
@@ -340,7 +340,7 @@ class PendingIT {
                         """.formatted(name, address, more), ControllerCluster.SYSTEM, Map.of());
     }
 
-    private void addConditionOfAnother(String name) {
+    private void addForeignCondition(String name) {
         cluster.client()
                 .services()
                 .inNamespace(shop)
@@ -359,8 +359,8 @@ class PendingIT {
 
     private void awaitCondition(String name, String status, String reason) {
         await(
-                name + " says " + status + " " + reason,
-                () -> condition(name, OURS)
+                name + " has the condition " + status + " " + reason,
+                () -> condition(name, ASSIGNED)
                         .map(condition -> condition.getStatus().equals(status)
                                 && condition.getReason().equals(reason))
                         .orElse(false));

@@ -51,7 +51,7 @@ class PoolReportsIT {
     }
 
     @BeforeEach
-    void makeNamespace() {
+    void createNamespace() {
         shop = cluster.namespace("counted-" + ++number);
     }
 
@@ -118,7 +118,7 @@ class PoolReportsIT {
         awaitRow("green", "0,256,0,256,0,0]");
         Set<String> versions = ConcurrentHashMap.newKeySet();
         long begin = System.nanoTime();
-        try (Watch _ = pool("green").watch(new Versions<>(versions))) {
+        try (Watch _ = pool("green").watch(new VersionRecorder<>(versions))) {
             for (int i = 0; i < 100; i++) {
                 cluster.create(shop, "s" + i);
             }
@@ -132,7 +132,8 @@ class PoolReportsIT {
             String before = version(pool("green")) + " " + version(state());
             long updates = cluster.metric(UPDATES).orElseThrow();
             Thread.sleep(QUIET_MS);
-            assertEquals(updates, cluster.metric(UPDATES).orElseThrow(), "a status made a pass over the configuration");
+            assertEquals(
+                    updates, cluster.metric(UPDATES).orElseThrow(), "a status write must not reload the configuration");
             cluster.stopController();
             cluster.runController();
             Thread.sleep(QUIET_MS);
@@ -147,7 +148,7 @@ class PoolReportsIT {
         cluster.pool("blue", "192.0.2.0 - 192.0.2.11");
         String wrong = "IPAddressPool metallb-system/green: spec.addresses[0] \\\"192.0.2.8/30\\\"";
         await(
-                "names object, field and value, and what it is in conflict with: " + row(),
+                "the summary names the object, field, value and conflicting pool: " + row(),
                 () -> row().startsWith("[\"controller\",\"Invalid\"")
                         && row().contains(wrong)
                         && row().contains("\\\"192.0.2.0 - 192.0.2.11\\\"")
@@ -174,14 +175,14 @@ class PoolReportsIT {
         String first = state().get().getMetadata().getUid();
         state().delete();
         await(
-                "made anew",
+                "the ConfigurationState is recreated",
                 () -> state().get() != null
                         && !state().get().getMetadata().getUid().equals(first));
         awaitValid();
     }
 
     @Test
-    void aSummaryHasABound() {
+    void theErrorSummaryIsTruncated() {
         cluster.pool("green", "x".repeat(100_000), "y".repeat(100_000));
         await("invalid", () -> row().contains("\"Invalid\""));
         String summary = status().errorSummary();
@@ -243,7 +244,7 @@ class PoolReportsIT {
         resource.subresource("status").patch(PatchContext.of(PatchType.JSON_MERGE), "{\"status\": " + status + "}");
     }
 
-    private record Versions<T extends HasMetadata>(Set<String> seen) implements Watcher<T> {
+    private record VersionRecorder<T extends HasMetadata>(Set<String> seen) implements Watcher<T> {
         @Override
         public void eventReceived(Action action, T object) {
             seen.add(object.getMetadata().getResourceVersion());

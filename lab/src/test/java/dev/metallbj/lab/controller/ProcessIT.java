@@ -24,14 +24,14 @@ class ProcessIT {
     };
 
     @TempDir
-    Path folder = Path.of("");
+    Path directory = Path.of("");
 
     @Test
     void exitsWithZeroWithinTwoSecondsOfSigterm() throws Exception {
         // Start the controller without an API server first, because it logs that only after five seconds.
-        try (ControllerProcess waiting = run("waiting", kubeconfigOfNobody(), FLAGS);
+        try (ControllerProcess waiting = run("waiting", unreachableKubeconfig(), FLAGS);
                 ControllerCluster cluster = ControllerCluster.start()) {
-            Path kubeconfig = Files.copy(cluster.server().kubeconfig(), folder.resolve("kubeconfig"));
+            Path kubeconfig = Files.copy(cluster.server().kubeconfig(), directory.resolve("kubeconfig"));
             cluster.namespace("shop");
             cluster.pool("green", "192.0.2.0/24");
             cluster.create("shop", "web");
@@ -39,30 +39,30 @@ class ProcessIT {
             ControllerProcess working = run("working", kubeconfig, FLAGS);
             working.awaitStart();
             cluster.awaitIps("shop", "web", "192.0.2.0");
-            endsInTime(working);
+            assertExitsInTime(working);
             assertTrue(working.log().contains("\"event\":\"started\""), working::log);
             assertTrue(working.log().contains("\"event\":\"ipAllocated\",\"service\":\"shop/web\""), working::log);
             assertTrue(working.log().contains("\"event\":\"leaderAcquired\""), working::log);
-            assertEquals("", cluster.leader(), "given back");
+            assertEquals("", cluster.leader(), "the Lease is released");
 
             // On a busy machine, startup can take that long again.
             Await.until(Duration.ofSeconds(30), () -> waiting.log().contains("\"event\":\"waiting\""));
             assertTrue(waiting.log().contains("Connect"), waiting::log);
-            endsInTime(waiting);
+            assertExitsInTime(waiting);
         }
     }
 
     @Test
     void anUnknownFlagPrintsOneLineAndExitsWithTwo() throws Exception {
-        ControllerProcess wrong = run("wrong", folder.resolve("none"), "--no-such-flag");
+        ControllerProcess wrong = run("wrong", directory.resolve("none"), "--no-such-flag");
 
         assertTrue(wrong.process().waitFor(10, TimeUnit.SECONDS));
         assertEquals(2, wrong.process().exitValue());
         assertEquals(1, wrong.log().lines().count(), wrong::log);
     }
 
-    private Path kubeconfigOfNobody() throws IOException {
-        return Files.writeString(folder.resolve("nobody"), """
+    private Path unreachableKubeconfig() throws IOException {
+        return Files.writeString(directory.resolve("nobody"), """
                 apiVersion: v1
                 kind: Config
                 clusters: [{name: absent, cluster: {server: "https://127.0.0.1:%d"}}]
@@ -72,11 +72,11 @@ class ProcessIT {
                 """.formatted(ControllerCluster.freePort()));
     }
 
-    private void endsInTime(ControllerProcess controller) throws InterruptedException {
+    private void assertExitsInTime(ControllerProcess controller) throws InterruptedException {
         Process process = controller.process();
         long begin = System.nanoTime();
         process.destroy(); // SIGTERM
-        assertTrue(process.waitFor(10, TimeUnit.SECONDS), "does not end");
+        assertTrue(process.waitFor(10, TimeUnit.SECONDS), "the process did not exit");
         long took = (System.nanoTime() - begin) / 1_000_000;
         System.out.printf("SIGTERM to exit: %d ms%n", took);
         assertEquals(0, process.exitValue(), controller::log);
@@ -84,6 +84,6 @@ class ProcessIT {
     }
 
     private ControllerProcess run(String log, Path kubeconfig, String... flags) throws IOException {
-        return ControllerProcess.start(kubeconfig, folder.resolve(log), flags);
+        return ControllerProcess.start(kubeconfig, directory.resolve(log), flags);
     }
 }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that a conflicting controller is reported with a suggested fix, and causes no endless rewrites. */
 @Tag("api")
 class RivalsIT {
-    private static final String OURS = "metallb-controller";
+    private static final String OWN_DEPLOYMENT = "metallb-controller";
 
     private static final String METALLB =
             "{name: controller, image: \"quay.io/metallb/controller:v0.15.2\", args: [--port=7472]}";
@@ -54,18 +54,18 @@ class RivalsIT {
 
     @Test
     void aLeftoverMetalLbDeploymentIsReported() {
-        deployment(OURS, "example.com/ours:0.1.0", "");
+        deployment(OWN_DEPLOYMENT, "example.com/ours:0.1.0", "");
         deployment("controller", "quay.io/metallb/controller:v0.15.2", "");
         deployment("classy", "quay.io/metallb/controller:v0.15.2", "--lb-class=other");
-        cluster.runController("--deployment=" + OURS);
+        cluster.runController("--deployment=" + OWN_DEPLOYMENT);
         cluster.awaitEvent(
                 SYSTEM,
                 "controller",
                 "Warning AnotherController",
                 "MetalLB v0.15.2",
                 "kubectl -n metallb-system scale deployment/controller --replicas=0");
-        assertEquals(List.of(), cluster.events(SYSTEM, OURS), "is not its own rival");
-        assertEquals(List.of(), cluster.events(SYSTEM, "classy"), "has another class");
+        assertEquals(List.of(), cluster.events(SYSTEM, OWN_DEPLOYMENT), "the controller does not conflict with itself");
+        assertEquals(List.of(), cluster.events(SYSTEM, "classy"), "a controller with another class does not conflict");
     }
 
     /** Meanwhile, readiness, the webhook and the inline objects must work, because {@code helm --wait} needs them. */
@@ -91,13 +91,16 @@ class RivalsIT {
                         """, SYSTEM, Map.of());
 
         Controller controller = cluster.startController(
-                "--deployment=" + OURS, "--objects-configmap=wanted", "--webhook-mode=enabled", "--webhook-port=0");
+                "--deployment=" + OWN_DEPLOYMENT,
+                "--objects-configmap=wanted",
+                "--webhook-mode=enabled",
+                "--webhook-port=0");
         Registration registration = new Registration(cluster);
         registration.create(controller.webhookPort());
         await("ready", () -> controller.health().missing().isEmpty());
-        KubernetesClientException refused =
+        KubernetesClientException rejected =
                 assertThrows(KubernetesClientException.class, () -> cluster.pool("bad", "192.0.2.9-192.0.2.1"));
-        assertTrue(String.valueOf(refused.getMessage()).contains("192.0.2.9-192.0.2.1"), refused::getMessage);
+        assertTrue(String.valueOf(rejected.getMessage()).contains("192.0.2.9-192.0.2.1"), rejected::getMessage);
         registration.remove();
         String version = cluster.create(shop, "web").getMetadata().getResourceVersion();
         cluster.awaitEvent(
@@ -108,7 +111,7 @@ class RivalsIT {
                 "is running in Pod left-5d7f9-x2x4z",
                 "assigns no IPs",
                 "kubectl -n metallb-system delete deployment/left");
-        assertEquals("test", cluster.leader(), "of several replicas one waits");
+        assertEquals("test", cluster.leader(), "the waiting replica holds the Lease");
 
         // Delete the Pod with a grace period, during which its container still runs.
         cluster.client()
@@ -125,7 +128,7 @@ class RivalsIT {
         long ended = System.nanoTime();
         await("an address", () -> !cluster.ips(shop, "web").isEmpty());
         Duration took = Duration.ofNanos(System.nanoTime() - ended);
-        System.out.println("an address " + took.toMillis() + " ms after the other controller had ended");
+        System.out.println("IP assigned " + took.toMillis() + " ms after the other controller terminated");
         assertTrue(took.compareTo(Duration.ofSeconds(4)) < 0, took::toString);
     }
 
@@ -162,20 +165,22 @@ class RivalsIT {
 
     @Test
     void aConflictingPodThatStartsLaterSuspendsAssignment() {
-        try (Gate gate = new Gate(cluster.server(), Optional.empty())) {
-            gate.awaitTold("begun");
+        try (Gate check = new Gate(cluster.server(), Optional.empty())) {
+            check.awaitTold("begun");
             pod("later", "1", "{app: metallb, component: controller}", METALLB);
             state("later", "waiting");
-            assertFalse(Await.until(Duration.ofSeconds(1), () -> gate.told().size() > 1), "its image may never come");
+            assertFalse(
+                    Await.until(Duration.ofSeconds(1), () -> check.told().size() > 1),
+                    "a Pod that has not started does not conflict");
             state("later", "running");
-            gate.awaitTold("begun", "ended");
+            check.awaitTold("begun", "ended");
             cluster.client()
                     .pods()
                     .inNamespace(SYSTEM)
                     .withName("later")
                     .withGracePeriod(0)
                     .delete();
-            gate.awaitTold("begun", "ended", "begun");
+            check.awaitTold("begun", "ended", "begun");
         }
         assertTrue(
                 cluster.events(SYSTEM, "later").toString().contains("kubectl -n metallb-system delete pod/later"),
@@ -202,8 +207,8 @@ class RivalsIT {
                         roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: old}
                         subjects: [{kind: User, name: old, apiGroup: rbac.authorization.k8s.io}]
                         """, SYSTEM, Map.of());
-        try (Gate gate = new Gate(cluster.server(), Optional.of("old"))) {
-            gate.awaitTold("begun");
+        try (Gate check = new Gate(cluster.server(), Optional.of("old"))) {
+            check.awaitTold("begun");
             cluster.awaitEvent(
                     SYSTEM,
                     "seen",
@@ -244,9 +249,12 @@ class RivalsIT {
             Thread.sleep(1_000);
             String version = cluster.get(shop, "web").getMetadata().getResourceVersion();
             Thread.sleep(2_000);
-            assertEquals(version, cluster.get(shop, "web").getMetadata().getResourceVersion(), "left alone");
+            assertEquals(
+                    version,
+                    cluster.get(shop, "web").getMetadata().getResourceVersion(),
+                    "the Service is no longer rewritten");
             cluster.create(shop, "later");
-            await("others are served", () -> !cluster.ips(shop, "later").isEmpty());
+            await("another Service has an IP", () -> !cluster.ips(shop, "later").isEmpty());
             assertTrue(
                     cluster.events(shop, "web").stream()
                                     .filter(event -> event.contains("AnotherController"))

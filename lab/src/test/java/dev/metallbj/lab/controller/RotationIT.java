@@ -48,7 +48,7 @@ class RotationIT {
      * Renews the CA every 8 s and the serving certificate every 4 s. Each CA renewal rewrites the BGPPeer CRD, which
      * takes seconds on a busy machine.
      */
-    private static final Lifetimes SHORT = new Lifetimes(
+    private static final Lifetimes SHORT_LIFETIMES = new Lifetimes(
             Duration.ofSeconds(20),
             Duration.ofSeconds(12),
             Duration.ofSeconds(12),
@@ -56,8 +56,8 @@ class RotationIT {
             Duration.ofSeconds(1),
             Duration.ofHours(12));
 
-    private static final Duration LENGTH = Duration.ofSeconds(18);
-    private static final Duration PACE = Duration.ofMillis(50);
+    private static final Duration TEST_DURATION = Duration.ofSeconds(18);
+    private static final Duration CALL_INTERVAL = Duration.ofMillis(50);
 
     /** The minimum permissions that the webhooks need. The replicas have no others. */
     private static final String ROLES = """
@@ -111,37 +111,38 @@ class RotationIT {
             assertThrows(
                     KubernetesClientException.class,
                     () -> one.client.secrets().inNamespace(SYSTEM).list(),
-                    "the roles limit nobody");
+                    "the roles must be enforced");
 
             List<String> failures = new ArrayList<>();
-            Set<X509Certificate> servings = new HashSet<>();
-            Set<String> authorities = new HashSet<>();
+            Set<X509Certificate> servingCertificates = new HashSet<>();
+            Set<String> caCertificates = new HashSet<>();
             int calls = 0;
-            long end = System.nanoTime() + LENGTH.toNanos();
+            long end = System.nanoTime() + TEST_DURATION.toNanos();
             while (System.nanoTime() < end) {
-                Answer answer = requests.tryToCreate(
+                Answer response = requests.tryToCreate(
                         SYSTEM, "IPAddressPool", "metadata: {name: tried}\nspec: {addresses: [192.0.2.0/24]}\n");
-                if (!answer.accepted()) {
-                    failures.add(answer.toString());
+                if (!response.accepted()) {
+                    failures.add(response.toString());
                 }
                 tryToConvert(cluster.client()).ifPresent(failures::add);
                 long read = System.nanoTime();
                 String bundle = registration.bundle();
                 for (Replica replica : List.of(one, two)) {
-                    handshake(replica, bundle, read).ifPresent(servings::add);
+                    handshake(replica, bundle, read).ifPresent(servingCertificates::add);
                 }
-                authorities.add(registration.secret().getOrDefault("ca.crt", ""));
+                caCertificates.add(registration.secret().getOrDefault("ca.crt", ""));
                 calls++;
-                Thread.sleep(PACE);
+                Thread.sleep(CALL_INTERVAL);
             }
             System.out.printf(
-                    "%d calls, %d serving certificates, %d authorities, bundle of %d%n",
+                    "%d calls, %d serving certificates, %d CAs, bundle of %d%n",
                     calls,
-                    servings.size(),
-                    authorities.size(),
+                    servingCertificates.size(),
+                    caCertificates.size(),
                     registration.bundle().split("BEGIN", -1).length - 1);
             assertEquals(List.of(), failures);
-            assertTrue(servings.size() >= 4 && authorities.size() >= 2, "too few were renewed");
+            assertTrue(
+                    servingCertificates.size() >= 4 && caCertificates.size() >= 2, "too few certificates were renewed");
             assertTrue(registration.bundle().contains(registration.secret().getOrDefault("ca.crt", "none")));
         }
     }
@@ -160,8 +161,8 @@ class RotationIT {
                     .dryRun(true)
                     .create();
             return Optional.empty();
-        } catch (KubernetesClientException failed) {
-            return Optional.of(failed.toString());
+        } catch (KubernetesClientException e) {
+            return Optional.of(e.toString());
         }
     }
 
@@ -173,11 +174,11 @@ class RotationIT {
     private static Optional<X509Certificate> handshake(Replica replica, String bundle, long read) throws Exception {
         try {
             return Optional.of(Registration.handshake(replica.port.port(), bundle));
-        } catch (SSLException refused) {
-            if (System.nanoTime() - read > SHORT.propagation().toNanos()) {
+        } catch (SSLException e) {
+            if (System.nanoTime() - read > SHORT_LIFETIMES.propagation().toNanos()) {
                 return Optional.empty();
             }
-            throw refused;
+            throw e;
         }
     }
 
@@ -204,7 +205,7 @@ class RotationIT {
                     client,
                     new ServiceHost(SYSTEM, "metallb-webhook-service"),
                     Registration.SECRET,
-                    SHORT,
+                    SHORT_LIFETIMES,
                     Clock.systemUTC(),
                     health.condition("webhooks", "no certificate yet"));
             Map<String, HttpHandler> handlers =

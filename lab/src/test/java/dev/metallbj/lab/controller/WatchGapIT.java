@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class WatchGapIT {
 
     /** Covers the maximum retry delay of 8 s, the time to list three resources, and one second for the status write. */
-    private static final Duration RESUMED = Duration.ofSeconds(15);
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(15);
 
     @AutoClose
     private static ControllerCluster cluster;
@@ -51,31 +51,31 @@ class WatchGapIT {
 
     @Test
     void changesDuringAWatchGapAreAppliedTogether() throws IOException {
-        HoldingRelay wire = new HoldingRelay(cluster.server().url());
-        ControllerCluster.awaitLeading(cluster.startControllerThrough(wire.url()));
+        HoldingRelay relay = new HoldingRelay(cluster.server().url());
+        ControllerCluster.awaitLeading(cluster.startControllerThrough(relay.url()));
         for (String name : List.of("edited", "old", "again", "gone", "typed", "shared-old", "stays", "z-old")) {
-            cluster.create("shop", name, shapeOf(name));
+            cluster.create("shop", name, settingsFor(name));
         }
         awaitEach(name -> cluster.ips("shop", name).size() == 1, "old", "again", "gone", "edited", "typed", "z-old");
         cluster.awaitIps("shop", "shared-old", "192.0.2.12");
         cluster.awaitIps("shop", "stays", "192.0.2.12");
         String edited = cluster.ips("shop", "edited").getFirst();
 
-        wire.cut();
+        relay.cut();
         cluster.server().kill();
         cluster.server().start();
         move("old", "a-new"); // This name sorts before the deleted one.
         move("z-old", "zz-new"); // This one sorts after it, but deletions are still reported last.
         move("shared-old", "a-shared");
         cluster.delete("shop", "again");
-        cluster.create("shop", "again", shapeOf("again"));
+        cluster.create("shop", "again", settingsFor("again"));
         cluster.delete("shop", "gone");
         setStatus("edited", "[{\"ip\": \"203.0.113.9\"}]");
         cluster.client().services().inNamespace("shop").withName("typed").edit(WatchGapIT::internal);
         cluster.create("shop", "fresh");
-        wire.mend();
+        relay.mend();
 
-        long mended = System.nanoTime();
+        long reconnectedAt = System.nanoTime();
         awaitEach(
                 name -> cluster.ips("shop", name).equals(List.of(requested(name))),
                 "a-new",
@@ -88,14 +88,14 @@ class WatchGapIT {
                         && cluster.poolOf("shop", name).isEmpty(),
                 "typed");
         awaitEach(name -> cluster.ips("shop", name).size() == 1, "fresh");
-        System.out.printf("resumed %d ms after the gap%n", (System.nanoTime() - mended) / 1_000_000);
+        System.out.printf("resumed %d ms after the gap%n", (System.nanoTime() - reconnectedAt) / 1_000_000);
         assertEquals(List.of("192.0.2.12"), cluster.ips("shop", "stays"));
         awaitAssigned(6);
         for (String name : List.of("a-new", "zz-new", "a-shared", "again", "fresh", "edited")) {
             List<String> events = cluster.events("shop", name);
             assertTrue(events.stream().noneMatch(event -> event.contains("Failed")), () -> name + ": " + events);
         }
-        wire.close();
+        relay.close();
     }
 
     @Test
@@ -122,11 +122,11 @@ class WatchGapIT {
 
     private void move(String from, String to) {
         cluster.delete("shop", from);
-        cluster.create("shop", to, shapeOf(to));
+        cluster.create("shop", to, settingsFor(to));
     }
 
     /** Returns the settings for a Service name. A replacement requests the same IP as the Service that it replaces. */
-    private static UnaryOperator<ServiceBuilder> shapeOf(String name) {
+    private static UnaryOperator<ServiceBuilder> settingsFor(String name) {
         return switch (name) {
             case "stays" -> shared(443);
             case "shared-old", "a-shared" -> shared(80);
@@ -179,8 +179,8 @@ class WatchGapIT {
     private void awaitEach(Check check, String... names) {
         for (String name : names) {
             assertTrue(
-                    Await.until(RESUMED, () -> check.holds(name)),
-                    () -> name + " after " + RESUMED.toSeconds() + " s: " + cluster.ips("shop", name) + " "
+                    Await.until(RECOVERY_TIMEOUT, () -> check.holds(name)),
+                    () -> name + " after " + RECOVERY_TIMEOUT.toSeconds() + " s: " + cluster.ips("shop", name) + " "
                             + cluster.events("shop", name));
         }
     }

@@ -52,7 +52,7 @@ class WebhookIT {
     private static ApiRequests requests;
 
     @TempDir
-    Path folder = Path.of("");
+    Path directory = Path.of("");
 
     private final List<Controller> controllers = new ArrayList<>();
 
@@ -116,15 +116,15 @@ class WebhookIT {
         run();
         pool("routed", "198.51.100.0/24");
         String peer = "myASN: 64500, peerASN: 64501, peerAddress: 192.0.2.1, bfdProfile: good";
-        assertChecked("BGPPeer", peer, "holdTime: 1s", "it must be 3s to 65535s");
-        assertChecked("BGPAdvertisement", "localPref: 5", "aggregationLength: 16", "it must be at least 24");
-        assertChecked("Community", "", "communities: [{name: a, value: b}]", "is not a valid community");
-        assertChecked("BFDProfile", "passiveMode: true", "recieveInterval: 50", "is not a known field");
-        assertRefused("BGPAdvertisement", "spec: {localPref: 5}\npeers: [good]", "indent it under spec");
+        assertValidated("BGPPeer", peer, "holdTime: 1s", "it must be 3s to 65535s");
+        assertValidated("BGPAdvertisement", "localPref: 5", "aggregationLength: 16", "it must be at least 24");
+        assertValidated("Community", "", "communities: [{name: a, value: b}]", "is not a valid community");
+        assertValidated("BFDProfile", "passiveMode: true", "recieveInterval: 50", "is not a known field");
+        assertRejected("BGPAdvertisement", "spec: {localPref: 5}\npeers: [good]", "indent it under spec");
         cluster.server()
                 .manifests()
                 .applyText("{apiVersion: v1, kind: Node, metadata: {name: edge, labels: {rack: a}}}", SYSTEM, Map.of());
-        assertRefused(
+        assertRejected(
                 "BGPPeer",
                 "spec: {" + peer + ", nodeSelectors: [{matchLabels: {rack: a}}]}",
                 "the router of BGPPeer good");
@@ -145,9 +145,9 @@ class WebhookIT {
     }
 
     /** Asserts that the bad field is rejected on create and update. Leaves a valid object named {@code good}. */
-    private static void assertChecked(String kind, String fields, String badField, String words) throws Exception {
+    private static void assertValidated(String kind, String fields, String badField, String message) throws Exception {
         String bad = "spec: {" + badField + ", " + fields + "}";
-        assertRefused(kind, bad, words);
+        assertRejected(kind, bad, message);
         Answer good = requests.create(SYSTEM, kind, "metadata: {name: good}\nspec: {" + fields + "}");
         assertTrue(good.accepted() && good.warnings().isEmpty(), good::toString);
         var stored = cluster.client()
@@ -157,12 +157,12 @@ class WebhookIT {
         String change = assertThrows(
                         KubernetesClientException.class, () -> stored.patch(PatchContext.of(PatchType.JSON_MERGE), bad))
                 .toString();
-        assertTrue(change.contains(words), change);
+        assertTrue(change.contains(message), change);
     }
 
-    private static void assertRefused(String kind, String yaml, String words) throws Exception {
-        Answer answer = requests.create(SYSTEM, kind, "metadata: {name: bad}\n" + yaml);
-        assertTrue(answer.code() == 422 && answer.body().contains(words), answer::toString);
+    private static void assertRejected(String kind, String yaml, String message) throws Exception {
+        Answer response = requests.create(SYSTEM, kind, "metadata: {name: bad}\n" + yaml);
+        assertTrue(response.code() == 422 && response.body().contains(message), response::toString);
     }
 
     @Test
@@ -204,7 +204,7 @@ class WebhookIT {
         try {
             request.run();
             return true;
-        } catch (KubernetesClientException notYet) {
+        } catch (KubernetesClientException e) {
             return false;
         }
     }
@@ -227,7 +227,7 @@ class WebhookIT {
     void aMissingConfigurationIsReportedAndAwaited() throws Exception {
         Controller controller = start();
         await(
-                "the reason",
+                "the readiness check gives the reason",
                 () -> controller
                         .health()
                         .missing()
@@ -281,19 +281,19 @@ class WebhookIT {
             assertTrue(tryPool().accepted());
         }
         assertEquals(List.of(), controller.health().missing());
-        assertEquals(before, registration.resourceVersion(), "nothing to do there");
+        assertEquals(before, registration.resourceVersion(), "the webhook configuration is unchanged");
     }
 
     @Test
     void aCorruptSecretIsReplacedAtStartup() throws Exception {
         Controller first = run();
-        String authority = registration.secret().getOrDefault("ca.crt", "");
+        String ca = registration.secret().getOrDefault("ca.crt", "");
         first.close();
         registration.overwriteSecret("ca.key", "garbage");
         Controller second = start();
         registration.create(second.webhookPort());
         awaitReady(second);
-        assertNotEquals(authority, registration.secret().getOrDefault("ca.crt", ""));
+        assertNotEquals(ca, registration.secret().getOrDefault("ca.crt", ""));
         assertTrue(tryPool().accepted());
     }
 
@@ -317,9 +317,9 @@ class WebhookIT {
         registration.create(one.webhookPort());
         awaitReady(one);
         awaitReady(two);
-        String authority = registration.secret().getOrDefault("ca.crt", "");
-        assertEquals(authority, registration.bundle());
-        assertEquals(handshake(one.webhookPort(), authority), handshake(two.webhookPort(), authority));
+        String ca = registration.secret().getOrDefault("ca.crt", "");
+        assertEquals(ca, registration.bundle());
+        assertEquals(handshake(one.webhookPort(), ca), handshake(two.webhookPort(), ca));
         assertTrue(tryPool().accepted());
 
         // Both replicas react to the deletion. The slower one finds the Secret that it would have written.
@@ -328,7 +328,7 @@ class WebhookIT {
         await("the Secret is back", () -> registration.secret().equals(secret));
         Thread.sleep(500);
         assertEquals(secret, registration.secret());
-        assertEquals(authority, registration.bundle());
+        assertEquals(ca, registration.bundle());
     }
 
     @Test
@@ -337,7 +337,7 @@ class WebhookIT {
         Controller controller = start();
         try {
             await(
-                    "the reason",
+                    "the readiness check gives the reason",
                     () -> controller.health().missing().stream()
                             .anyMatch(line -> line.startsWith("webhooks: ") && !line.contains("no certificate yet")));
         } finally {
@@ -356,8 +356,8 @@ class WebhookIT {
         awaitReady(controller);
         assertTrue(pool("green", "192.0.2.0/24").accepted());
         cluster.create("shop", "web");
-        Answer refused = pool("bad", "192.0.2.0/33");
-        assertFalse(refused.accepted(), refused::toString);
+        Answer rejected = pool("bad", "192.0.2.0/33");
+        assertFalse(rejected.accepted(), rejected::toString);
         Thread.sleep(500);
         assertEquals(List.of(), cluster.ips("shop", "web"));
         assertEquals(
@@ -369,16 +369,16 @@ class WebhookIT {
     void anExternalCertificateIsUsedUnchanged() throws Exception {
         Controller first = run();
         first.close();
-        Map<String, String> made = registration.secret();
-        write(made);
+        Map<String, String> created = registration.secret();
+        write(created);
         registration.deleteSecret();
         String before = registration.resourceVersion();
 
         Controller controller =
-                start("--webhook-port=" + first.webhookPort(), "--disable-cert-rotation", "--cert-dir=" + folder);
+                start("--webhook-port=" + first.webhookPort(), "--disable-cert-rotation", "--cert-dir=" + directory);
         awaitReady(controller);
         assertTrue(tryPool().accepted());
-        assertEquals(before, registration.resourceVersion(), "whose certificate it is, his is the bundle");
+        assertEquals(before, registration.resourceVersion(), "the CA bundle of an external certificate is unchanged");
         assertEquals(Map.of(), registration.secret());
     }
 
@@ -395,16 +395,16 @@ class WebhookIT {
                         "--health-probe-port=0",
                         "--webhook-port=" + port)
                 .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("log").toFile());
+                .redirectOutput(directory.resolve("log").toFile());
         builder.environment()
                 .putAll(Map.of(
                         "KUBECONFIG", cluster.server().kubeconfig().toString(),
                         "JAVA_HOME", System.getProperty("java.home")));
         Process process = builder.start();
         try {
-            boolean made = Await.until(
+            boolean created = Await.until(
                     Duration.ofSeconds(30), () -> !registration.bundle().isEmpty());
-            assertTrue(made, () -> read(folder.resolve("log")));
+            assertTrue(created, () -> read(directory.resolve("log")));
             assertEquals(registration.secret().get("ca.crt"), registration.bundle());
             handshake(port, registration.bundle());
         } finally {
@@ -416,8 +416,8 @@ class WebhookIT {
     private static String read(Path file) {
         try {
             return Files.readString(file);
-        } catch (IOException unreadable) {
-            return unreadable.toString();
+        } catch (IOException e) {
+            return e.toString();
         }
     }
 
@@ -434,7 +434,7 @@ class WebhookIT {
             }
         }
         System.out.println(accepted + " objects accepted");
-        assertTrue(accepted >= 14, () -> "too few were found");
+        assertTrue(accepted >= 14, () -> "too few sample objects were found");
     }
 
     /** Applies each metallb.io object in the system namespace, and returns how many were accepted. */
@@ -454,8 +454,8 @@ class WebhookIT {
         return accepted;
     }
 
-    private static List<Path> manifests(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
+    private static List<Path> manifests(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
             return files.filter(file -> file.toString().endsWith(".yaml"))
                     // Skip Helm values and the objects of other software.
                     .filter(file -> !file.toString().contains("docs-only")
@@ -467,7 +467,7 @@ class WebhookIT {
 
     private void write(Map<String, String> secret) throws IOException {
         for (String key : List.of("tls.crt", "tls.key")) {
-            Files.writeString(folder.resolve(key), secret.getOrDefault(key, ""));
+            Files.writeString(directory.resolve(key), secret.getOrDefault(key, ""));
         }
     }
 

@@ -20,7 +20,7 @@ class HistogramTest {
     }
 
     @Test
-    void theMedianIsOneOfThem() {
+    void theMedianIsOneOfTheSamples() {
         assertEquals(
                 "min 250 ms, median 270 ms, max 412 ms", of(299, 250, 412, 270).toString());
         assertEquals(Duration.ofMillis(2), of(3, 1, 2).median());

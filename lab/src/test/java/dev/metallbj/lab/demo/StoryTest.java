@@ -25,7 +25,7 @@ class StoryTest {
     }
 
     @Test
-    void aStepThatHoldsSaysSo() {
+    void aSuccessfulStepPrintsItsResult() {
         int result = story.step("counting", () -> 3, count -> count + " things");
 
         assertEquals(3, result);
@@ -59,7 +59,7 @@ class StoryTest {
         assertInstanceOf(IllegalStateException.class, failed.getCause());
         expectPrinted("IllegalStateException: outer\n");
         expectPrinted("caused by java.lang.IllegalArgumentException: inner\n");
-        expectPrinted("StoryTest.java");
+        expectPrinted(StoryTest.class.getSimpleName() + ".java");
     }
 
     @Test

@@ -20,21 +20,21 @@ import org.w3c.dom.NodeList;
 
 /** Tests the SVG diagrams of the manual. With {@code -Ddocs.update=true}, regenerates them from the recording. */
 class PicturesTest {
-    private static final int LARGEST = 30_000;
+    private static final int MAX_LENGTH = 30_000;
 
     @Test
     void publishedPicturesMatchTheRecording() throws Exception {
-        Path folder = ProjectFiles.get(Pictures.FOLDER);
-        Recording recording = Recording.read(folder.resolve(Pictures.RECORDING));
+        Path directory = ProjectFiles.get(Pictures.FOLDER);
+        Recording recording = Recording.read(directory.resolve(Pictures.RECORDING));
         if (Boolean.getBoolean("docs.update")) {
-            Pictures.write(recording, folder);
+            Pictures.write(recording, directory);
         }
         for (Map.Entry<String, String> picture : Pictures.draw(recording).entrySet()) {
             assertEquals(
                     picture.getValue(),
-                    Files.readString(folder.resolve(picture.getKey())),
-                    picture.getKey() + " is not what its recording gives; run this test with -Ddocs.update=true");
-            assertTrue(picture.getValue().length() < LARGEST, picture.getKey());
+                    Files.readString(directory.resolve(picture.getKey())),
+                    picture.getKey() + " does not match the recording; run this test with -Ddocs.update=true");
+            assertTrue(picture.getValue().length() < MAX_LENGTH, picture.getKey());
         }
     }
 
@@ -60,15 +60,15 @@ class PicturesTest {
                 timeline.containsAll(List.of("unreachable for 341 ms", "0 ms", "123 ms", "341 ms", "a < b & \"c\"")),
                 timeline::toString);
         assertTrue(timeline.indexOf("123 ms") < timeline.indexOf("341 ms"), timeline::toString);
-        List<String> way = texts(requireNonNull(pictures.get("path.svg")));
+        List<String> pathTexts = texts(requireNonNull(pictures.get("path.svg")));
         assertTrue(
-                way.containsAll(List.of("shop/web", "IPAddressPool lan", "node-x", "node-y", "198.51.100.9")),
-                way::toString);
+                pathTexts.containsAll(List.of("shop/web", "IPAddressPool lan", "node-x", "node-y", "198.51.100.9")),
+                pathTexts::toString);
         assertTrue(
-                way.containsAll(List.of(
+                pathTexts.containsAll(List.of(
                         "192.0.2.7 is at 02:00:00:00:00:01",
                         "receives the reply after 1.3 ms and sends its traffic to node-x")),
-                way::toString);
+                pathTexts::toString);
         assertEquals(
                 List.of("$ make demo", "...", "[   1.0 s] Pulled", "   0 ms    last", "   123 ms  ?<b>"),
                 texts(requireNonNull(pictures.get("demo.svg"))));

@@ -14,12 +14,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the start scripts' JVM flags by page size and architecture. With 64 KiB pages, the JVM needs 448k stacks. */
 class ThreadStackTest {
     @TempDir
-    Path folder = Path.of("");
+    Path directory = Path.of("");
 
     @ParameterizedTest
     @CsvSource({"4, 256k", "16, 256k", "64, 512k"})
     void largePagesNeedLargerStacks(int kibibytes, String stack) throws IOException {
-        Path mappings = Files.writeString(folder.resolve("smaps"), """
+        Path mappings = Files.writeString(directory.resolve("smaps"), """
                         aaaad0000000-aaaad0010000 r-xp 00000000 fe:00 4242      /opt/program
                         Size:                 64 kB
                         KernelPageSize:       %2d kB
@@ -40,7 +40,7 @@ class ThreadStackTest {
         "ld-linux-aarch64.so.1, ''"
     })
     void onlyX86GetsArchitectureFlags(String loader, String flag) throws IOException {
-        Path mappings = Files.writeString(folder.resolve("maps"), """
+        Path mappings = Files.writeString(directory.resolve("maps"), """
                         aaaad0000000-aaaad0010000 r-xp 00000000 fe:00 4242      /usr/bin/dash
                         ffff80000000-ffff80020000 r-xp 00000000 fe:00 4243      /usr/lib/%s
                         """.formatted(loader));

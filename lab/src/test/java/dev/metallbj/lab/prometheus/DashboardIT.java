@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("chart")
 class DashboardIT {
     @TempDir
-    Path folder = Path.of("");
+    Path directory = Path.of("");
 
     @Test
     void theChartIncludesTheDashboardUnchanged() throws IOException {
@@ -34,7 +34,7 @@ class DashboardIT {
     }
 
     private List<JsonNode> dashboards(String... settings) {
-        return RenderedChart.with(folder, settings).of("ConfigMap").stream()
+        return RenderedChart.with(directory, settings).of("ConfigMap").stream()
                 .filter(map -> map.at("/metadata/name").asText().endsWith("-dashboard"))
                 .toList();
     }

@@ -38,7 +38,7 @@ final class DiscoveredTargets {
     /**
      * @param token the token of Prometheus's service account
      */
-    static void write(Lab lab, String token, String namespace, Path folder) throws IOException {
+    static void write(Lab lab, String token, String namespace, Path directory) throws IOException {
         Config config = new ConfigBuilder(
                         Config.fromKubeconfig(lab.apiServer().kubeconfig().toFile()))
                 .withOauthToken(token)
@@ -68,8 +68,8 @@ final class DiscoveredTargets {
                                                         .map(target -> pods.withName(target.getName())
                                                                 .get())))));
             }
-            Files.writeString(folder.resolve("pod.json"), byPod.groups.toString());
-            Files.writeString(folder.resolve("endpoints.json"), byEndpoints.groups.toString());
+            Files.writeString(directory.resolve("pod.json"), byPod.groups.toString());
+            Files.writeString(directory.resolve("endpoints.json"), byEndpoints.groups.toString());
         }
     }
 

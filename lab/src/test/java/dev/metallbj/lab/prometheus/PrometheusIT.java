@@ -152,11 +152,11 @@ class PrometheusIT {
 
     /** Reuses the API server's certificate. */
     private Path certificate() throws IOException {
-        Path folder = Files.createDirectory(lab.run().folder().resolve("metrics-certs"));
+        Path directory = Files.createDirectory(lab.run().folder().resolve("metrics-certs"));
         Path certificate = lab.apiServer().certificateFile();
-        Files.copy(certificate, folder.resolve("tls.crt"));
-        Files.copy(certificate.resolveSibling("apiserver.key"), folder.resolve("tls.key"));
-        return folder;
+        Files.copy(certificate, directory.resolve("tls.crt"));
+        Files.copy(certificate.resolveSibling("apiserver.key"), directory.resolve("tls.key"));
+        return directory;
     }
 
     private void startPrometheus(Node first, Node second) throws IOException {
@@ -179,20 +179,20 @@ class PrometheusIT {
         cluster.speakerPod(second, withCertificate);
         cluster.setSpeakerEndpoint(first);
 
-        Path folder = Files.createDirectory(lab.run().folder().resolve("prometheus"));
+        Path directory = Files.createDirectory(lab.run().folder().resolve("prometheus"));
         Path alerts = Files.writeString(
-                folder.resolve("rules.yaml"),
+                directory.resolve("rules.yaml"),
                 RenderedChart.yaml(chart.of("PrometheusRule").getFirst().path("spec")));
-        DiscoveredTargets.write(lab, token, OPERATOR, folder);
+        DiscoveredTargets.write(lab, token, OPERATOR, directory);
         ScrapeConfiguration configuration = new ScrapeConfiguration(
-                        Files.writeString(folder.resolve("token"), token), folder)
+                        Files.writeString(directory.resolve("token"), token), directory)
                 .byAnnotations()
                 .byServiceMonitor(RenderedChart.YAML.readTree(USER_SERVICE_MONITOR), "user");
         for (JsonNode monitor : chart.of("ServiceMonitor")) {
             configuration.byServiceMonitor(monitor, monitor.at("/metadata/name").asText());
         }
-        Path file = Files.writeString(folder.resolve("prometheus.yml"), configuration.text(alerts));
-        prometheus = PrometheusServer.start(lab, file, folder.resolve("data"));
+        Path file = Files.writeString(directory.resolve("prometheus.yml"), configuration.text(alerts));
+        prometheus = PrometheusServer.start(lab, file, directory.resolve("data"));
     }
 
     @Test

@@ -73,11 +73,11 @@ class PrometheusOverHttpsIT {
                 "guest", cluster.serviceAccountToken("guest"),
                 "wrong", "made-up");
         cluster.applyDocumentedRbac();
-        Path folder = Files.createDirectory(lab.run().folder().resolve("prometheus"));
+        Path directory = Files.createDirectory(lab.run().folder().resolve("prometheus"));
         StringBuilder text = new StringBuilder(CONFIGURATION);
         for (String job : List.of("allowed", "guest", "wrong", "none")) {
             String token = tokens.getOrDefault(job, "");
-            Path file = Files.writeString(folder.resolve(job), token);
+            Path file = Files.writeString(directory.resolve(job), token);
             text.append("""
                     - job_name: %s
                       scheme: https
@@ -90,8 +90,8 @@ class PrometheusOverHttpsIT {
                             AddressPlan.CONTROL_PLANE.v4(),
                             node.host().addresses().v4()));
         }
-        Path file = Files.writeString(folder.resolve("prometheus.yml"), text);
-        return PrometheusServer.start(lab, file, folder.resolve("data"));
+        Path file = Files.writeString(directory.resolve("prometheus.yml"), text);
+        return PrometheusServer.start(lab, file, directory.resolve("data"));
     }
 
     private static Set<String> targets(PrometheusServer prometheus) {

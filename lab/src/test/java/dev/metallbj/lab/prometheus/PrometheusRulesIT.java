@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Validates the chart's alerting rules with promtool, and tests when each one fires. */
 class PrometheusRulesIT {
     @TempDir
-    Path folder = Path.of("");
+    Path directory = Path.of("");
 
     @BeforeEach
     void requirePromtool() {
@@ -31,7 +31,7 @@ class PrometheusRulesIT {
 
     @Test
     void theChartsRuleFilePassesPromtool() throws IOException {
-        Files.copy(ProjectFiles.get("helm/metallb/files/prometheus/rules.yaml"), folder.resolve("rules.yaml"));
+        Files.copy(ProjectFiles.get("helm/metallb/files/prometheus/rules.yaml"), directory.resolve("rules.yaml"));
         check();
     }
 
@@ -39,7 +39,7 @@ class PrometheusRulesIT {
     void theDefaultRenderedRulesPassPromtool() throws IOException {
         JsonNode rule = rendered().getFirst();
         assertEquals(names(ProjectFiles.get("helm/metallb/files/prometheus/rules.yaml")), names(rule.path("spec")));
-        Files.writeString(folder.resolve("rules.yaml"), RenderedChart.yaml(rule.path("spec")));
+        Files.writeString(directory.resolve("rules.yaml"), RenderedChart.yaml(rule.path("spec")));
         check();
     }
 
@@ -65,19 +65,20 @@ class PrometheusRulesIT {
         assertTrue(text.contains("pool!~\\\"single|fixed\\\\\\\\d\\\"}"), text);
         assertTrue(text.contains("* 100 > 60"), text);
         assertTrue(text.contains("team: \"net\""), text);
-        Files.writeString(folder.resolve("rules.yaml"), text);
-        Commands.run("promtool", "check", "rules", folder.resolve("rules.yaml").toString());
+        Files.writeString(directory.resolve("rules.yaml"), text);
+        Commands.run(
+                "promtool", "check", "rules", directory.resolve("rules.yaml").toString());
     }
 
     @Test
     void rendersNoRulesByDefault() {
-        assertEquals(List.of(), RenderedChart.with(folder).of("PrometheusRule"));
+        assertEquals(List.of(), RenderedChart.with(directory).of("PrometheusRule"));
     }
 
     private List<JsonNode> rendered(String... settings) {
         List<String> all = new ArrayList<>(List.of("prometheus.prometheusRule.enabled=true"));
         all.addAll(List.of(settings));
-        return RenderedChart.with(folder, all.toArray(String[]::new)).of("PrometheusRule");
+        return RenderedChart.with(directory, all.toArray(String[]::new)).of("PrometheusRule");
     }
 
     private static List<String> names(Path file) throws IOException {
@@ -91,9 +92,10 @@ class PrometheusRulesIT {
     }
 
     private void check() throws IOException {
-        Path cases = folder.resolve("rules-test.yaml");
+        Path cases = directory.resolve("rules-test.yaml");
         Files.copy(ProjectFiles.get("lab/src/test/resources/prometheus/rules-test.yaml"), cases);
-        Commands.run("promtool", "check", "rules", folder.resolve("rules.yaml").toString());
+        Commands.run(
+                "promtool", "check", "rules", directory.resolve("rules.yaml").toString());
         String output = Commands.run("promtool", "test", "rules", cases.toString());
         assertTrue(output.contains("SUCCESS"), output);
     }

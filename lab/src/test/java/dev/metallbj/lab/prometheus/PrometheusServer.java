@@ -36,14 +36,14 @@ final class PrometheusServer {
     /**
      * Starts Prometheus without waiting.
      *
-     * @param folder its data directory
+     * @param directory its data directory
      */
-    static PrometheusServer start(Lab lab, Path configuration, Path folder) {
+    static PrometheusServer start(Lab lab, Path configuration, Path directory) {
         Namespace namespace = lab.segment().namespace();
         List<String> argv = List.of(
                 Commands.find("prometheus").orElseThrow().toString(),
                 "--config.file=" + configuration,
-                "--storage.tsdb.path=" + folder,
+                "--storage.tsdb.path=" + directory,
                 "--web.listen-address=127.0.0.1:" + PORT,
                 "--log.level=warn");
         return new PrometheusServer(

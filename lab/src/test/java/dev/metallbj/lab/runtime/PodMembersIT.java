@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 /** Tests membership without gossip when the speaker initially lacks permission to read Pods. */
 @Tag("api")
 class PodMembersIT {
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final String NAMESPACE = "default";
 
     private static final String ROLES = """
@@ -65,7 +65,7 @@ class PodMembersIT {
                             events)) {
                 caches.membersBy(new PodMembers(client, NAMESPACE, "app=speaker", () -> {}, counts, clock::get));
                 caches.start();
-                assertTrue(Await.until(SOON, () -> {
+                assertTrue(Await.until(TIMEOUT, () -> {
                     clock.addAndGet(Duration.ofSeconds(1).toNanos());
                     return caches.isRead();
                 }));
@@ -89,7 +89,7 @@ class PodMembersIT {
     }
 
     private static void awaitMembers(ClusterCaches caches, Set<String> nodes) {
-        Await.until(SOON, () -> caches.members().equals(Members.of(nodes)));
+        Await.until(TIMEOUT, () -> caches.members().equals(Members.of(nodes)));
         assertEquals(Members.of(nodes), caches.members());
     }
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that pool status updates, which are frequent, do not make speakers reprocess every Service. */
 @Tag("api")
 class PoolStatusIT {
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final String NAMESPACE = "default";
     private static final String POOL = """
             apiVersion: metallb.io/v1beta1
@@ -60,20 +60,20 @@ class PoolStatusIT {
                             events)) {
                 caches.onConfig(_ -> read.incrementAndGet());
                 caches.start();
-                assertTrue(Await.until(SOON, caches::isRead));
+                assertTrue(Await.until(TIMEOUT, caches::isRead));
                 assertEquals(1, caches.config().pools().size());
                 int before = read.get();
 
                 double updates = updates(metrics);
                 StatusPatch.write(
                         server.client(), IPAddressPool.class, pool(server), IPAddressPool.Status.of(1, 0, 15, 0));
-                assertTrue(Await.until(SOON, () -> updates(metrics) > updates));
+                assertTrue(Await.until(TIMEOUT, () -> updates(metrics) > updates));
                 assertEquals(16, caches.config().pools().getFirst().size());
                 assertEquals(before, read.get());
 
                 server.manifests().applyText(POOL, NAMESPACE, Map.of("ADDRESSES", "192.0.2.0/27"));
                 assertTrue(Await.until(
-                        SOON, () -> caches.config().pools().getFirst().size() == 32));
+                        TIMEOUT, () -> caches.config().pools().getFirst().size() == 32));
                 assertEquals(before + 1, read.get());
             }
         }

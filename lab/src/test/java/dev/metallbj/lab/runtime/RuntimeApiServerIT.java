@@ -63,8 +63,8 @@ import org.junit.jupiter.api.Test;
 class RuntimeApiServerIT {
     private static final String NAMESPACE = "default";
     private static final String POOL = "metallb.io/ip-allocated-from-pool";
-    private static final String OURS = ServiceStatus.ASSIGNED;
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final String ASSIGNED = ServiceStatus.ASSIGNED;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @AutoClose
     private static ApiServer server;
@@ -119,7 +119,7 @@ class RuntimeApiServerIT {
         Service assigned =
                 write(get(name), Optional.of(List.of("198.51.100.1", "198.51.100.2")), put("True", "Assigned", first));
         assertEquals(List.of("example.com/Seen True Seen", "metallb.io/Assigned True Assigned"), conditions(name));
-        assertEquals(first.toString(), ours(name).getLastTransitionTime());
+        assertEquals(first.toString(), assignedCondition(name).getLastTransitionTime());
         assertEquals(
                 server.usualIpMode(),
                 assigned.getStatus().loadBalancer().ingress().getFirst().ipMode());
@@ -129,10 +129,10 @@ class RuntimeApiServerIT {
         Service reworded = write(
                 assigned,
                 Optional.empty(),
-                new ConditionEdit.Put(OURS, "True", "SecondFamilyMissing", "no IPv6", Optional.empty(), 0));
+                new ConditionEdit.Put(ASSIGNED, "True", "SecondFamilyMissing", "no IPv6", Optional.empty(), 0));
         assertEquals(List.of("198.51.100.1", "198.51.100.2"), addresses(reworded));
-        assertEquals("SecondFamilyMissing", ours(name).getReason());
-        assertEquals(first.toString(), ours(name).getLastTransitionTime());
+        assertEquals("SecondFamilyMissing", assignedCondition(name).getReason());
+        assertEquals(first.toString(), assignedCondition(name).getLastTransitionTime());
 
         Service replaced = write(reworded, Optional.of(List.of("198.51.100.3")), put("True", "Assigned", first));
         assertEquals(List.of("198.51.100.3"), addresses(replaced), "the list is replaced, not merged");
@@ -140,11 +140,11 @@ class RuntimeApiServerIT {
                 server.usualIpMode(),
                 replaced.getStatus().loadBalancer().ingress().getFirst().ipMode());
 
-        Service removed = write(replaced, Optional.of(List.of()), new ConditionEdit.Remove(OURS));
+        Service removed = write(replaced, Optional.of(List.of()), new ConditionEdit.Remove(ASSIGNED));
         assertEquals(List.of("example.com/Seen True Seen"), conditions(name));
         assertEquals(List.of(), addresses(removed));
 
-        Service nothing = write(removed, Optional.empty(), new ConditionEdit.Remove(OURS));
+        Service nothing = write(removed, Optional.empty(), new ConditionEdit.Remove(ASSIGNED));
         assertEquals(
                 removed.getMetadata().getResourceVersion(),
                 nothing.getMetadata().getResourceVersion(),
@@ -163,12 +163,12 @@ class RuntimeApiServerIT {
     }
 
     private static ConditionEdit put(String status, String reason, Instant since) {
-        return new ConditionEdit.Put(OURS, status, reason, "said by the test", Optional.of(since), 0);
+        return new ConditionEdit.Put(ASSIGNED, status, reason, "said by the test", Optional.of(since), 0);
     }
 
-    private static Condition ours(String name) {
+    private static Condition assignedCondition(String name) {
         return admin.services().inNamespace(NAMESPACE).withName(name).require().getStatus().getConditions().stream()
-                .filter(condition -> condition.getType().equals(OURS))
+                .filter(condition -> condition.getType().equals(ASSIGNED))
                 .findFirst()
                 .orElseThrow();
     }
@@ -199,11 +199,11 @@ class RuntimeApiServerIT {
         assertNotEquals(
                 before.getMetadata().getResourceVersion(),
                 get(name).getMetadata().getResourceVersion());
-        KubernetesClientException refused = assertThrows(
+        KubernetesClientException conflict = assertThrows(
                 KubernetesClientException.class,
                 () -> patch(before, List.of("198.51.100.1"), Optional.of("green"))
                         .write(client));
-        assertEquals(409, refused.getCode());
+        assertEquals(409, conflict.getCode());
         assertEquals(List.of(), addresses(get(name)));
         admin.services().inNamespace(NAMESPACE).withName(name).delete();
         KubernetesClientException gone = assertThrows(
@@ -223,7 +223,7 @@ class RuntimeApiServerIT {
                 events.record(about, EventRecorder.Type.NORMAL, "IPAllocated", "Assigned IP [\"198.51.100.1\"]");
             }
             events.record(about, EventRecorder.Type.WARNING, "AllocationFailed", "no");
-            assertTrue(Await.until(SOON, () -> eventsAbout(service).size() == 2), () -> "" + eventsAbout(service));
+            assertTrue(Await.until(TIMEOUT, () -> eventsAbout(service).size() == 2), () -> "" + eventsAbout(service));
         }
         Event counted = eventsAbout(service).stream()
                 .filter(event -> event.getReason().equals("IPAllocated"))
@@ -242,19 +242,22 @@ class RuntimeApiServerIT {
     @Test
     void eventsAboutOneObjectAreWrittenInTheirOrder() {
         List<Service> services = Stream.generate(() -> get(create())).limit(12).toList();
-        List<String> said = IntStream.range(0, 15).mapToObj(i -> "step " + i).toList();
+        List<String> messages =
+                IntStream.range(0, 15).mapToObj(i -> "step " + i).toList();
         try (EventRecorder events =
                 new EventRecorder(client, "metallb-controller", "node-1", new Metrics(), Clock.systemUTC())) {
-            for (String message : said) {
+            for (String message : messages) {
                 services.forEach(
                         service -> events.record(ObjectRef.of(service), EventRecorder.Type.NORMAL, "Step", message));
             }
             for (Service service : services) {
-                assertTrue(Await.until(SOON, () -> steps(service).size() == said.size()), () -> "" + steps(service));
+                assertTrue(
+                        Await.until(TIMEOUT, () -> steps(service).size() == messages.size()),
+                        () -> "" + steps(service));
             }
         }
         for (Service service : services) {
-            assertEquals(said, steps(service));
+            assertEquals(messages, steps(service));
         }
     }
 
@@ -273,37 +276,37 @@ class RuntimeApiServerIT {
         try (EventRecorder events =
                 new EventRecorder(client, "metallb-speaker", "node-1", new Metrics(), Clock.systemUTC())) {
             events.record(ObjectRef.of(service), EventRecorder.Type.NORMAL, "nodeAssigned", "announcing");
-            assertTrue(Await.until(SOON, () -> eventsAbout(service).size() == 1));
+            assertTrue(Await.until(TIMEOUT, () -> eventsAbout(service).size() == 1));
             admin.resourceList(List.copyOf(eventsAbout(service))).delete();
             events.record(ObjectRef.of(service), EventRecorder.Type.NORMAL, "nodeAssigned", "announcing");
-            assertTrue(Await.until(SOON, () -> eventsAbout(service).size() == 1));
+            assertTrue(Await.until(TIMEOUT, () -> eventsAbout(service).size() == 1));
         }
     }
 
     /** By default, the client library loses the watch at the event after any non-ASCII text, and relists. */
     @Test
-    void aWatchSurvivesAnUmlaut() {
+    void aWatchSurvivesNonAsciiText() {
         String name = create();
-        AtomicInteger asked = new AtomicInteger();
+        AtomicInteger listCalls = new AtomicInteger();
         AtomicBoolean read = new AtomicBoolean();
         Listings.of(client).subscribe("/api/v1/services", 250, new Listings.Listener() {
             @Override
             public void listing() {
-                asked.incrementAndGet();
+                listCalls.incrementAndGet();
             }
 
             @Override
             public void complete() {
-                asked.incrementAndGet();
+                listCalls.incrementAndGet();
                 read.set(true);
             }
         });
         try (Informers informers = new Informers(client)) {
             ObjectCache<Service> services = informers.add(Selection.everywhere(Service.class), change -> {});
             informers.start();
-            assertTrue(Await.until(SOON, informers::synced));
-            assertTrue(Await.until(SOON, read::get), "the end of the listing is told a little later");
-            int before = asked.get();
+            assertTrue(Await.until(TIMEOUT, informers::synced));
+            assertTrue(Await.until(TIMEOUT, read::get), "the end of the list is reported");
+            int before = listCalls.get();
             for (String text :
                     List.of("größe", "plain", "日本語 🎈", "x".repeat(1_000) + "ß", "\0\u202e\ud83c\udf88", "end")) {
                 admin.services()
@@ -317,7 +320,7 @@ class RuntimeApiServerIT {
                                 .build());
                 assertTrue(
                         Await.until(
-                                SOON,
+                                TIMEOUT,
                                 () -> services.get(NAMESPACE + "/" + name)
                                         .map(seen -> text.equals(seen.getMetadata()
                                                 .getAnnotations()
@@ -325,21 +328,21 @@ class RuntimeApiServerIT {
                                         .orElse(false)),
                         text);
             }
-            assertEquals(before, asked.get(), "the watch has ended meanwhile");
+            assertEquals(before, listCalls.get(), "the watch must not restart");
         }
     }
 
     @Test
-    void pagesAreReadWhole() {
+    void allPagesOfAListAreRead() {
         int before = admin.services().inAnyNamespace().list().getItems().size();
         IntStream.range(0, 300).parallel().forEach(i -> create());
         ConcurrentLinkedQueue<Change<Service>> changes = new ConcurrentLinkedQueue<>();
         try (Informers informers = new Informers(client)) {
             ObjectCache<Service> services = informers.add(Selection.everywhere(Service.class), changes::add);
             informers.start();
-            assertTrue(Await.until(SOON, informers::synced));
+            assertTrue(Await.until(TIMEOUT, informers::synced));
             assertEquals(before + 300, services.size());
-            assertEquals(before + 300, changes.size(), "every one was reported before the cache counted as synced");
+            assertEquals(before + 300, changes.size(), "all Services are reported before the cache is synced");
         }
         assertCompressed("/api/v1/services?limit=250");
     }
@@ -392,11 +395,11 @@ class RuntimeApiServerIT {
             informers.start();
             assertFalse(Await.until(Duration.ofMillis(1500), () -> informers.synced()), "nothing can be read");
             server.start();
-            assertTrue(Await.until(SOON, informers::synced), "an API server that comes late is waited for");
+            assertTrue(Await.until(TIMEOUT, informers::synced), "the informers sync once the API server is up");
             assertTrue(namespaces.get(NAMESPACE).isPresent());
             String kept = create();
             String deleted = create();
-            assertTrue(Await.until(SOON, () -> services.get(key(deleted)).isPresent()), "the watch is live");
+            assertTrue(Await.until(TIMEOUT, () -> services.get(key(deleted)).isPresent()), "the watch is live");
 
             server.kill();
             events.record(
@@ -404,27 +407,28 @@ class RuntimeApiServerIT {
                     EventRecorder.Type.NORMAL,
                     "IPAllocated",
                     "while it was away");
-            assertTrue(services.get(key(kept)).isPresent(), "the cache keeps what it knows");
+            assertTrue(services.get(key(kept)).isPresent(), "the cache keeps its objects");
             // Long enough for several failed attempts.
             assertFalse(Await.until(Duration.ofSeconds(4), () -> services.size() == 0));
             server.start();
             // The watch's resourceVersion predates the restart, so the API server responds with 410 Gone.
             String added = create();
             admin.services().inNamespace(NAMESPACE).withName(deleted).delete();
-            assertTrue(Await.until(SOON, () -> services.get(key(added)).isPresent()), "new ones are seen");
-            assertTrue(Await.until(SOON, () -> services.get(key(deleted)).isEmpty()), "what is gone goes");
-            assertTrue(Await.until(SOON, () -> told(changes, Change.Kind.DELETED, deleted)));
-            assertTrue(told(changes, Change.Kind.ADDED, added));
-            assertFalse(told(changes, Change.Kind.DELETED, kept));
+            assertTrue(Await.until(TIMEOUT, () -> services.get(key(added)).isPresent()), "a new Service is cached");
             assertTrue(
-                    Await.until(SOON, () -> eventsAbout(get(kept)).size() == 1),
-                    () -> "the Event has waited: " + eventsAbout(get(kept)));
+                    Await.until(TIMEOUT, () -> services.get(key(deleted)).isEmpty()), "a deleted Service is removed");
+            assertTrue(Await.until(TIMEOUT, () -> hasChange(changes, Change.Kind.DELETED, deleted)));
+            assertTrue(hasChange(changes, Change.Kind.ADDED, added));
+            assertFalse(hasChange(changes, Change.Kind.DELETED, kept));
+            assertTrue(
+                    Await.until(TIMEOUT, () -> eventsAbout(get(kept)).size() == 1),
+                    () -> "the Event is written after the outage: " + eventsAbout(get(kept)));
             String last = create();
-            assertTrue(Await.until(SOON, () -> services.get(key(last)).isPresent()), "the new watch is live");
+            assertTrue(Await.until(TIMEOUT, () -> services.get(key(last)).isPresent()), "the new watch is live");
         }
     }
 
-    private static boolean told(Iterable<Change<Service>> changes, Change.Kind kind, String name) {
+    private static boolean hasChange(Iterable<Change<Service>> changes, Change.Kind kind, String name) {
         for (Change<Service> change : changes) {
             if (change.kind() == kind && change.key().equals(key(name))) {
                 return true;

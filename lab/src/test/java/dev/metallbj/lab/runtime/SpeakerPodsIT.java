@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that a speaker discovers the other speakers even when the CRDs are not installed. */
 @Tag("api")
 class SpeakerPodsIT {
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final String NAMESPACE = "default";
     private static final String SELECTOR = "app=metallb,component in (speaker)";
 
@@ -65,20 +65,20 @@ class SpeakerPodsIT {
                         events)) {
             caches.onSpeakerPods(changes::incrementAndGet);
             caches.start();
-            assertTrue(Await.until(SOON, caches::speakerPodsRead));
+            assertTrue(Await.until(TIMEOUT, caches::speakerPodsRead));
             assertEquals(List.of(pod("node-a", "192.0.2.1")), List.copyOf(caches.speakerPods()));
             assertEquals(1, changes.get());
             assertFalse(caches.isRead(), "there are no pools to read");
 
             create("speaker-b", "node-b", "192.0.2.2", "speaker");
-            assertTrue(Await.until(SOON, () -> caches.speakerPods().contains(pod("node-b", "192.0.2.2"))));
+            assertTrue(Await.until(TIMEOUT, () -> caches.speakerPods().contains(pod("node-b", "192.0.2.2"))));
             server.client()
                     .pods()
                     .inNamespace(NAMESPACE)
                     .withName("speaker-b")
                     .withGracePeriod(0)
                     .delete();
-            assertTrue(Await.until(SOON, () -> caches.speakerPods().size() == 1));
+            assertTrue(Await.until(TIMEOUT, () -> caches.speakerPods().size() == 1));
             assertTrue(changes.get() >= 3);
         }
     }
@@ -106,7 +106,7 @@ class SpeakerPodsIT {
         try {
             SelectorText.check(text);
             return true;
-        } catch (InvalidTextException refused) {
+        } catch (InvalidTextException e) {
             return false;
         }
     }
@@ -119,8 +119,8 @@ class SpeakerPodsIT {
                     .withLabelSelector(text)
                     .list();
             return true;
-        } catch (KubernetesClientException refused) {
-            assertEquals(400, refused.getCode(), refused::getMessage);
+        } catch (KubernetesClientException e) {
+            assertEquals(400, e.getCode(), e::getMessage);
             return false;
         }
     }

@@ -41,7 +41,7 @@ class WatchGoneIT {
             server.start();
             try (KubernetesClient client = connect(server)) {
                 for (int i = 0; i < WATCHES; i++) {
-                    assertTrue(end(client).isHttpGone(), "watch " + i);
+                    assertTrue(watchUntilClosed(client).isHttpGone(), "watch " + i);
                 }
                 Service kubernetes = client.resources(Service.class)
                         .inNamespace("default")
@@ -57,7 +57,7 @@ class WatchGoneIT {
         return Clients.connect(Config.fromKubeconfig(Files.readString(server.kubeconfig())), "test");
     }
 
-    private static WatcherException end(KubernetesClient client)
+    private static WatcherException watchUntilClosed(KubernetesClient client)
             throws InterruptedException, ExecutionException, TimeoutException {
         CompletableFuture<WatcherException> ended = new CompletableFuture<>();
         try (Watch _ = client.resources(Service.class)
@@ -65,7 +65,7 @@ class WatchGoneIT {
                 .watch(new ListOptionsBuilder().withResourceVersion("1").build(), new Watcher<Service>() {
                     @Override
                     public void eventReceived(Action action, Service service) {
-                        ended.completeExceptionally(new IllegalStateException(action + " instead of the end"));
+                        ended.completeExceptionally(new IllegalStateException(action + " event instead of 410 Gone"));
                     }
 
                     @Override

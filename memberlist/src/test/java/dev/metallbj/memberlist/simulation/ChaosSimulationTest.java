@@ -42,7 +42,8 @@ final class ChaosSimulationTest {
             pending = Math.max(pending, chaos.mostPending());
         }
         System.out.println("soak: chaos, 3 to 22 members, " + SEEDS + " seeds from " + FIRST_SEED + " of "
-                + CHAOS_DURATION.toMinutes() + " min: agreed after the end in " + times + "; 0 resurrections; at most "
+                + CHAOS_DURATION.toMinutes() + " min: convergence time after the last fault: " + times
+                + "; 0 resurrections; at most "
                 + queued
                 + " queued, " + pending + " pending");
     }
@@ -76,7 +77,7 @@ final class ChaosSimulationTest {
         simulation.hosts().forEach(Host::kill);
         simulation.hosts().forEach(simulation::start);
         Duration atOnce = simulation.untilViewsAreRight(Duration.ofSeconds(10));
-        System.out.println("soak: %d members, 20 restarted one by one: agreed after %d ms; all at once: after %d ms"
+        System.out.println("soak: %d members, 20 restarted one by one: converged in %d ms; all at once: in %d ms"
                 .formatted(size, rolling.toMillis(), atOnce.toMillis()));
         assertEquals(List.of(), simulation.resurrections());
     }

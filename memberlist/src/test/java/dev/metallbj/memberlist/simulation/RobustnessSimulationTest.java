@@ -91,7 +91,7 @@ final class RobustnessSimulationTest {
         assertEquals(1, simulation.viewOf(simulation.host(7)).size());
         simulation.hosts().stream().filter(host -> !host.isUp()).forEach(simulation::start);
         Duration time = simulation.untilViewsAreRight(Duration.ofSeconds(5));
-        System.out.println("10 members after a power cut of all: agreed after " + time.toMillis() + " ms");
+        System.out.println("10 members after a power cut: converged in " + time.toMillis() + " ms");
     }
 
     @Test
