@@ -16,10 +16,10 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** {@code election.json} and {@code election-order.json}; no case is left out. */
+/** Runs every case of {@code election.json} and {@code election-order.json}. */
 final class ElectionVectorsTest {
     @Test
-    void everyNodeDecidesAsTheOriginal() {
+    void electsTheSameNodeAsMetalLb() {
         int cases = 0;
         int announced = 0;
         for (JsonNode c : VectorCases.of("election.json")) {
@@ -29,11 +29,11 @@ final class ElectionVectorsTest {
             cases++;
             announced += decision instanceof Announce ? 1 : 0;
         }
-        System.out.println("election.json: " + cases + " cases, somebody announces in " + announced);
+        System.out.println("election.json: " + cases + " cases, a node announces in " + announced);
     }
 
     @Test
-    void theReleased0161DecidesWithItsOwnRules() {
+    void ruleSet016ElectsTheSameNodeAsMetalLb0161() {
         int differing = 0;
         for (JsonNode c : VectorCases.of("election.json")) {
             JsonCase input = JsonCase.of(c);
@@ -42,7 +42,7 @@ final class ElectionVectorsTest {
             assertEquals(textOrEmpty(expect.get("winner_0_16_1")), decision.winnerIfAny(), input.id());
             differing += expect.get("winner_0_16_1").equals(expect.get("winner")) ? 0 : 1;
         }
-        System.out.println("election.json: another winner under 0.16.1 in " + differing + " cases");
+        System.out.println("election.json: a different winner under 0.16.1 in " + differing + " cases");
     }
 
     @Test
@@ -54,14 +54,14 @@ final class ElectionVectorsTest {
             List<String> order = JsonCase.texts(c.get("order"));
             List<String> nodes = JsonCase.texts(c.get("nodes"));
             assertEquals(order, NodeOrder.of(ip, nodes).nodes());
-            assertEquals(order, grown(ip, nodes).nodes());
+            assertEquals(order, orderIncrementally(ip, nodes).nodes());
             cases++;
         }
         System.out.println("election-order.json: " + cases + " cases");
     }
 
-    /** The same order, made by adding one node after the other. */
-    private static NodeOrder grown(IpAddress ip, List<String> nodes) {
+    /** Builds the node order incrementally, one node at a time. */
+    private static NodeOrder orderIncrementally(IpAddress ip, List<String> nodes) {
         NodeOrder order = NodeOrder.of(ip, List.of());
         TreeSet<String> present = new TreeSet<>();
         for (String node : nodes) {
@@ -108,7 +108,7 @@ final class ElectionVectorsTest {
         }
     }
 
-    /** What MetalLB's speaker of the node logs: why it does not announce, or that it does. */
+    /** Returns what MetalLB's speaker on the node logs: "announce", or its reason for not announcing. */
     private static String role(String name, Decision decision, JsonCase input, Placement placement) {
         if (decision.winnerIfAny().equals(Optional.of(name))) {
             return "announce";

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** A case of {@code election.json} as the election's own values. */
+/** A case of {@code election.json}, converted to the election's input types. */
 record JsonCase(
         String id,
         List<NodeView> nodes,

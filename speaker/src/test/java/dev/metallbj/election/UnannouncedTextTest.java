@@ -111,11 +111,11 @@ class UnannouncedTextTest {
             List<LabelSelector> selector = selector("k".repeat(63), "v".repeat(63));
             Arrays.fill(
                     advertisements, advertisement("a".repeat(253), selector, List.of("e".repeat(length)), selector));
-            for (Nobody nobody : List.of(
+            for (Nobody decision : List.of(
                     excluding(Exclusion.values()),
                     new Nobody(Reason.NO_MATCHING_ADVERTISEMENT, List.of()),
                     new Nobody(Reason.SHARED_IP_WITH_SERVICE_SELECTOR, List.of()))) {
-                String text = text(nobody, advertisements);
+                String text = text(decision, advertisements);
                 assertTrue(text.length() <= UnannouncedText.MAX_LENGTH && text.contains(" spec."), text);
             }
         }
@@ -138,8 +138,8 @@ class UnannouncedTextTest {
         return new L2Advertisement(name, List.of(), List.of(), nodes, interfaces, services, List.of());
     }
 
-    private static String text(Nobody nobody, L2Advertisement... advertisements) {
-        return UnannouncedText.of(WEB, Optional.of(new Placement("main", List.of(advertisements))), nobody);
+    private static String text(Nobody decision, L2Advertisement... advertisements) {
+        return UnannouncedText.of(WEB, Optional.of(new Placement("main", List.of(advertisements))), decision);
     }
 
     private static String text(Excluded... excluded) {

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Advertisements that name interfaces which this node does not have, or not yet, or more than any node has. */
+/** Tests L2Advertisements that list missing, late or very many interfaces. */
 class AdvertisedInterfacesTest {
     private static final String WEB_IP = "198.51.100.77";
     private static final String OTHER_IP = "198.51.100.78";
@@ -20,7 +20,7 @@ class AdvertisedInterfacesTest {
     private final AnnouncerBench bench = new AnnouncerBench();
 
     @Test
-    void anInterfaceThatIsNowhereBreaksNothing() {
+    void ignoresInterfacesThatDoNotExist() {
         advertiseOn(List.of("nowhere", "", "eth0/..", "an interface with a name longer than any"));
         bench.cluster.service("web", WEB_IP);
         bench.turn();
@@ -36,7 +36,7 @@ class AdvertisedInterfacesTest {
     }
 
     @Test
-    void aThousandInterfacesAreAnnouncedOnTheOneThatThereIs() {
+    void announcesOnTheOnlyExistingInterfaceOutOfAThousand() {
         advertiseOn(IntStream.range(0, 1_000).mapToObj(i -> "eth" + i).toList());
         bench.cluster.service("web", WEB_IP);
         bench.turn();
@@ -45,7 +45,7 @@ class AdvertisedInterfacesTest {
     }
 
     @Test
-    void anInterfaceThatComesLaterIsAnnouncedOnThen() {
+    void announcesOnAnInterfaceThatAppearsLater() {
         advertiseOn(List.of("eth1"));
         bench.cluster.service("web", WEB_IP);
         bench.turn();

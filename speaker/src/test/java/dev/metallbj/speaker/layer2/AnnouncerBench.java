@@ -37,7 +37,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 
-/** The announcer of node-1 with a virtual clock, and a record of what it sends and says. */
+/** Runs an announcer (on node-1 by default) with a virtual clock, and records its frames, Events and status updates. */
 public final class AnnouncerBench implements OpenLinks, ServiceEvents, AnnouncedServices {
     static final IpAddress GOSSIP_ADDRESS = IpAddress.parse("192.0.2.11");
     static final Duration STAND_IN = Duration.ofMinutes(2);
@@ -49,7 +49,7 @@ public final class AnnouncerBench implements OpenLinks, ServiceEvents, Announced
     final Inbox inbox = new Inbox();
     final AtomicReference<Announcements> published = new AtomicReference<>(Announcements.none(0));
     final List<ArpPacket> sent = new ArrayList<>();
-    /** Told of each frame, with the name of the interface. */
+    /** Receives the interface name and packet of each ARP frame that is sent. */
     BiConsumer<String, ArpPacket> onSend = (_, _) -> {};
 
     final List<NdpPacket> sentNdp = new ArrayList<>();
@@ -69,10 +69,10 @@ public final class AnnouncerBench implements OpenLinks, ServiceEvents, Announced
     boolean mayOpen = true;
     long now;
 
-    /** What somebody has added to the wall clock. */
+    /** Simulates a step of the wall clock. */
     Duration wallClockSet = Duration.ZERO;
 
-    /** The IPv6 addresses whose groups are joined. */
+    /** The IPv6 addresses whose solicited-node multicast groups are joined. */
     Set<IpAddress> joined = Set.of();
 
     private Map<IpFamily, List<Link>> open = Map.of();
@@ -86,14 +86,14 @@ public final class AnnouncerBench implements OpenLinks, ServiceEvents, Announced
         cluster.node("node-1", Map.of());
     }
 
-    /** With {@code --on-conflict refuse}. */
+    /** Creates an announcer with {@code --on-conflict refuse}. */
     static AnnouncerBench refusing() {
         AnnouncerBench bench = new AnnouncerBench("node-1", new FakeCluster(), Duration.ZERO, true, 0);
         bench.cluster.node("node-1", Map.of());
         return bench;
     }
 
-    /** The announcer of another node, of a cluster that others see too. */
+    /** Creates the announcer of the given node, in a cluster that other announcers may share. */
     AnnouncerBench(String node, FakeCluster cluster, Duration refresh, boolean refuseConflicts, long now) {
         this(
                 cluster,
@@ -133,7 +133,7 @@ public final class AnnouncerBench implements OpenLinks, ServiceEvents, Announced
                 now);
     }
 
-    /** With a link-local address. */
+    /** Creates an interface with an IPv6 link-local address. */
     public static Link dualStack(int index, String name, String mac) {
         return new Link(
                 index,
@@ -152,7 +152,7 @@ public final class AnnouncerBench implements OpenLinks, ServiceEvents, Announced
                 index, name, MacAddress.parse(mac), IFF_UP_BROADCAST, true, false, true, Optional.empty(), Set.of());
     }
 
-    /** The same interface with an address in each of these networks. */
+    /** Returns a copy of the interface with an address in each of the given networks. */
     public static Link in(Link link, String... networks) {
         Set<Cidr> blocks = new HashSet<>();
         for (String network : networks) {
@@ -171,18 +171,18 @@ public final class AnnouncerBench implements OpenLinks, ServiceEvents, Announced
                 blocks);
     }
 
-    /** Milliseconds since 1970, the clock of captured frames. */
+    /** Returns the wall clock time in milliseconds since the epoch. Captured frames are timestamped with this clock. */
     long wallMillis() {
         return now / 1_000_000 + wallClockSet.toMillis();
     }
 
-    /** A Service changed: told as the caches tell it, then one turn. */
+    /** Notifies the announcer of a changed Service, as the caches do, and runs one iteration. */
     void changed(String name) {
         inbox.serviceChanged("default/" + name);
         turn();
     }
 
-    /** A node or the configuration changed. */
+    /** Notifies the announcer of a changed Node or configuration, and runs one iteration. */
     void clusterChanged() {
         inbox.clusterChanged();
         turn();
@@ -192,7 +192,7 @@ public final class AnnouncerBench implements OpenLinks, ServiceEvents, Announced
         return announcer.turn(now);
     }
 
-    /** Turns whenever a turn is due until that much time has passed. */
+    /** Advances the clock by the given time and runs each iteration that becomes due. */
     void pass(Duration time) {
         long end = now + time.toNanos();
         long due = turn();
@@ -204,7 +204,7 @@ public final class AnnouncerBench implements OpenLinks, ServiceEvents, Announced
         turn();
     }
 
-    /** Gossip runs all the time. */
+    /** Advances the clock while the gossip thread keeps running, so that no pause is detected. */
     private void pass(long from, long until) {
         for (long at = from; at < until; at += FakeGossip.FENCE / 2) {
             gossip.stops().running(at);
@@ -212,7 +212,7 @@ public final class AnnouncerBench implements OpenLinks, ServiceEvents, Announced
         now = until;
     }
 
-    /** Whether the packet path answers from what is published. */
+    /** Returns whether the published announcements are recent enough for the capture threads to reply. */
     boolean mayAnswer() {
         return !gossip.stops().anySince(published.get().turnNanos(), now);
     }
@@ -276,13 +276,13 @@ public final class AnnouncerBench implements OpenLinks, ServiceEvents, Announced
         throw new AssertionError("neither an ARP nor an NDP frame");
     }
 
-    /** The series about the wire as they are scraped. */
+    /** Returns a scrape of the ownership metrics. */
     String scrape() {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         try {
             wireMetrics.writeTo(text);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         return text.toString(StandardCharsets.UTF_8);
     }
@@ -293,7 +293,7 @@ public final class AnnouncerBench implements OpenLinks, ServiceEvents, Announced
                 return link.name();
             }
         }
-        throw new AssertionError("a frame for interface " + index + ", which is not open");
+        throw new AssertionError("frame sent on interface " + index + ", which is not open");
     }
 
     @Override

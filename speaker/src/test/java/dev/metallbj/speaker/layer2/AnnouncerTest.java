@@ -30,7 +30,7 @@ class AnnouncerTest {
     private final AnnouncerBench bench = new AnnouncerBench();
 
     @Test
-    void announcesAndWithdrawsAtOnce() {
+    void announcesAndWithdrawsImmediately() {
         bench.cluster.service("web", WEB_IP);
         bench.turn();
         assertTrue(bench.announces(WEB_IP));
@@ -47,7 +47,7 @@ class AnnouncerTest {
     }
 
     @Test
-    void saysNothingBeforeTheCachesAreRead() {
+    void announcesNothingBeforeTheCachesAreSynced() {
         bench.cluster.service("web", WEB_IP);
         bench.cluster.read = false;
         bench.turn();
@@ -61,32 +61,32 @@ class AnnouncerTest {
         assertEquals("", bench.announcer.missing());
     }
 
-    /** A rolling update goes on when a Pod is ready, and takes one that is no longer for broken. */
+    /** A rolling update continues once a Pod is ready, and treats a Pod that becomes unready again as broken. */
     @Test
-    void whoHasDecidedOnAllOnceStaysReadyWhileItDecidesAnew() {
+    void staysReadyWhileReevaluatingServices() {
         for (int i = 0; i < 300; i++) {
             bench.cluster.service("web-" + i, (i < 250 ? "198.51.100." : "203.0.113.") + i % 250);
         }
         bench.turn();
-        assertEquals("Services not processed yet: 44", bench.announcer.missing(), "256 a turn");
+        assertEquals("Services not processed yet: 44", bench.announcer.missing(), "256 per iteration");
         bench.turn();
         assertEquals("", bench.announcer.missing());
 
         bench.cluster.node("node-2", Map.of());
         bench.inbox.clusterChanged();
-        assertEquals(bench.now, bench.turn(), "more is to be decided");
+        assertEquals(bench.now, bench.turn(), "more Services are queued");
         assertEquals("", bench.announcer.missing());
     }
 
-    /** Otherwise it takes the CPU from what it waits for. */
+    /** A busy loop would take CPU time from the cache sync that it is waiting for. */
     @Test
-    void whatCannotBeDecidedYetIsNotLookedAtAgainAndAgain() {
+    void doesNotBusyLoopWhileTheCachesAreNotSynced() {
         bench.cluster.service("web", WEB_IP);
         bench.cluster.read = false;
         bench.inbox.serviceChanged("default/web");
         bench.inbox.clusterChanged();
         assertTrue(bench.inbox.hasNews());
-        assertTrue(bench.turn() > bench.now, "not at once");
+        assertTrue(bench.turn() > bench.now, "the next iteration is not due immediately");
         assertFalse(bench.inbox.hasNews());
 
         bench.cluster.read = true;
@@ -97,7 +97,7 @@ class AnnouncerTest {
     }
 
     @Test
-    void aBurstIsFiveRoundsOfTheSendersOwnMac() {
+    void burstSendsFiveRoundsWithTheInterfaceMac() {
         bench.cluster.service("web", WEB_IP);
         bench.pass(Duration.ofSeconds(10));
         assertEquals(10, bench.sent.size());
@@ -109,7 +109,7 @@ class AnnouncerTest {
     }
 
     @Test
-    void toldAgainOfWhatItKnowsItDoesNothing() {
+    void ignoresUpdatesThatChangeNothing() {
         bench.cluster.service("web", WEB_IP);
         bench.pass(Duration.ofSeconds(10));
         int frames = bench.sent.size();
@@ -121,7 +121,7 @@ class AnnouncerTest {
     }
 
     @Test
-    void aSharedAddressStaysAsLongAsOneServiceHoldsIt() throws IOException {
+    void keepsASharedIpWhileAnyServiceUsesIt() throws IOException {
         bench.cluster.service("web", WEB_IP);
         bench.cluster.service("dns", WEB_IP);
         bench.pass(Duration.ofSeconds(10));
@@ -138,11 +138,11 @@ class AnnouncerTest {
         bench.changed("web");
         assertFalse(bench.announces(WEB_IP));
         assertEquals(frames, bench.sent.size());
-        assertFalse(scrape().contains(WEB_IP), "series of an address that is gone");
+        assertFalse(scrape().contains(WEB_IP), "the series of a withdrawn IP are removed");
     }
 
     @Test
-    void aChangedAddressMovesWithinTheService() {
+    void followsAChangedServiceIp() {
         bench.cluster.service("web", WEB_IP);
         bench.turn();
         bench.cluster.service("web", OTHER_IP);
@@ -152,7 +152,7 @@ class AnnouncerTest {
     }
 
     @Test
-    void onlyTheElectedNodeAnnouncesAndANodeLabelMovesTheAddress() {
+    void onlyTheElectedNodeAnnouncesAndTheExcludeLabelMovesItsIps() {
         for (int i = 2; i <= 5; i++) {
             bench.cluster.node("node-" + i, Map.of());
         }
@@ -173,7 +173,7 @@ class AnnouncerTest {
     }
 
     @Test
-    void aVanishedPoolLeavesTheAddressWhereItIs() {
+    void keepsAnnouncingAfterThePoolIsDeleted() {
         bench.cluster.service("web", WEB_IP);
         bench.turn();
         bench.cluster.config = Config.EMPTY;
@@ -181,7 +181,7 @@ class AnnouncerTest {
         assertTrue(bench.announces(WEB_IP));
         assertEquals("[" + WEB_IP + "/32, " + LivenessProbe.TARGET + "/32]", bench.watched.toString());
 
-        // A new Service there has never been placed, and nobody announces it.
+        // A new Service with an IP from the deleted pool was never placed, so no node announces it.
         bench.cluster.service("late", OTHER_IP);
         bench.changed("late");
         assertFalse(bench.announces(OTHER_IP));
@@ -192,7 +192,7 @@ class AnnouncerTest {
     }
 
     @Test
-    void interfacesOfTheAdvertisementAreKept() {
+    void announcesOnlyOnAdvertisedInterfaces() {
         bench.links = new Links(List.of(eth0(), eth1()), Map.of());
         bench.cluster.config = FakeCluster.config(List.of("eth1"));
         bench.cluster.service("web", WEB_IP);
@@ -205,7 +205,7 @@ class AnnouncerTest {
     }
 
     @Test
-    void withoutAUsableInterfaceItSaysSoOnceAndRecovers() {
+    void warnsOnceWithoutAUsableInterfaceAndRecovers() {
         bench.cluster.config = FakeCluster.config(List.of("eth7"));
         bench.cluster.service("web", WEB_IP);
         bench.turn();
@@ -222,7 +222,7 @@ class AnnouncerTest {
     }
 
     @Test
-    void whatCannotBeOpenedAnnouncesNothing() throws IOException {
+    void announcesNothingUntilTheInterfaceIsOpen() throws IOException {
         bench.mayOpen = false;
         bench.cluster.service("web", WEB_IP);
         bench.turn();
@@ -237,7 +237,7 @@ class AnnouncerTest {
     }
 
     @Test
-    void anInterfaceThatAppearsOrChangesItsMacGetsABurst() {
+    void sendsABurstWhenAnInterfaceAppearsOrChangesItsMac() {
         bench.cluster.service("web", WEB_IP);
         bench.pass(Duration.ofSeconds(10));
         bench.sent.clear();
@@ -266,7 +266,7 @@ class AnnouncerTest {
     }
 
     @Test
-    void thePublishedSetIsNeverOlderThanASecond() {
+    void republishesAnnouncementsAtLeastOnceASecond() {
         bench.cluster.service("web", WEB_IP);
         bench.pass(Duration.ofSeconds(8));
         for (int i = 0; i < 10; i++) {
@@ -278,11 +278,11 @@ class AnnouncerTest {
     }
 
     @Test
-    void tenThousandServicesAreDecidedInSeveralTurns() {
+    void evaluatesTenThousandServicesInBatches() {
         for (int i = 0; i < 10_000; i++) {
             bench.cluster.service("s" + i, "198.51.100." + i % 256);
         }
-        assertEquals(bench.now, bench.turn(), "the rest is due at once");
+        assertEquals(bench.now, bench.turn(), "the next batch is due immediately");
         assertFalse(bench.announcer.missing().isEmpty());
         while (!bench.announcer.missing().isEmpty()) {
             bench.turn();

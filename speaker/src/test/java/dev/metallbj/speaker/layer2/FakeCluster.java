@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** A cluster in memory: what the caches would hold. Tests change it and tell the Inbox, as the caches do. */
+/** An in-memory replacement for the informer caches. Tests modify it and then notify the {@link Inbox}. */
 public class FakeCluster implements ClusterView {
     static final String POOL = "main";
 
@@ -98,7 +98,7 @@ public class FakeCluster implements ClusterView {
         nodes.put(name, new NodeView(name, labels, false, false));
     }
 
-    /** A Service of namespace default with a serving endpoint. */
+    /** Adds or replaces a Service with a serving endpoint in the default namespace. */
     public void service(String name, String... ips) {
         service(name, true, ips);
     }
@@ -114,17 +114,17 @@ public class FakeCluster implements ClusterView {
                 new ServiceView("default", name, Map.of(), TrafficPolicy.CLUSTER, false, addresses, endpoints));
     }
 
-    /** One pool with documentation addresses of both families, announced on these interfaces; none = every one. */
+    /** Returns one dual-stack pool that is advertised on the given interfaces, or on all if the list is empty. */
     static Config config(List<String> interfaces) {
         return config(interfaces, "198.51.100.0", "198.51.100.255");
     }
 
-    /** The same with other IPv4 addresses. */
+    /** Returns one dual-stack pool with the given IPv4 range. */
     static Config config(List<String> interfaces, String first, String last) {
         return config(interfaces, Stream.of(range(first, last), range("2001:db8::", "2001:db8:ffff::")));
     }
 
-    /** The same with these addresses only. */
+    /** Returns one pool that contains only the given addresses. */
     static Config config(List<String> interfaces, Collection<IpAddress> addresses) {
         return config(interfaces, addresses.stream().map(ip -> new IpRange(ip, ip)));
     }

@@ -18,7 +18,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
-/** What the announcer tells gossip, and a group that the test makes up. Switched off until a peer or a phase is set. */
+/**
+ * Records the announcer's calls and serves a membership that the test defines. Gossip is disabled until the test sets a
+ * peer or a phase.
+ */
 final class FakeGossip implements Gossip {
     static final long FENCE = Duration.ofMillis(200).toNanos();
 
@@ -35,14 +38,14 @@ final class FakeGossip implements Gossip {
     Set<String> successions = Set.of();
     Optional<MemberMeta> described = Optional.empty();
 
-    /** What was described when the port was opened. */
+    /** The metadata that had been published when the gossip port was opened. */
     Optional<MemberMeta> firstSaid = Optional.empty();
 
     FakeGossip(long now) {
         stops = new PauseDetector(now);
     }
 
-    /** One of our speakers, with one interface whose MAC ends in its number: node-2 has 02:00:5e:10:02:02. */
+    /** Adds a metallb-java speaker with one interface whose MAC ends in its number: node-2 has 02:00:5e:10:02:02. */
     void speaker(int number, Status status, long now) {
         MemberMeta.Interface eth0 = new MemberMeta.Interface("eth0", mac(number));
         peer(

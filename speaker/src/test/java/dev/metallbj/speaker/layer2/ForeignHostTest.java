@@ -18,7 +18,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Machines that are no speakers, and kernels that answer by themselves (behaviour 7.4 and 7.5). */
+/**
+ * Tests conflicts with hosts that are not speakers, and duplicate replies from node kernels (behaviour 7.4 and 7.5).
+ */
 class ForeignHostTest {
     private static final String IP = "198.51.100.7";
     private static final String IPV6 = "2001:db8::7";
@@ -26,20 +28,20 @@ class ForeignHostTest {
     private static final String CONFLICT = "metallb_speaker_address_conflict{ip=\"198.51.100.7\"} 1";
 
     private AnnouncerBench bench = new AnnouncerBench();
-    private boolean foreignAnswers;
-    private MacAddress answerer = FOREIGN;
+    private boolean foreignHostReplies;
+    private MacAddress replyMac = FOREIGN;
 
     ForeignHostTest() {
         prepare();
     }
 
     private void prepare() {
-        bench.gossip.speaker(2, Status.ALIVE, 0); // no node of that name: it is no candidate
+        bench.gossip.speaker(2, Status.ALIVE, 0); // No Node has this name, so it is not a candidate.
         bench.onSend = this::answer;
     }
 
     @Test
-    void twoSecondsAfterAnAddressIsAnnouncedEverybodyIsAskedOnce() {
+    void broadcastsOneProbeTwoSecondsAfterAnnouncing() {
         bench.cluster.service("web", IP);
         bench.turn();
         bench.pass(Duration.ofMillis(1_990));
@@ -50,8 +52,8 @@ class ForeignHostTest {
     }
 
     @Test
-    void anAnswerIsAConflictAndTheAddressIsAnnouncedAllTheSame() {
-        foreignAnswers = true;
+    void reportsAReplyAsAConflictAndKeepsAnnouncing() {
+        foreignHostReplies = true;
         bench.cluster.service("web", IP);
         bench.turn();
         bench.pass(Duration.ofSeconds(60));
@@ -60,14 +62,14 @@ class ForeignHostTest {
         assertTrue(bench.events.toString().contains(FOREIGN.toString()));
         assertTrue(bench.scrape().contains(CONFLICT));
         assertEquals(List.of("AddressConflict " + IP), problems());
-        foreignAnswers = false;
+        foreignHostReplies = false;
         bench.pass(Duration.ofSeconds(20));
         assertFalse(bench.scrape().contains("address_conflict{"));
         assertEquals(List.of(), problems());
     }
 
     @Test
-    void everyFormOfAClaimIsAConflictSaidOnceAndDefendedOnceInTenSeconds() {
+    void reportsEachConflictingHostOnceAndDefendsEveryTenSeconds() {
         bench.cluster.service("web", IP);
         bench.turn();
         bench.pass(Duration.ofSeconds(20));
@@ -80,17 +82,17 @@ class ForeignHostTest {
             bench.pass(Duration.ofMillis(100));
         }
         assertEquals(1, events("AddressConflict"));
-        List<ArpPacket> defences = bench.sent.stream()
+        List<ArpPacket> defenses = bench.sent.stream()
                 .filter(packet -> packet.operation() == ArpView.REPLY)
                 .toList();
-        assertEquals(2, defences.size(), "at 0 and 10 s");
-        assertEquals(defences.size() + probes(), bench.sent.size());
+        assertEquals(2, defenses.size(), "at 0 and 10 s");
+        assertEquals(defenses.size() + probes(), bench.sent.size());
         claim(MacAddress.parse("02:00:5e:99:99:98"), Claim.Form.REPLY);
-        assertEquals(2, events("AddressConflict"), "another machine is news");
+        assertEquals(2, events("AddressConflict"), "a second host is reported separately");
     }
 
     @Test
-    void whoIsAboutToUseAnAddressHasNotClaimedIt() {
+    void duplicateAddressDetectionIsNotAConflict() {
         bench.cluster.service("web", IP);
         bench.turn();
         claim(FOREIGN, Claim.Form.DUPLICATE_ADDRESS_DETECTION);
@@ -98,7 +100,7 @@ class ForeignHostTest {
     }
 
     @Test
-    void ourOwnInterfacesAreNoForeignMachine() {
+    void claimFromALocalInterfaceIsNotAConflict() {
         bench.cluster.service("web", IP);
         bench.turn();
         claim(MacAddress.parse("02:00:5e:10:00:02"), Claim.Form.REPLY);
@@ -106,7 +108,7 @@ class ForeignHostTest {
     }
 
     @Test
-    void theConflictGoesWithTheAddress() {
+    void clearsTheConflictWhenTheIpIsWithdrawn() {
         bench.cluster.service("web", IP);
         bench.turn();
         claim(FOREIGN, Claim.Form.REPLY);
@@ -117,7 +119,7 @@ class ForeignHostTest {
     }
 
     @Test
-    void refusingAsksForANewAddressFirst() {
+    void refuseModeProbesBeforeAnnouncing() {
         refuse();
         bench.cluster.service("web", IP);
         bench.turn();
@@ -129,23 +131,23 @@ class ForeignHostTest {
     }
 
     @Test
-    void refusingAnnouncesNothingThatAnotherMachineHasUntilItIsSilent() {
+    void refuseModeWaitsUntilTheOtherHostStopsReplying() {
         refuse();
-        foreignAnswers = true;
+        foreignHostReplies = true;
         bench.cluster.service("web", IP);
         bench.turn();
         bench.pass(Duration.ofSeconds(60));
         assertFalse(bench.announces(IP));
         assertEquals(1, events("AddressConflict"));
         assertTrue(bench.scrape().contains(CONFLICT));
-        foreignAnswers = false;
+        foreignHostReplies = false;
         bench.pass(Duration.ofSeconds(20));
         assertTrue(bench.announces(IP));
         assertFalse(bench.scrape().contains("address_conflict{"));
     }
 
     @Test
-    void refusingWithdrawsWhatAnotherMachineClaimsLater() {
+    void refuseModeWithdrawsAnIpThatAnotherHostClaims() {
         refuse();
         bench.cluster.service("web", IP);
         bench.turn();
@@ -158,9 +160,9 @@ class ForeignHostTest {
     }
 
     @Test
-    void refusingForgetsAConflictWithTheService() {
+    void refuseModeClearsTheConflictWhenTheServiceIsDeleted() {
         refuse();
-        foreignAnswers = true;
+        foreignHostReplies = true;
         bench.cluster.service("web", IP);
         bench.turn();
         bench.pass(Duration.ofSeconds(5));
@@ -173,7 +175,7 @@ class ForeignHostTest {
     }
 
     @Test
-    void underClassicRulesNobodyIsAskedAndNothingIsAConflict() {
+    void classicRulesDisableConflictDetection() {
         bench.gossip.peer("node-2", new Peer(Status.ALIVE, Optional.empty(), 0, 0));
         bench.cluster.service("web", IP);
         bench.turn();
@@ -184,14 +186,14 @@ class ForeignHostTest {
     }
 
     @Test
-    void aLiveSpeakerThatAnswersWithoutOwningIsItsKernel() {
-        foreignAnswers = true;
-        answerer = FakeGossip.mac(2);
+    void reportsRepliesFromANonOwnerNodeAsDuplicates() {
+        foreignHostReplies = true;
+        replyMac = FakeGossip.mac(2);
         bench.cluster.service("web", IP);
         bench.turn();
         bench.pass(Duration.ofSeconds(10));
         for (int i = 0; i < 20; i++) {
-            claim(answerer, Claim.Form.REPLY);
+            claim(replyMac, Claim.Form.REPLY);
         }
         assertEquals(1, events("DuplicateAnswer"));
         assertTrue(bench.events.toString().contains("strictARP"));
@@ -200,15 +202,15 @@ class ForeignHostTest {
         assertTrue(bench.scrape().contains("metallb_layer2_duplicate_answers 1"));
         assertEquals(0, events("AddressConflict"));
         bench.pass(Duration.ofMinutes(10));
-        assertEquals(List.of("DuplicateAnswer " + IP), problems(), "it goes on");
-        foreignAnswers = false;
+        assertEquals(List.of("DuplicateAnswer " + IP), problems(), "the problem persists");
+        foreignHostReplies = false;
         bench.pass(Duration.ofMinutes(3));
         assertEquals(List.of(), problems());
         assertEquals(1, events("DuplicateAnswer"));
     }
 
     @Test
-    void aLateAnswerOfTheOwnerBeforeIsNoDuplicate() {
+    void lateReplyFromThePreviousOwnerIsNotADuplicate() {
         bench.cluster.service("web", IP);
         bench.turn();
         bench.pass(Duration.ofMillis(1_900));
@@ -216,9 +218,9 @@ class ForeignHostTest {
         assertEquals(0, events("DuplicateAnswer"));
     }
 
-    /** After a cable was out: the link-local address is back a second after the link. */
+    /** After a cable is reconnected, the link-local address returns one second after the link. */
     @Test
-    void anAddressThatFollowsDoesNotHideTheKernelThatAnswersForTheFirst() {
+    void announcingASecondIpDoesNotHideDuplicatesForTheFirst() {
         bench.cluster.service("web", IP, IPV6);
         bench.turn();
         bench.pass(Duration.ofMillis(1_100));
@@ -231,7 +233,7 @@ class ForeignHostTest {
     }
 
     @Test
-    void aThousandAddressesAreAskedForWithinTheLimit() {
+    void rateLimitsProbesForAThousandIps() {
         bench.cluster.config = FakeCluster.config(List.of(), "198.51.100.0", "198.51.110.255");
         for (int i = 0; i < 1_000; i++) {
             bench.cluster.service("many-" + i, "198.51." + (101 + i / 250) + "." + i % 250);
@@ -276,8 +278,8 @@ class ForeignHostTest {
 
     private void answer(String interfaceName, ArpPacket packet) {
         boolean isProbe = packet.senderIp().equals(IpAddress.parse("0.0.0.0"));
-        if (foreignAnswers && isProbe) {
-            bench.inbox.offer(new Claim(packet.targetIp(), answerer, Claim.Form.REPLY, interfaceName));
+        if (foreignHostReplies && isProbe) {
+            bench.inbox.offer(new Claim(packet.targetIp(), replyMac, Claim.Form.REPLY, interfaceName));
         }
     }
 }

@@ -26,12 +26,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Addresses that move between speakers: made before broken, and never two owners for long (behaviour 6 and 7). */
+/** Tests that IPs move between speakers make-before-break, and never have two owners for long (behaviour 6 and 7). */
 class HandoverTest {
     private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
-    private static final Claim.Form UNASKED = Claim.Form.GRATUITOUS_REPLY;
+    private static final Claim.Form GRATUITOUS = Claim.Form.GRATUITOUS_REPLY;
 
-    /** Ranked node-1, node-2, node-3; and node-2, node-1, node-3. */
+    /** OURS ranks the nodes as node-1, node-2, node-3. THEIRS ranks them as node-2, node-1, node-3. */
     private static final String OURS = rankedLike("node-1", "node-2");
 
     private static final String THEIRS = rankedLike("node-2", "node-1");
@@ -51,7 +51,7 @@ class HandoverTest {
     }
 
     @Test
-    void theDeadOnesAddressIsTakenOverAndSaidSo() {
+    void takesOverFromADeadNodeAndReportsTheFailover() {
         assertEquals(Set.of("node-2"), bench.gossip.successions);
         bench.pass(Duration.ofSeconds(20));
         bench.gossip.peer("node-2", new Peer(Status.DEAD, Optional.empty(), bench.now, bench.now - 412_000_000));
@@ -69,7 +69,7 @@ class HandoverTest {
     }
 
     @Test
-    void whatBeginsAnewAfterACableWasOutHasNotMoved() {
+    void resumingAfterLinkLossIsNotReportedAsAFailover() {
         AnnouncerBench alone = new AnnouncerBench();
         alone.cluster.service("web", OURS);
         alone.turn();
@@ -87,7 +87,7 @@ class HandoverTest {
     }
 
     @Test
-    void aLeftOnesAddressIsTakenOverWithoutFailover() {
+    void takesOverFromANodeThatLeftWithoutCountingAFailover() {
         bench.gossip.speaker(2, Status.LEFT, bench.now);
         bench.turn();
         assertTrue(bench.announces(THEIRS));
@@ -97,20 +97,20 @@ class HandoverTest {
     }
 
     @Test
-    void whatMovesAwayIsAnsweredUntilTheNewOwnerClaimsIt() {
+    void keepsReplyingUntilTheNewOwnerClaimsTheIp() {
         loseOurs();
-        assertTrue(bench.announces(OURS), "made before broken");
+        assertTrue(bench.announces(OURS), "make before break");
         bench.sent.clear();
         bench.pass(Duration.ofMillis(250));
-        assertEquals(List.of(), bench.sent, "answered, not claimed");
-        claim(OURS, FakeGossip.mac(2), UNASKED);
+        assertEquals(List.of(), bench.sent, "a releasing node replies but sends no claims");
+        claim(OURS, FakeGossip.mac(2), GRATUITOUS);
         assertFalse(bench.announces(OURS));
     }
 
     @Test
-    void aClaimThatCameFirstEndsItAtOnce() {
+    void releasesImmediatelyIfTheNewOwnerAlreadyClaimedTheIp() {
         bench.pass(Duration.ofMillis(20));
-        claim(OURS, FakeGossip.mac(2), UNASKED);
+        claim(OURS, FakeGossip.mac(2), GRATUITOUS);
         assertTrue(bench.announces(OURS), "node-1 still ranks first");
         bench.pass(Duration.ofMillis(20));
         loseOurs();
@@ -118,28 +118,28 @@ class HandoverTest {
     }
 
     @Test
-    void aForeignClaimEndsNothing() {
+    void claimFromAForeignHostDoesNotEndTheHandover() {
         loseOurs();
-        claim(OURS, MacAddress.parse("02:00:5e:99:99:99"), UNASKED);
+        claim(OURS, MacAddress.parse("02:00:5e:99:99:99"), GRATUITOUS);
         assertTrue(bench.announces(OURS));
     }
 
     @Test
-    void withoutAClaimTheNewOwnerIsAskedAndItsAnswerEndsIt() {
+    void probesTheNewOwnerAndReleasesOnItsReply() {
         loseOurs();
         bench.sent.clear();
         bench.pass(Duration.ofMillis(310));
-        ArpPacket question = bench.sent.getFirst();
-        assertEquals(ArpView.REQUEST, question.operation());
-        assertEquals(FakeGossip.mac(2), question.destination());
-        assertEquals(IpAddress.parse("0.0.0.0"), question.senderIp());
+        ArpPacket probe = bench.sent.getFirst();
+        assertEquals(ArpView.REQUEST, probe.operation());
+        assertEquals(FakeGossip.mac(2), probe.destination());
+        assertEquals(IpAddress.parse("0.0.0.0"), probe.senderIp());
         assertTrue(bench.announces(OURS));
         claim(OURS, FakeGossip.mac(2), Claim.Form.REPLY);
         assertFalse(bench.announces(OURS));
     }
 
     @Test
-    void withoutAnyAnswerItEndsAfterTwoSeconds() {
+    void handoverTimesOutAfterTwoSeconds() {
         loseOurs();
         bench.pass(Duration.ofMillis(1_990));
         assertTrue(bench.announces(OURS));
@@ -148,7 +148,7 @@ class HandoverTest {
     }
 
     @Test
-    void anOriginalIsGivenThreeHundredMilliseconds() {
+    void handoverToAMetalLbSpeakerTakes300Milliseconds() {
         bench.gossip.peer("node-2", new Peer(Status.ALIVE, Optional.empty(), 0, 0));
         bench.turn();
         loseOurs();
@@ -157,22 +157,22 @@ class HandoverTest {
         assertTrue(bench.announces(OURS));
         bench.pass(Duration.ofMillis(20));
         assertFalse(bench.announces(OURS));
-        assertEquals(List.of(), bench.sent, "it has no MAC that we know");
+        assertEquals(List.of(), bench.sent, "the peer's MAC is unknown, so it is not probed");
     }
 
     @Test
-    void anOriginalIsKnownByTheAddressOfItsNode() {
+    void recognizesAMetalLbSpeakerByItsNodeAddress() {
         bench.gossip.peer("node-2", new Peer(Status.ALIVE, Optional.empty(), 0, 0));
         bench.cluster.pods = List.of(new SpeakerPod("node-2", List.of(IpAddress.parse("192.0.2.12")), "v0.16.1"));
         bench.neighbours = Map.of(MacAddress.parse("02:00:5e:10:77:02"), List.of(IpAddress.parse("192.0.2.12")));
         bench.turn();
         loseOurs();
-        claim(OURS, MacAddress.parse("02:00:5e:10:77:02"), UNASKED);
+        claim(OURS, MacAddress.parse("02:00:5e:10:77:02"), GRATUITOUS);
         assertFalse(bench.announces(OURS));
     }
 
     @Test
-    void itEndsAtOnceWhenTheServiceOrTheInterfaceIsGone() {
+    void handoverEndsWhenTheServiceLosesItsEndpoints() {
         loseOurs();
         bench.cluster.service("ours", false, OURS);
         bench.changed("ours");
@@ -180,7 +180,7 @@ class HandoverTest {
     }
 
     @Test
-    void backBeforeAnybodyClaimedItChangesNothing() {
+    void keepsTheIpIfReelectedDuringTheHandover() {
         loseOurs();
         bench.cluster.node("node-1", Map.of());
         bench.clusterChanged();
@@ -189,14 +189,14 @@ class HandoverTest {
     }
 
     @Test
-    void anotherSpeakerThatRanksLowerIsContradictedOnceASecond() {
+    void defendsAgainstALowerRankedSpeakerOnceASecond() {
         bench.pass(Duration.ofSeconds(10));
         bench.sent.clear();
         for (int i = 0; i < 25; i++) {
-            claim(OURS, FakeGossip.mac(3), UNASKED);
+            claim(OURS, FakeGossip.mac(3), GRATUITOUS);
             bench.pass(Duration.ofMillis(100));
         }
-        // At 0.3, 1.4 and 2.5 s, both forms.
+        // Both gratuitous forms are sent at 0.3, 1.4 and 2.5 s.
         assertEquals(6, bench.sent.size());
         assertTrue(bench.announces(OURS));
         bench.pass(Duration.ofSeconds(5));
@@ -206,36 +206,36 @@ class HandoverTest {
     }
 
     @Test
-    void oneThatGossipThinksDeadButRanksFirstIsGivenWay() {
+    void yieldsToAHigherRankedSpeakerThatGossipDeclaredDead() {
         bench.gossip.speaker(2, Status.DEAD, bench.now);
         bench.pass(Duration.ofMillis(160));
         assertTrue(bench.announces(THEIRS));
         bench.sent.clear();
-        claim(THEIRS, FakeGossip.mac(2), UNASKED);
+        claim(THEIRS, FakeGossip.mac(2), GRATUITOUS);
         assertTrue(bench.announces(THEIRS), "a claim does not show that the node receives frames");
         assertEquals(FakeGossip.mac(2), bench.sent.getLast().destination(), "it is probed at once");
         claim(THEIRS, FakeGossip.mac(2), Claim.Form.REPLY);
-        assertFalse(bench.announces(THEIRS), "it lives, and ranks first");
-        assertTrue(bench.announces(OURS), "of the others nobody knows");
+        assertFalse(bench.announces(THEIRS), "node-2 is alive and ranks first");
+        assertTrue(bench.announces(OURS), "other IPs are unaffected");
         bench.pass(Duration.ofMillis(240));
-        assertFalse(bench.announces(THEIRS), "it lives, and ranks first");
+        assertFalse(bench.announces(THEIRS), "node-2 is alive and ranks first");
         bench.pass(Duration.ofMillis(200));
-        assertTrue(bench.announces(THEIRS), "it fell silent");
+        assertTrue(bench.announces(THEIRS), "node-2 stopped replying");
     }
 
     @Test
-    void aStoppedSpeakerHandsOverWhatItHas() {
+    void handsOverItsIpsOnShutdown() {
         bench.announcer.leave(false);
         bench.turn();
         assertTrue(bench.gossip.left);
         assertTrue(bench.announces(OURS));
         assertFalse(bench.announcer.isDone());
-        claim(OURS, FakeGossip.mac(2), UNASKED);
+        claim(OURS, FakeGossip.mac(2), GRATUITOUS);
         assertTrue(bench.announcer.isDone());
     }
 
     @Test
-    void aStoppedSpeakerWaitsASecondAtMost() {
+    void shutdownWaitsAtMostOneSecond() {
         bench.announcer.leave(false);
         bench.pass(Duration.ofMillis(990));
         assertFalse(bench.announcer.isDone());
@@ -244,7 +244,7 @@ class HandoverTest {
     }
 
     @Test
-    void aLoneStoppedSpeakerWaitsForNobody() {
+    void shutdownDoesNotWaitWithoutLivePeers() {
         bench.gossip.speaker(2, Status.DEAD, bench.now);
         bench.gossip.speaker(3, Status.DEAD, bench.now);
         bench.turn();
@@ -253,9 +253,9 @@ class HandoverTest {
         assertTrue(bench.announcer.isDone());
     }
 
-    /** Whoever stands in for this node would take its addresses over otherwise. */
+    /** With outdated metadata, the stand-in for this node would take over its IPs. */
     @Test
-    void theFirstWordToTheOthersIsOfAllThatWasRead() {
+    void firstGossipMetadataReflectsTheSyncedCaches() {
         AnnouncerBench starting = new AnnouncerBench();
         starting.gossip.phase(Phase.STARTING, 0);
         starting.cluster.read = false;
@@ -277,13 +277,13 @@ class HandoverTest {
     }
 
     @Test
-    void nothingIsTakenOverBeforeThisSpeakerHasJoined() {
+    void announcesNothingBeforeJoiningGossip() {
         AnnouncerBench starting = new AnnouncerBench();
         starting.gossip.phase(Phase.STARTING, 0);
         starting.cluster.service("ours", OURS);
         starting.cluster.read = false;
         starting.turn();
-        assertFalse(starting.gossip.opened, "caches first");
+        assertFalse(starting.gossip.opened, "gossip starts after the caches are synced");
         starting.cluster.read = true;
         starting.pass(Duration.ofSeconds(5));
         assertTrue(starting.gossip.opened);
@@ -297,11 +297,11 @@ class HandoverTest {
     }
 
     @Test
-    void aLostCableEndsEverythingUntilItHasJoinedAgain() {
+    void carrierLossStopsAnnouncementsUntilTheSpeakerRejoins() {
         bench.carrier = Optional.of(new Carrier("eth0", true, 2));
         bench.pass(Duration.ofMillis(100));
         assertTrue(bench.announces(OURS));
-        bench.carrier = Optional.of(new Carrier("eth0", true, 4)); // out and in again between two looks
+        bench.carrier = Optional.of(new Carrier("eth0", true, 4)); // The link flapped between two polls.
         bench.pass(Duration.ofMillis(100));
         assertFalse(bench.announces(OURS));
         assertEquals(1, bench.gossip.rejoins);
@@ -314,28 +314,28 @@ class HandoverTest {
     }
 
     @Test
-    void afterAStopItAsksBeforeItAnswers() {
+    void confirmsMembershipAfterAPauseBeforeReplying() {
         bench.pass(Duration.ofSeconds(10));
         long before = bench.published.get().turnNanos();
         bench.now += Duration.ofSeconds(5).toNanos();
         bench.sent.clear();
         bench.turn();
         assertEquals(bench.now, bench.gossip.confirmAsked);
-        assertEquals(before, bench.published.get().turnNanos(), "what is published stays too old to be answered from");
+        assertEquals(before, bench.published.get().turnNanos(), "the announcements stay too old for replies");
         assertFalse(bench.mayAnswer());
         bench.now += Duration.ofMillis(30).toNanos();
         bench.gossip.speaker(2, Status.ALIVE, bench.now);
         bench.gossip.confirmed(bench.now);
         bench.turn();
         assertTrue(bench.mayAnswer());
-        assertFalse(bench.published.get().mayAnswerFrameOf(bench.now / 1_000_000 - 1), "captured during the stop");
+        assertFalse(bench.published.get().mayAnswerFrameOf(bench.now / 1_000_000 - 1), "captured during the pause");
         assertTrue(bench.published.get().mayAnswerFrameOf(bench.now / 1_000_000));
-        assertEquals(2, bench.sent.size(), "what it answers for again, it claims in the same turn");
+        assertEquals(2, bench.sent.size(), "resumed IPs are claimed in the same iteration");
     }
 
-    /** As time synchronisation does after a virtual machine was stopped, whose clock had run ahead. */
+    /** Time synchronization steps the clock like this after a virtual machine was suspended. */
     @Test
-    void aWallClockThatIsSetAfterAStopSilencesNobody() {
+    void wallClockStepAfterAPauseDoesNotSuppressReplies() {
         for (Duration set : List.of(Duration.ofHours(-1), Duration.ofHours(1))) {
             bench.pass(Duration.ofSeconds(10));
             bench.now += Duration.ofSeconds(5).toNanos();
@@ -351,9 +351,9 @@ class HandoverTest {
         }
     }
 
-    /** Within a CPU quota a turn that runs for the first time takes half a second, while gossip answers all the time. */
+    /** Under a CPU limit, a cold iteration can take half a second while the gossip thread keeps responding. */
     @Test
-    void aLoopThatWasBusyIsNoStopWhileGossipGoesOn() {
+    void slowIterationIsNotAPauseWhileGossipRuns() {
         bench.pass(Duration.ofSeconds(10));
         long end = bench.now + Duration.ofSeconds(5).toNanos();
         for (; bench.now < end; bench.now += Duration.ofMillis(100).toNanos()) {
@@ -364,20 +364,20 @@ class HandoverTest {
         assertTrue(bench.mayAnswer());
     }
 
-    /** Gossip, which it waits for, needs the CPU. */
+    /** A busy loop would take CPU time from the gossip thread that the speaker is waiting for. */
     @Test
-    void aFencedSpeakerLetsLieWhatItCannotUseYet() {
+    void fencedSpeakerDoesNotBusyLoopOnPendingUpdates() {
         bench.pass(Duration.ofSeconds(10));
         bench.now += Duration.ofSeconds(5).toNanos();
         bench.cluster.service("new", "192.0.2.77");
         bench.inbox.serviceChanged("default/new");
-        claim("192.0.2.78", MacAddress.parse("02:00:5e:10:00:09"), UNASKED);
+        claim("192.0.2.78", MacAddress.parse("02:00:5e:10:00:09"), GRATUITOUS);
         assertTrue(bench.turn() > bench.now);
         assertFalse(bench.inbox.hasNews());
     }
 
     @Test
-    void whenADeadOneReturnsOneRoundTellsTheOtherSide() {
+    void sendsOneRoundWhenADeadPeerReturns() {
         bench.pass(Duration.ofSeconds(10));
         bench.gossip.speaker(3, Status.DEAD, bench.now);
         bench.pass(Duration.ofSeconds(10));
@@ -387,7 +387,7 @@ class HandoverTest {
         assertEquals(2, bench.sent.size());
     }
 
-    /** Node-1 is excluded by a label, so that OURS is node-2's. */
+    /** Excludes node-1 with a label, so that node-2 wins the election for OURS. */
     private void loseOurs() {
         bench.cluster.node("node-1", Map.of(NodeView.EXCLUDE_LABEL, ""));
         bench.clusterChanged();
@@ -406,6 +406,6 @@ class HandoverTest {
                 return ip;
             }
         }
-        throw new AssertionError("254 addresses are enough");
+        throw new AssertionError("no IP in the range has this node order");
     }
 }

@@ -11,8 +11,8 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /**
- * Whole histories of speakers and a controller: no address moves more often than its node goes or somebody gives it another home (behaviour 5.9).
- * {@code -Dhistories=N} sets how many.
+ * Runs random scenarios with speakers and a controller. An IP may move only when its node fails or a user changes its
+ * home node (behaviour 5.9). {@code -Dhistories=N} sets the number of scenarios.
  */
 class HomesHistoryTest {
     private static final int HISTORIES = Integer.getInteger("histories", 12);
@@ -20,36 +20,36 @@ class HomesHistoryTest {
     private static final int ADDRESSES = 10;
     private static final int CHANGES = 40;
 
-    private static final long MOST_NOBODY = 2_600;
+    private static final long MAX_OUTAGE_MILLIS = 2_600;
 
-    /** While a speaker without API server ought to take something over: until the others know that it reads nothing. */
-    private static final long MOST_NOBODY_BLIND = 17_500;
+    /** Applies while a speaker without API access should take over, until its peers notice that its view is stale. */
+    private static final long MAX_DISCONNECTED_OUTAGE_MILLIS = 17_500;
 
-    /** After this nobody has his homes again who comes back from a power cut. */
-    private static final long POWER_CUT = 150_000 * MadeUpSegment.MILLI;
+    /** How long after a cluster-wide power failure a returning node still regains its IPs. */
+    private static final long POWER_CUT_WINDOW = 150_000 * MadeUpSegment.MILLI;
 
     @Test
     void addressesMoveOnlyWhenTheyMust() {
         int moved = 0;
         for (int seed = 0; seed < HISTORIES; seed++) {
-            moved += new History(seed).play();
+            moved += new History(seed).run();
         }
-        assertTrue(moved > 5 * HISTORIES, "hardly anything has moved: " + moved);
+        assertTrue(moved > 5 * HISTORIES, "too few moves for a meaningful test: " + moved);
     }
 
     private static final class History {
         private final SegmentWithHomes segment;
         private final SplittableRandom random;
 
-        /** How often each address may still move. */
+        /** How many more times each IP may move. */
         private final int[] allowed = new int[ADDRESSES];
 
-        /** Those without API server. */
-        private final Set<Integer> blind = new HashSet<>();
+        /** The speakers that cannot reach the API server. */
+        private final Set<Integer> disconnected = new HashSet<>();
 
         private final List<String> changes = new ArrayList<>();
 
-        /** There was a moment without any speaker: whoever comes back soon has its homes again. */
+        /** Whether all speakers were down recently. A node that returns soon afterwards regains its IPs. */
         private boolean isPowerCut;
 
         private long cutAt;
@@ -59,27 +59,28 @@ class HomesHistoryTest {
             random = new SplittableRandom(seed);
         }
 
-        /** Returns how often addresses have moved. */
-        int play() {
+        /** Runs the scenario and returns the number of moves. */
+        int run() {
             segment.rest(150_000);
             segment.takeMoves();
             int moved = 0;
             for (int i = 0; i < CHANGES; i++) {
-                boolean wasBlind = !blind.isEmpty();
+                boolean wasDisconnected = !disconnected.isEmpty();
                 changes.add(change());
                 for (long rest = 200L + random.nextInt(2_500); rest > 0; rest -= 100) {
                     segment.run(100);
-                    note();
+                    trackPowerCut();
                 }
                 if (random.nextInt(3) == 0) {
                     segment.rest(1_000L * random.nextInt(40));
                 }
-                long nobody = segment.longestNobody;
-                long most = wasBlind || !blind.isEmpty() ? MOST_NOBODY_BLIND : MOST_NOBODY;
-                assertTrue(nobody < most, () -> nobody + " ms with nobody in the end of " + changes);
+                long outage = segment.longestNobody;
+                long limit =
+                        wasDisconnected || !disconnected.isEmpty() ? MAX_DISCONNECTED_OUTAGE_MILLIS : MAX_OUTAGE_MILLIS;
+                assertTrue(outage < limit, () -> outage + " ms without an owner after " + changes);
                 Map<String, List<String>> moves = segment.takeMoves();
-                // One that does not know the homes may take an address for a moment, and give it back.
-                if (!wasBlind && blind.isEmpty()) {
+                // A speaker with a stale view of the home nodes may take an IP briefly and then return it.
+                if (!wasDisconnected && disconnected.isEmpty()) {
                     moved += check(moves);
                 }
             }
@@ -90,45 +91,46 @@ class HomesHistoryTest {
             int moved = 0;
             for (int service = 0; service < ADDRESSES; service++) {
                 String ip = segment.ips.get(service);
-                List<String> its = moves.getOrDefault(ip, List.of());
-                allowed[service] -= its.size();
-                moved += its.size();
-                assertTrue(allowed[service] >= 0, () -> ip + " has moved " + its + " in the end of " + changes);
+                List<String> ipMoves = moves.getOrDefault(ip, List.of());
+                allowed[service] -= ipMoves.size();
+                moved += ipMoves.size();
+                assertTrue(allowed[service] >= 0, () -> ip + " has moved " + ipMoves + " after " + changes);
             }
             return moved;
         }
 
-        private void note() {
-            boolean isAny = false;
+        private void trackPowerCut() {
+            boolean anyRunning = false;
             for (int i = 0; i < SPEAKERS; i++) {
-                isAny |= segment.speakers().isAlive(i) && segment.speakers().hasStarted(i);
+                anyRunning |=
+                        segment.speakers().isAlive(i) && segment.speakers().hasStarted(i);
             }
-            if (!isAny) {
+            if (!anyRunning) {
                 isPowerCut = true;
                 cutAt = segment.speakers().now;
-            } else if (segment.speakers().now - cutAt > POWER_CUT) {
+            } else if (segment.speakers().now - cutAt > POWER_CUT_WINDOW) {
                 isPowerCut = false;
             }
         }
 
         private String change() {
-            int who = random.nextInt(SPEAKERS);
-            String name = MadeUpSegment.name(who);
+            int speaker = random.nextInt(SPEAKERS);
+            String name = MadeUpSegment.name(speaker);
             return switch (random.nextInt(10)) {
                 case 0, 1 -> {
-                    if (others(who) == 0 || !segment.speakers().isAlive(who)) {
+                    if (otherLiveSpeakers(speaker) == 0 || !segment.speakers().isAlive(speaker)) {
                         yield "nothing";
                     }
-                    allow(who);
-                    segment.speakers().kill(who);
+                    allow(speaker);
+                    segment.speakers().kill(speaker);
                     segment.run(1_000);
                     yield "kill-" + name;
                 }
                 case 2, 3, 4 -> {
-                    if (!segment.speakers().isAlive(who)) {
-                        segment.speakers().reads(who, true);
-                        blind.remove(who);
-                        segment.speakers().start(who);
+                    if (!segment.speakers().isAlive(speaker)) {
+                        segment.speakers().reads(speaker, true);
+                        disconnected.remove(speaker);
+                        segment.speakers().start(speaker);
                         if (isPowerCut) {
                             allow(-1);
                             cutAt = segment.speakers().now;
@@ -142,29 +144,29 @@ class HomesHistoryTest {
                 }
                 case 6 -> {
                     boolean reads = random.nextBoolean();
-                    segment.speakers().reads(who, reads);
+                    segment.speakers().reads(speaker, reads);
                     if (reads) {
-                        blind.remove(who);
+                        disconnected.remove(speaker);
                     } else {
-                        blind.add(who);
+                        disconnected.add(speaker);
                     }
                     yield (reads ? "api-" : "no-api-") + name;
                 }
                 case 7 -> {
-                    if (others(who) == 0 || !segment.speakers().isAlive(who)) {
+                    if (otherLiveSpeakers(speaker) == 0 || !segment.speakers().isAlive(speaker)) {
                         yield "nothing";
                     }
-                    // Of two each has lost the other.
-                    allow(others(who) == 1 ? -1 : who);
-                    segment.speakers().wireSide[who] = 1;
+                    // With two speakers, each one considers the other dead.
+                    allow(otherLiveSpeakers(speaker) == 1 ? -1 : speaker);
+                    segment.speakers().wireSide[speaker] = 1;
                     segment.run(100 + random.nextInt(3_000));
-                    segment.speakers().wireSide[who] = 0;
+                    segment.speakers().wireSide[speaker] = 0;
                     segment.run(1_500);
                     yield "cut-off-" + name;
                 }
                 default -> {
                     int service = random.nextInt(ADDRESSES);
-                    boolean isNone = segment.hasController && blind.isEmpty() && random.nextInt(4) == 0;
+                    boolean isNone = segment.hasController && disconnected.isEmpty() && random.nextInt(4) == 0;
                     segment.moveByHand(service, isNone ? "" : name);
                     allowed[service]++;
                     yield "move-" + service + "-to-" + (isNone ? "any" : name);
@@ -172,23 +174,23 @@ class HomesHistoryTest {
             };
         }
 
-        /** What this node has may move once more; -1 = everything. */
+        /** Allows one more move for each IP of the node, or for every IP if the node is -1. */
         private void allow(int node) {
             for (int service = 0; service < ADDRESSES; service++) {
                 allowed[service] += node < 0 || segment.places().get(service) == node ? 1 : 0;
             }
         }
 
-        private int others(int who) {
-            int others = 0;
+        private int otherLiveSpeakers(int speaker) {
+            int otherLiveSpeakers = 0;
             for (int i = 0; i < SPEAKERS; i++) {
-                others += i != who
+                otherLiveSpeakers += i != speaker
                                 && segment.speakers().isAlive(i)
                                 && segment.speakers().hasStarted(i)
                         ? 1
                         : 0;
             }
-            return others;
+            return otherLiveSpeakers;
         }
     }
 }

@@ -13,227 +13,232 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Stories of speakers and the homes of addresses (behaviour 5.9 and 5.10): an address moves only when its node goes, or when somebody says so. */
+/** Tests home nodes: an IP moves only when its node fails or a user moves it (behaviour 5.9 and 5.10). */
 class HomesTest {
     private static final int ADDRESSES = 12;
 
-    /** Ten seconds until speakers ask for homes, and a moment for the controller and gossip. */
+    /** Speakers request a new home node after ten seconds. The rest is a margin for the controller and gossip. */
     private static final long HOMES_WRITTEN = 12_000;
 
-    private final SegmentWithHomes lab = new SegmentWithHomes(3, ADDRESSES, 1);
+    private final SegmentWithHomes segment = new SegmentWithHomes(3, ADDRESSES, 1);
 
     private void settle() {
-        lab.rest(150_000);
-        assertEquals(lab.places().stream().map(MadeUpSegment::name).toList(), lab.homes());
-        lab.takeMoves();
+        segment.rest(150_000);
+        assertEquals(segment.places().stream().map(MadeUpSegment::name).toList(), segment.homes());
+        segment.takeMoves();
     }
 
     @Test
-    void whoComesBackFindsItsAddressesElsewhereAndLeavesThemThere() {
+    void returningNodeDoesNotTakeItsIpsBack() {
         settle();
-        List<Integer> before = lab.places();
-        lab.speakers().kill(1);
-        lab.run(1_500);
-        List<Integer> after = lab.places();
+        List<Integer> before = segment.places();
+        segment.speakers().kill(1);
+        segment.run(1_500);
+        List<Integer> after = segment.places();
         assertFalse(after.contains(1));
-        lab.takeMoves();
-        lab.speakers().start(1);
-        lab.rest(60_000);
-        assertEquals(Map.of(), lab.takeMoves());
-        assertEquals(after.stream().map(MadeUpSegment::name).toList(), lab.homes());
+        segment.takeMoves();
+        segment.speakers().start(1);
+        segment.rest(60_000);
+        assertEquals(Map.of(), segment.takeMoves());
+        assertEquals(after.stream().map(MadeUpSegment::name).toList(), segment.homes());
         assertNotEquals(before, after);
 
-        lab.speakers().kill(0);
-        lab.run(1_500);
-        assertTrue(lab.places().contains(1), () -> "as good as the other by now: " + lab.places());
+        segment.speakers().kill(0);
+        segment.run(1_500);
+        assertTrue(segment.places().contains(1), () -> "the node has regained its normal rank: " + segment.places());
     }
 
     @Test
-    void whoIsBackBeforeItIsMissedKeepsWhatItHad() {
+    void speakerThatRestartsBeforeDetectionKeepsItsIps() {
         settle();
-        lab.speakers().kill(1);
-        lab.run(150);
-        lab.speakers().start(1);
-        lab.run(20_000);
-        assertEquals(Map.of(), lab.takeMoves());
+        segment.speakers().kill(1);
+        segment.run(150);
+        segment.speakers().start(1);
+        segment.run(20_000);
+        assertEquals(Map.of(), segment.takeMoves());
     }
 
-    /** Its speaker alone is away at first, or was a moment ago, and nothing moves; then the node is. */
+    /** First only the speaker fails, and may return, which moves no IP. Then the whole node fails. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aNodeThatDiesAfterItsSpeakerHasLostItsAddresses(boolean hasReturned) {
-        lab.speakers().giveNodesAddresses();
+    void nodeThatFailsAfterItsSpeakerLosesItsIps(boolean hasReturned) {
+        segment.speakers().giveNodesAddresses();
         settle();
-        lab.speakers().kill(1);
-        lab.run(3_000);
+        segment.speakers().kill(1);
+        segment.run(3_000);
         if (hasReturned) {
-            lab.speakers().start(1);
-            lab.run(4_000);
+            segment.speakers().start(1);
+            segment.run(4_000);
         }
-        assertEquals(Map.of(), lab.takeMoves());
-        assertTrue(lab.places().contains(1));
+        assertEquals(Map.of(), segment.takeMoves());
+        assertTrue(segment.places().contains(1));
 
-        lab.speakers().powerOff(1);
-        lab.run(1_500);
-        assertFalse(lab.places().contains(1));
-        lab.takeMoves();
-        lab.speakers().start(1);
-        lab.rest(20_000);
-        assertEquals(Map.of(), lab.takeMoves());
+        segment.speakers().powerOff(1);
+        segment.run(1_500);
+        assertFalse(segment.places().contains(1));
+        segment.takeMoves();
+        segment.speakers().start(1);
+        segment.rest(20_000);
+        assertEquals(Map.of(), segment.takeMoves());
     }
 
     @Test
-    void aSpeakerThatGoesBeforeItHasToldOfANewHomeIsStoodInFor() {
-        lab.speakers().giveNodesAddresses();
+    void standsInForASpeakerThatDiesBeforeGossipingANewHome() {
+        segment.speakers().giveNodesAddresses();
         settle();
-        lab.moveByHand(lab.places().indexOf(1), "node-2");
-        lab.speakers().kill(1);
-        lab.run(30_000);
+        segment.moveByHand(segment.places().indexOf(1), "node-2");
+        segment.speakers().kill(1);
+        segment.run(30_000);
 
-        assertEquals(Map.of(), lab.takeMoves());
+        assertEquals(Map.of(), segment.takeMoves());
     }
 
     @Test
-    void anUpdateBringsNothingBackToANodeThatWasAway() {
-        lab.speakers().giveNodesAddresses();
+    void speakerUpdateDoesNotMoveIpsBackToARecoveredNode() {
+        segment.speakers().giveNodesAddresses();
         settle();
-        lab.hasController = false;
-        lab.speakers().powerOff(1);
-        lab.run(1_500);
-        lab.speakers().start(1);
-        lab.run(3_000);
-        lab.takeMoves();
+        segment.hasController = false;
+        segment.speakers().powerOff(1);
+        segment.run(1_500);
+        segment.speakers().start(1);
+        segment.run(3_000);
+        segment.takeMoves();
 
-        lab.speakers().replace(1);
-        lab.run(1_000);
+        segment.speakers().replace(1);
+        segment.run(1_000);
 
-        assertEquals(Map.of(), lab.takeMoves());
+        assertEquals(Map.of(), segment.takeMoves());
     }
 
     @Test
-    void withoutAControllerAddressesStayWhereTheyWentForAsLongAsItTakes() {
+    void ipsStayOnTheirNewNodesWithoutAController() {
         settle();
-        lab.hasController = false;
-        List<Integer> before = lab.places();
-        lab.speakers().kill(1);
-        lab.run(1_500);
-        lab.speakers().start(1);
-        lab.rest(3_600_000);
-        lab.takeMoves().forEach((ip, moves) -> assertEquals(1, moves.size(), ip + " " + moves));
+        segment.hasController = false;
+        List<Integer> before = segment.places();
+        segment.speakers().kill(1);
+        segment.run(1_500);
+        segment.speakers().start(1);
+        segment.rest(3_600_000);
+        segment.takeMoves().forEach((ip, moves) -> assertEquals(1, moves.size(), ip + " " + moves));
 
-        lab.speakers().kill(0);
-        lab.run(1_500);
-        lab.speakers().start(0);
-        lab.rest(60_000);
-        lab.takeMoves().forEach((ip, moves) -> assertEquals(1, moves.size(), ip + " " + moves));
-        assertFalse(lab.places().contains(0));
+        segment.speakers().kill(0);
+        segment.run(1_500);
+        segment.speakers().start(0);
+        segment.rest(60_000);
+        segment.takeMoves().forEach((ip, moves) -> assertEquals(1, moves.size(), ip + " " + moves));
+        assertFalse(segment.places().contains(0));
 
-        lab.hasController = true;
-        lab.run(HOMES_WRITTEN);
-        assertEquals(lab.places().stream().map(MadeUpSegment::name).toList(), lab.homes());
-        assertEquals(Map.of(), lab.takeMoves());
-        assertNotEquals(before, lab.places());
+        segment.hasController = true;
+        segment.run(HOMES_WRITTEN);
+        assertEquals(segment.places().stream().map(MadeUpSegment::name).toList(), segment.homes());
+        assertEquals(Map.of(), segment.takeMoves());
+        assertNotEquals(before, segment.places());
     }
 
     @Test
-    void afterAPowerCutEachNodeHasItsAddressesAgain() {
+    void nodesRegainTheirIpsAfterAClusterWidePowerCut() {
         settle();
-        lab.hasController = false;
-        List<Integer> before = lab.places();
+        segment.hasController = false;
+        List<Integer> before = segment.places();
         for (int i = 0; i < 3; i++) {
-            lab.speakers().kill(i);
+            segment.speakers().kill(i);
         }
-        lab.run(5_000);
-        lab.speakers().start(2);
-        lab.run(20_000);
-        assertEquals(Set.of(2), Set.copyOf(lab.places()));
-        lab.speakers().start(0);
-        lab.rest(60_000);
-        lab.speakers().start(1);
-        lab.run(5_000);
-        assertEquals(before, lab.places());
-        lab.takeMoves();
+        segment.run(5_000);
+        segment.speakers().start(2);
+        segment.run(20_000);
+        assertEquals(Set.of(2), Set.copyOf(segment.places()));
+        segment.speakers().start(0);
+        segment.rest(60_000);
+        segment.speakers().start(1);
+        segment.run(5_000);
+        assertEquals(before, segment.places());
+        segment.takeMoves();
 
-        lab.rest(130_000);
-        assertEquals(Map.of(), lab.takeMoves());
-        lab.speakers().kill(1);
-        lab.run(1_500);
-        lab.takeMoves();
-        lab.speakers().start(1);
-        lab.run(20_000);
-        assertEquals(Map.of(), lab.takeMoves(), "the power cut is over");
+        segment.rest(130_000);
+        assertEquals(Map.of(), segment.takeMoves());
+        segment.speakers().kill(1);
+        segment.run(1_500);
+        segment.takeMoves();
+        segment.speakers().start(1);
+        segment.run(20_000);
+        assertEquals(Map.of(), segment.takeMoves(), "the power cut is over");
     }
 
     @Test
-    void aUserMovesAnAddressToANodeThatHasJustComeBack() {
+    void userCanMoveAnIpToANodeThatJustReturned() {
         settle();
-        lab.hasController = false;
-        lab.speakers().kill(1);
-        lab.run(1_500);
-        lab.speakers().start(1);
-        lab.run(5_000);
-        lab.takeMoves();
-        lab.moveByHand(3, "node-2");
-        lab.run(2_000);
-        assertEquals(1, lab.places().get(3));
-        assertEquals(Cause.ASKED, lab.speakers().bench(1).moves.getLast().cause());
-        lab.moveByHand(3, "node-77");
-        lab.moveByHand(4, "");
-        lab.rest(60_000);
-        assertEquals(Set.of(lab.ips.get(3)), lab.takeMoves().keySet(), "a home that does not exist, and none");
-        assertTrue(lab.longestNobody < 10, lab.longestNobody + " ms with nobody");
+        segment.hasController = false;
+        segment.speakers().kill(1);
+        segment.run(1_500);
+        segment.speakers().start(1);
+        segment.run(5_000);
+        segment.takeMoves();
+        segment.moveByHand(3, "node-2");
+        segment.run(2_000);
+        assertEquals(1, segment.places().get(3));
+        assertEquals(Cause.ASKED, segment.speakers().bench(1).moves.getLast().cause());
+        segment.moveByHand(3, "node-77");
+        segment.moveByHand(4, "");
+        segment.rest(60_000);
+        assertEquals(
+                Set.of(segment.ips.get(3)),
+                segment.takeMoves().keySet(),
+                "an unknown or empty home node moves nothing");
+        assertTrue(segment.longestNobody < 10, segment.longestNobody + " ms without an owner");
     }
 
     @Test
-    void aNodeWithoutApiServerGivesWayToWhoKnowsMore() {
+    void nodeWithoutApiAccessYieldsToANodeWithANewerView() {
         settle();
-        int service = lab.places().indexOf(1);
-        lab.speakers().reads(1, false);
-        lab.moveByHand(service, "node-1");
-        lab.run(400);
-        assertEquals(0, lab.places().get(service), "at once");
-        lab.rest(60_000);
-        assertEquals(1, lab.takeMoves().size());
-        lab.speakers().reads(1, true);
-        lab.run(20_000);
-        assertEquals(Map.of(), lab.takeMoves());
+        int service = segment.places().indexOf(1);
+        segment.speakers().reads(1, false);
+        segment.moveByHand(service, "node-1");
+        segment.run(400);
+        assertEquals(0, segment.places().get(service), "the IP moves immediately");
+        segment.rest(60_000);
+        assertEquals(1, segment.takeMoves().size());
+        segment.speakers().reads(1, true);
+        segment.run(20_000);
+        assertEquals(Map.of(), segment.takeMoves());
     }
 
     @Test
-    void anAddressWaitsForAHomeThatDoesNotKnowOfItYet() {
+    void ipMovesOnlyOnceItsNewHomeNodeSeesTheChange() {
         settle();
-        lab.hasController = false;
-        int service = lab.places().indexOf(0);
-        lab.speakers().reads(1, false);
-        lab.moveByHand(service, "node-2");
-        lab.run(30_000);
-        assertEquals(Map.of(), lab.takeMoves());
-        assertEquals(0, lab.longestNobody);
-        assertTrue(lab.speakers().awayFromHome(0).contains("default/s" + service), "for the controller");
-        lab.speakers().reads(1, true);
-        lab.run(2_000);
-        assertEquals(1, lab.places().get(service));
+        segment.hasController = false;
+        int service = segment.places().indexOf(0);
+        segment.speakers().reads(1, false);
+        segment.moveByHand(service, "node-2");
+        segment.run(30_000);
+        assertEquals(Map.of(), segment.takeMoves());
+        assertEquals(0, segment.longestNobody);
+        assertTrue(segment.speakers().awayFromHome(0).contains("default/s" + service), "reported to the controller");
+        segment.speakers().reads(1, true);
+        segment.run(2_000);
+        assertEquals(1, segment.places().get(service));
     }
 
-    /** Each Pod is ready on its new node before the old one ends, and serves for a while after. */
+    /** Each new Pod is ready before the old Pod terminates, and the old Pod keeps serving for a while. */
     @Test
-    void underLocalAnAddressFollowsReadyPodsWithoutAGap() {
-        lab.endpoints(0, Set.of("node-1"), Set.of("node-1"));
+    void localPolicyIpFollowsReadyPodsWithoutAnOutage() {
+        segment.endpoints(0, Set.of("node-1"), Set.of("node-1"));
         settle();
         for (int round = 1; round < 7; round++) {
             String old = MadeUpSegment.name((round - 1) % 3);
             String next = MadeUpSegment.name(round % 3);
-            lab.endpoints(0, Set.of(old, next), Set.of(old, next));
-            lab.run(3_000);
-            lab.endpoints(0, Set.of(old, next), Set.of(next));
-            lab.run(3_000);
-            assertEquals(round % 3, lab.places().getFirst());
-            lab.endpoints(0, Set.of(next), Set.of(next));
-            lab.run(12_000);
+            segment.endpoints(0, Set.of(old, next), Set.of(old, next));
+            segment.run(3_000);
+            segment.endpoints(0, Set.of(old, next), Set.of(next));
+            segment.run(3_000);
+            assertEquals(round % 3, segment.places().getFirst());
+            segment.endpoints(0, Set.of(next), Set.of(next));
+            segment.run(12_000);
             assertEquals(
                     1,
-                    lab.takeMoves().getOrDefault(lab.ips.getFirst(), List.of()).size());
-            assertEquals(0, lab.longestNobody);
+                    segment.takeMoves()
+                            .getOrDefault(segment.ips.getFirst(), List.of())
+                            .size());
+            assertEquals(0, segment.longestNobody);
         }
     }
 }

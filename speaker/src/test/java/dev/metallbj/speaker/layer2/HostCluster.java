@@ -13,76 +13,78 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** The cluster as one host reads it: like all others, or as it was when the host lost the API server. */
+/** One host's view of the cluster. It is either current, or frozen at the moment the host lost the API server. */
 final class HostCluster extends FakeCluster {
-    /** What the host knows while it reads nothing new. */
-    private record Old(
+    /** The frozen view of a disconnected host. */
+    private record Snapshot(
             Map<String, ServiceView> services, Collection<NodeView> nodes, long revision, long homeRevision) {}
 
-    private final FakeCluster all;
-    private Optional<Old> old = Optional.empty();
+    private final FakeCluster cluster;
+    private Optional<Snapshot> frozen = Optional.empty();
 
-    HostCluster(FakeCluster all) {
-        this.all = all;
+    HostCluster(FakeCluster cluster) {
+        this.cluster = cluster;
     }
 
-    /** Whether it reads what changes. What has changed meanwhile is read at once. */
-    void reads(boolean may) {
-        old = may
+    /** Connects or disconnects the API server. After a reconnect, the view is current immediately. */
+    void reads(boolean connected) {
+        frozen = connected
                 ? Optional.empty()
-                : Optional.of(new Old(new TreeMap<>(all.services), all.nodes(), all.revision(), all.homeRevision()));
+                : Optional.of(new Snapshot(
+                        new TreeMap<>(cluster.services), cluster.nodes(), cluster.revision(), cluster.homeRevision()));
     }
 
     boolean reads() {
-        return old.isEmpty();
+        return frozen.isEmpty();
     }
 
     @Override
     public boolean isRead() {
-        return all.isRead();
+        return cluster.isRead();
     }
 
     @Override
     public Lookup service(String service) {
-        if (old.isEmpty()) {
-            return all.service(service);
+        if (frozen.isEmpty()) {
+            return cluster.service(service);
         }
-        ServiceView view = old.get().services.get(service);
+        ServiceView view = frozen.get().services.get(service);
         return view == null ? new Lookup.Absent("serviceDeleted") : new Lookup.Present(view);
     }
 
     @Override
     public void forEachService(Consumer<String> reader) {
-        List.copyOf(old.map(Old::services).orElse(all.services).keySet()).forEach(reader);
+        List.copyOf(frozen.map(Snapshot::services).orElse(cluster.services).keySet())
+                .forEach(reader);
     }
 
     @Override
     public Collection<NodeView> nodes() {
-        return old.map(Old::nodes).orElseGet(all::nodes);
+        return frozen.map(Snapshot::nodes).orElseGet(cluster::nodes);
     }
 
     @Override
     public long homeRevision() {
-        return old.map(Old::homeRevision).orElseGet(all::homeRevision);
+        return frozen.map(Snapshot::homeRevision).orElseGet(cluster::homeRevision);
     }
 
     @Override
     public long revision() {
-        return old.map(Old::revision).orElseGet(all::revision);
+        return frozen.map(Snapshot::revision).orElseGet(cluster::revision);
     }
 
     @Override
     public Members members() {
-        return all.members();
+        return cluster.members();
     }
 
     @Override
     public Config config() {
-        return all.config();
+        return cluster.config();
     }
 
     @Override
     public Collection<SpeakerPod> speakerPods() {
-        return all.speakerPods();
+        return cluster.speakerPods();
     }
 }

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What the announcer does about IPv6 addresses: as for IPv4, family by family. */
+/** Tests that the announcer handles IPv6 like IPv4, and each family independently. */
 class Ipv6AnnouncerTest {
     private static final String WEB_IP = "198.51.100.1";
     private static final IpAddress WEB_IPV6 = IpAddress.parse("2001:db8::1");
@@ -27,7 +27,7 @@ class Ipv6AnnouncerTest {
     private final AnnouncerBench bench = new AnnouncerBench();
 
     @Test
-    void aBurstIsFiveUnsolicitedAdvertisementsToAllNodes() {
+    void burstSendsFiveUnsolicitedAdvertisementsToAllNodes() {
         links(ETH0);
         bench.cluster.service("web", WEB_IPV6.toString());
         bench.pass(Duration.ofSeconds(10));
@@ -47,7 +47,7 @@ class Ipv6AnnouncerTest {
     }
 
     @Test
-    void aDualStackServiceAnnouncesBoth() {
+    void dualStackServiceAnnouncesBothFamilies() {
         links(ETH0);
         bench.cluster.service("web", WEB_IP, WEB_IPV6.toString());
         bench.pass(Duration.ofSeconds(10));
@@ -57,7 +57,7 @@ class Ipv6AnnouncerTest {
     }
 
     @Test
-    void whatCannotBeAnsweredIsSaidAndTheRestAnnounced() {
+    void warnsAboutAnUnusableFamilyAndAnnouncesTheOther() {
         links(ETH0_WITHOUT_IPV6);
         bench.cluster.service("web", WEB_IP, WEB_IPV6.toString());
         bench.pass(Duration.ofSeconds(1));
@@ -71,7 +71,7 @@ class Ipv6AnnouncerTest {
                         .anyMatch(event -> event.contains("announceFailed") && event.contains(WEB_IPV6.toString())),
                 bench.events::toString);
         bench.clusterChanged();
-        assertEquals(1, failures(), "once");
+        assertEquals(1, failures(), "reported only once");
 
         links(ETH0);
         bench.pass(Duration.ofSeconds(1));
@@ -80,13 +80,13 @@ class Ipv6AnnouncerTest {
 
         links(ETH0_WITHOUT_IPV6);
         bench.pass(Duration.ofSeconds(1));
-        assertTrue(bench.announces(WEB_IP), "IPv4 does not care");
+        assertTrue(bench.announces(WEB_IP), "IPv4 is unaffected");
         assertFalse(bench.announces(WEB_IPV6.toString()));
         assertEquals(2, failures());
     }
 
     @Test
-    void thePoolThatComesLaterFindsItsInterfacesOpen() {
+    void announcesFromAPoolThatIsCreatedLater() {
         links(ETH0);
         bench.cluster.config = Config.EMPTY;
         bench.turn();
@@ -99,7 +99,7 @@ class Ipv6AnnouncerTest {
     }
 
     @Test
-    void withdrawnIsAlsoLeft() {
+    void withdrawalLeavesTheMulticastGroup() {
         links(ETH0);
         bench.cluster.service("web", WEB_IPV6.toString());
         bench.turn();

@@ -34,28 +34,29 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * Some speakers on a segment that is made up, in virtual time: frames take a millisecond and may be lost, wire and gossip can be cut, each by
- * itself, and speakers die and return. Gossip is a model: it misses who cannot be reached after a while and finds him again after another while.
+ * Simulates speakers on one network segment in virtual time. Frames take one millisecond and may be lost, the segment
+ * and gossip can be partitioned independently, and speakers can fail and restart. Gossip is a model that detects
+ * failures and recoveries after fixed delays.
  */
 final class MadeUpSegment {
-    /** Of all addresses that are announced. */
+    /** The network that contains all announced IPs. */
     private static final String NETWORK = "198.51.96.0/20";
 
     static final long MILLI = 1_000_000L;
 
-    /** From the first unanswered probe to suspicion, from there to the verdict of death, and from a healed path to the next exchange. */
-    private static final long TO_SUSPECT = 200 * MILLI;
+    /** The delays from the first unanswered probe to suspect and to dead, and from a healed path to the next sync. */
+    private static final long SUSPECT_DELAY = 200 * MILLI;
 
-    private static final long TO_DEAD = 450 * MILLI;
-    private static final long TO_MEET = 600 * MILLI;
+    private static final long DEAD_DELAY = 450 * MILLI;
+    private static final long SYNC_DELAY = 600 * MILLI;
 
-    /** Until news about a member has reached another one. */
-    private static final long TO_TELL = 40 * MILLI;
+    /** The time for a metadata update to reach another member. */
+    private static final long PROPAGATION_DELAY = 40 * MILLI;
 
-    private static final long START = 2_000 * MILLI;
+    private static final long JOIN_TIMEOUT = 2_000 * MILLI;
 
-    /** A frame under way. */
-    private record Flight(long at, int to, ArpPacket packet) {}
+    /** A frame in transit. */
+    private record FrameInTransit(long at, int to, ArpPacket packet) {}
 
     private final class Host {
         final int number;
@@ -65,12 +66,12 @@ final class MadeUpSegment {
 
         final HostCluster seen = new HostCluster(cluster);
 
-        /** What it could tell the API server last. */
+        /** The last report that reached the API server. */
         Set<String> reported = Set.of();
 
         boolean alive = true;
 
-        /** Its kernel answers for the node's own address. */
+        /** Whether the node's kernel replies for the node's own address. */
         boolean powered = true;
 
         boolean ready = true;
@@ -79,10 +80,10 @@ final class MadeUpSegment {
         AnnouncerBench bench;
         long due;
 
-        /** What it says about itself, and since when. */
-        Optional<MemberMeta> said = Optional.empty();
+        /** The metadata that the speaker gossips. {@code metadataSince} is the time of its last change. */
+        Optional<MemberMeta> metadata = Optional.empty();
 
-        long saidSince;
+        long metadataSince;
 
         Host(int number, int count, int newestRules) {
             this.number = number;
@@ -90,11 +91,11 @@ final class MadeUpSegment {
             this.mac = FakeGossip.mac(number + 1);
             this.unheardSince = new long[count];
             this.heardSince = new long[count];
-            this.bench = started(Phase.JOINED);
+            this.bench = startAnnouncer(Phase.JOINED);
         }
 
-        AnnouncerBench started(Phase phase) {
-            AnnouncerBench one = new AnnouncerBench(
+        AnnouncerBench startAnnouncer(Phase phase) {
+            AnnouncerBench created = new AnnouncerBench(
                     seen,
                     new Settings(
                             name(number),
@@ -105,17 +106,17 @@ final class MadeUpSegment {
                             AnnouncerBench.STAND_IN,
                             newestRules),
                     now);
-            one.links = links();
-            one.onSend = (_, packet) -> transmit(number, packet);
-            one.neighbours = neighbours;
-            one.gossip.phase(phase, now);
-            one.gossip.onAcknowledge = this::acknowledgeSpoofCheck;
-            return one;
+            created.links = links();
+            created.onSend = (_, packet) -> transmit(number, packet);
+            created.neighbours = neighbours;
+            created.gossip.phase(phase, now);
+            created.gossip.onAcknowledge = this::acknowledgeSpoofCheck;
+            return created;
         }
 
         private void acknowledgeSpoofCheck(String to, MacAddress station) {
             for (Host other : hosts) {
-                if (name(other.number).equals(to) && gossips(number, other.number)) {
+                if (name(other.number).equals(to) && canGossip(number, other.number)) {
                     other.bench.inbox.spoofCheckAcknowledged(station);
                 }
             }
@@ -131,9 +132,9 @@ final class MadeUpSegment {
             long next = bench.turn();
             Optional<MemberMeta> present =
                     bench.gossip.described.flatMap(meta -> MemberMetaCodec.decode(MemberMetaCodec.encode(meta)));
-            if (!present.equals(said)) {
-                said = present;
-                saidSince = now;
+            if (!present.equals(metadata)) {
+                metadata = present;
+                metadataSince = now;
             }
             return next;
         }
@@ -143,33 +144,33 @@ final class MadeUpSegment {
     long now = 1_000_000 * MILLI;
     double loss;
 
-    /** As with ARP inspection: what one station says in the name of another does not pass. */
+    /** Simulates ARP inspection, which drops frames whose sender MAC differs from their source MAC. */
     boolean blocksOtherNames;
 
-    /** What the speaker of a node says of itself and to users. */
+    /** Returns the announcer fixture of a node. */
     AnnouncerBench bench(int number) {
         return hosts.get(number).bench;
     }
 
     int filtered;
 
-    /** Which side of a cut each speaker is on; 0 for all = whole. Gossip uses the wire. */
+    /** The partition that each speaker is in; all zeros means no partition. A segment partition also cuts gossip. */
     final int[] wireSide;
 
     final int[] gossipSide;
 
-    private final Map<Integer, ArrayDeque<Long>> questions = new HashMap<>();
+    private final Map<Integer, ArrayDeque<Long>> probeTimes = new HashMap<>();
     private int mostQuestions;
     private final SplittableRandom random;
     private final List<Host> hosts = new ArrayList<>();
-    private final PriorityQueue<Flight> flights = new PriorityQueue<>((a, b) -> Long.compare(a.at, b.at));
+    private final PriorityQueue<FrameInTransit> inTransit = new PriorityQueue<>((a, b) -> Long.compare(a.at, b.at));
     private final Map<MacAddress, List<IpAddress>> neighbours = new HashMap<>();
 
     MadeUpSegment(int count, long seed) {
         this(count, seed, RuleNegotiation.NEWEST);
     }
 
-    /** @param newestRules that the first speakers know */
+    /** Creates a segment whose initial speakers support rule sets up to {@code newestRules}. */
     MadeUpSegment(int count, long seed, int newestRules) {
         random = new SplittableRandom(seed);
         wireSide = new int[count];
@@ -200,7 +201,7 @@ final class MadeUpSegment {
         return "node-" + (number + 1);
     }
 
-    /** Whether the node has an address in the network of those that are announced. */
+    /** Sets whether the node has an address in the network of the announced IPs. */
     void inNetwork(int number, boolean isIn) {
         Host host = hosts.get(number);
         host.inNetwork = isIn;
@@ -208,19 +209,19 @@ final class MadeUpSegment {
         host.bench.inbox.wake();
     }
 
-    /** The Node is Ready from now on. */
+    /** Marks the Node as Ready. */
     void ready(int number) {
         hosts.get(number).ready = true;
         hosts.get(number).bench.inbox.clusterChanged();
     }
 
-    /** A speaker of this version starts, on a Node that is not Ready yet. */
+    /** Starts a speaker of the current version on a Node that is not Ready yet. */
     void startUnready(int number) {
         hosts.get(number).ready = false;
         start(number);
     }
 
-    /** The nodes have addresses in the network of those that are announced, so that their kernels can be asked. */
+    /** Gives each node an address in the network of the announced IPs, so that its kernel can be probed. */
     void giveNodesAddresses() {
         for (Host host : hosts) {
             cluster.nodes.put(
@@ -230,7 +231,7 @@ final class MadeUpSegment {
         }
     }
 
-    /** Cordons a node that has an address, or ends that. */
+    /** Cordons or uncordons a node that has an address. */
     void cordon(int number, boolean isCordoned) {
         cluster.nodes.put(
                 name(number), new NodeView(name(number), Map.of(), false, isCordoned, List.of(address(number))));
@@ -241,25 +242,25 @@ final class MadeUpSegment {
         return IpAddress.parse("198.51.96." + (10 + number));
     }
 
-    /** The speaker ends without a word. */
+    /** Kills the speaker without a graceful leave. */
     void kill(int number) {
         hosts.get(number).alive = false;
     }
 
-    /** The whole node does. */
+    /** Stops the speaker and the node's kernel. */
     void powerOff(int number) {
         kill(number);
         hosts.get(number).powered = false;
     }
 
-    /** The node's cable is pulled, and its speaker sees that. */
+    /** Disconnects the node's cable. Its speaker sees the carrier loss. */
     void unplug(int number) {
         wireSide[number] = -1 - number;
         bench(number).carrier = Optional.of(new Carrier("eth0", false, 0));
         bench(number).inbox.wake();
     }
 
-    /** The cable is back, and the speaker joins again. */
+    /** Reconnects the cable. The speaker rejoins gossip. */
     void plugIn(int number) {
         wireSide[number] = 0;
         bench(number).carrier = Optional.of(new Carrier("eth0", true, 0));
@@ -267,18 +268,18 @@ final class MadeUpSegment {
         bench(number).inbox.wake();
     }
 
-    /** The speaker is told to end, and another one is to follow it on its node. */
+    /** Starts a graceful shutdown of a speaker that will be replaced on the same node. */
     void replace(int number) {
         hosts.get(number).bench.announcer.leave(true);
         hosts.get(number).due = now;
     }
 
-    /** Whether a speaker that is told to end has handed over what it had. */
+    /** Returns whether a terminating speaker has handed over its IPs. */
     boolean isDone(int number) {
         return hosts.get(number).bench.announcer.isDone();
     }
 
-    /** The numbers of the nodes whose hardware addresses are answered for an address, each once for each speaker that answers. */
+    /** Returns, for each speaker that replies for the IP, the number of the node whose MAC address is in the reply. */
     List<Integer> answered(String ip) {
         List<Integer> nodes = new ArrayList<>();
         for (Host host : hosts) {
@@ -290,19 +291,19 @@ final class MadeUpSegment {
         return nodes;
     }
 
-    /** It starts again, and knows nobody. */
+    /** Restarts the speaker with an empty member list. */
     void start(int number) {
         start(number, RuleNegotiation.NEWEST);
     }
 
-    /** The same, of a version that knows no newer rules. */
+    /** Restarts the speaker as a version that supports rule sets up to {@code newestRules}. */
     void start(int number, int newestRules) {
         Host host = hosts.get(number);
         host.alive = true;
         host.powered = true;
         host.newestRules = newestRules;
-        host.said = Optional.empty();
-        host.bench = host.started(Phase.STARTING);
+        host.metadata = Optional.empty();
+        host.bench = host.startAnnouncer(Phase.STARTING);
         host.due = now;
         for (int j = 0; j < hosts.size(); j++) {
             host.heardSince[j] = now;
@@ -310,29 +311,29 @@ final class MadeUpSegment {
         }
     }
 
-    /** Whether the host reads what changes in the cluster. */
-    void reads(int number, boolean may) {
-        hosts.get(number).seen.reads(may);
+    /** Sets whether the host can reach the API server. */
+    void reads(int number, boolean connected) {
+        hosts.get(number).seen.reads(connected);
         hosts.get(number).bench.inbox.clusterChanged();
     }
 
-    /** The Services that the speaker asks the controller to give a home at its node. */
+    /** Returns the Services for which the speaker asks the controller to make its node the home node. */
     Set<String> awayFromHome(int number) {
         Host host = hosts.get(number);
         host.reported = host.seen.reads() ? Set.copyOf(host.bench.away) : host.reported;
         return host.alive ? host.reported : Set.of();
     }
 
-    /** A Service has changed. */
+    /** Notifies all speakers of a changed Service. */
     void changed(String service) {
         hosts.forEach(host -> host.bench.inbox.serviceChanged(service));
     }
 
     /** A member that has no live peer learns of all members from its first push/pull sync. */
-    private void receive(Host host, int met) {
+    private void syncMembers(Host host, int syncPeer) {
         Group group = host.bench.gossip.group();
         if (group.peers().values().stream().noneMatch(peer -> peer.status() == Status.ALIVE)) {
-            hosts.get(met).bench.gossip.group().peers().forEach((name, peer) -> {
+            hosts.get(syncPeer).bench.gossip.group().peers().forEach((name, peer) -> {
                 if (!name.equals(name(host.number)) && peer.status() == Status.ALIVE) {
                     host.bench.gossip.peer(name, peer);
                 }
@@ -349,12 +350,12 @@ final class MadeUpSegment {
         return phase == Phase.JOINED || phase == Phase.ALONE;
     }
 
-    /** One millisecond. */
+    /** Advances the simulation by one millisecond. */
     void step() {
         step(1);
     }
 
-    /** So many milliseconds at once, less than a stop takes: for times in which nothing happens. */
+    /** Advances an idle simulation in one larger step, which must be shorter than the pause threshold. */
     void step(long millis) {
         now += millis * MILLI;
         for (Host host : hosts) {
@@ -364,8 +365,8 @@ final class MadeUpSegment {
                 gossip(host);
             }
         }
-        while (!flights.isEmpty() && flights.peek().at <= now) {
-            arrive(flights.remove());
+        while (!inTransit.isEmpty() && inTransit.peek().at <= now) {
+            deliver(inTransit.remove());
         }
         for (Host host : hosts) {
             if (host.alive && (host.due <= now || host.bench.inbox.hasNews())) {
@@ -374,14 +375,14 @@ final class MadeUpSegment {
         }
     }
 
-    /** Whether the speaker answers a question for the address now. */
+    /** Returns whether the speaker currently replies to ARP requests for the IP. */
     boolean answers(int number, String ip) {
         Host host = hosts.get(number);
         Announcements published = host.bench.published.get();
         return host.alive && host.bench.mayAnswer() && published.presence(IpAddress.parse(ip), "eth0") == Presence.HERE;
     }
 
-    private boolean gossips(int a, int b) {
+    private boolean canGossip(int a, int b) {
         return hosts.get(a).alive && hosts.get(b).alive && gossipSide[a] == gossipSide[b] && wireSide[a] == wireSide[b];
     }
 
@@ -392,27 +393,27 @@ final class MadeUpSegment {
             if (other == host) {
                 continue;
             }
-            if (gossips(host.number, j)) {
+            if (canGossip(host.number, j)) {
                 host.unheardSince[j] = Long.MAX_VALUE;
                 if (host.heardSince[j] == Long.MAX_VALUE) {
                     host.heardSince[j] = now;
                 }
                 Peer known = gossip.group().peers().get(name(j));
-                boolean known1 = known != null && known.status() == Status.SUSPECT;
+                boolean isSuspect = known != null && known.status() == Status.SUSPECT;
                 if (hasStarted(j) || known != null) {
-                    if (known1 || now - host.heardSince[j] > delay(TO_MEET, host.number + j)) {
+                    if (isSuspect || now - host.heardSince[j] > delay(SYNC_DELAY, host.number + j)) {
                         status(host, j, Status.ALIVE);
                     }
                 }
-                tell(host, other);
+                propagateMetadata(host, other);
             } else {
                 host.heardSince[j] = Long.MAX_VALUE;
                 host.unheardSince[j] = host.unheardSince[j] == Long.MAX_VALUE ? now : host.unheardSince[j];
                 long silent = now - host.unheardSince[j];
                 Peer known = gossip.group().peers().get(name(j));
-                if (known != null && silent > delay(TO_DEAD, host.number * 3 + j)) {
+                if (known != null && silent > delay(DEAD_DELAY, host.number * 3 + j)) {
                     status(host, j, Status.DEAD);
-                } else if (known != null && known.isLive() && silent > delay(TO_SUSPECT, host.number * 3 + j)) {
+                } else if (known != null && known.isLive() && silent > delay(SUSPECT_DELAY, host.number * 3 + j)) {
                     status(host, j, Status.SUSPECT);
                 }
             }
@@ -422,7 +423,7 @@ final class MadeUpSegment {
             if (group.hasLive() && hasMetAll(host)) {
                 gossip.phase(Phase.JOINED, now);
                 host.bench.inbox.clusterChanged();
-            } else if (now - group.joinedAt() > START) {
+            } else if (now - group.joinedAt() > JOIN_TIMEOUT) {
                 gossip.phase(Phase.ALONE, now);
                 host.bench.inbox.clusterChanged();
             }
@@ -432,12 +433,12 @@ final class MadeUpSegment {
         }
     }
 
-    /** The start rule waits for everybody who answers. */
+    /** Returns whether the host knows every reachable speaker, which it must before it finishes starting. */
     private boolean hasMetAll(Host host) {
         for (Host other : hosts) {
             Peer peer = host.bench.gossip.group().peers().get(name(other.number));
             if (other != host
-                    && gossips(host.number, other.number)
+                    && canGossip(host.number, other.number)
                     && hasStarted(other.number)
                     && (peer == null || !peer.isLive())) {
                 return false;
@@ -446,17 +447,17 @@ final class MadeUpSegment {
         return true;
     }
 
-    // Not the same for everybody: up to a fifth more.
-    private static long delay(long base, int who) {
-        return base + base / 20 * (who % 5);
+    // Varies the delay between members by up to 20%.
+    private static long delay(long base, int member) {
+        return base + base / 20 * (member % 5);
     }
 
-    private void tell(Host host, Host other) {
+    private void propagateMetadata(Host host, Host other) {
         Peer known = host.bench.gossip.group().peers().get(name(other.number));
         if (known != null
                 && known.isLive()
                 && !known.meta().equals(meta(other))
-                && now - other.saidSince > delay(TO_TELL, host.number + other.number)) {
+                && now - other.metadataSince > delay(PROPAGATION_DELAY, host.number + other.number)) {
             host.bench.gossip.peer(
                     name(other.number), new Peer(known.status(), meta(other), known.since(), known.heardAt()));
             host.bench.inbox.wake();
@@ -464,7 +465,7 @@ final class MadeUpSegment {
     }
 
     private static Optional<MemberMeta> meta(Host host) {
-        return host.said.or(() -> Optional.of(new MemberMeta(
+        return host.metadata.or(() -> Optional.of(new MemberMeta(
                 host.newestRules,
                 host.newestRules,
                 false,
@@ -481,27 +482,27 @@ final class MadeUpSegment {
         Peer known = host.bench.gossip.group().peers().get(name(j));
         if (known == null || known.status() != status) {
             if (status == Status.ALIVE) {
-                receive(host, j);
+                syncMembers(host, j);
             }
-            Optional<MemberMeta> said =
+            Optional<MemberMeta> metadata =
                     known != null && wireSide[host.number] != wireSide[j] ? known.meta() : meta(hosts.get(j));
-            host.bench.gossip.peer(name(j), new Peer(status, said, now, now));
+            host.bench.gossip.peer(name(j), new Peer(status, metadata, now, now));
             host.bench.inbox.clusterChanged();
         }
     }
 
-    /** The most questions that one speaker has sent within a second so far. */
+    /** Returns the highest number of probes that any speaker has sent within one second. */
     int mostQuestions() {
         return mostQuestions;
     }
 
     private void count(int from) {
-        ArrayDeque<Long> asked = questions.computeIfAbsent(from, _ -> new ArrayDeque<>());
-        asked.add(now);
-        while (now - asked.peek() >= 1_000 * MILLI) {
-            asked.remove();
+        ArrayDeque<Long> times = probeTimes.computeIfAbsent(from, _ -> new ArrayDeque<>());
+        times.add(now);
+        while (now - times.peek() >= 1_000 * MILLI) {
+            times.remove();
         }
-        mostQuestions = Math.max(mostQuestions, asked.size());
+        mostQuestions = Math.max(mostQuestions, times.size());
     }
 
     private void transmit(int from, ArpPacket packet) {
@@ -512,7 +513,7 @@ final class MadeUpSegment {
             boolean reaches = packet.destination().equals(MacAddress.BROADCAST)
                     || packet.destination().equals(to.mac);
             if (to.number != from && reaches && wireSide[from] == wireSide[to.number] && !isLost()) {
-                flights.add(new Flight(now + MILLI, to.number, packet));
+                inTransit.add(new FrameInTransit(now + MILLI, to.number, packet));
             }
         }
     }
@@ -521,9 +522,9 @@ final class MadeUpSegment {
         return loss > 0 && random.nextDouble() < loss;
     }
 
-    private void arrive(Flight flight) {
-        Host host = hosts.get(flight.to);
-        ArpPacket packet = flight.packet;
+    private void deliver(FrameInTransit frame) {
+        Host host = hosts.get(frame.to);
+        ArpPacket packet = frame.packet;
         boolean isProbe =
                 packet.operation() == ArpView.REQUEST && packet.senderIp().v4Bits() == 0;
         if (host.powered && isProbe && packet.targetIp().equals(address(host.number))) {
@@ -555,16 +556,16 @@ final class MadeUpSegment {
         }
     }
 
-    private void answer(Host host, ArpPacket question, MacAddress mac) {
+    private void answer(Host host, ArpPacket request, MacAddress mac) {
         transmit(
                 host.number,
                 new ArpPacket(
-                        question.senderMac(),
+                        request.senderMac(),
                         host.mac,
                         ArpView.REPLY,
                         mac,
-                        question.targetIp(),
-                        question.senderMac(),
-                        question.senderIp()));
+                        request.targetIp(),
+                        request.senderMac(),
+                        request.senderIp()));
     }
 }

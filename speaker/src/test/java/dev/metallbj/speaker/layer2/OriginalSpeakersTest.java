@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** MetalLB speakers that are members are named, with node and version, once on the speaker's own Pod. */
+/** Tests the Event on the speaker's Pod that lists the node and version of MetalLB speakers in the gossip cluster. */
 class OriginalSpeakersTest {
     private final AnnouncerBench bench = new AnnouncerBench();
 
     @Test
-    void theyAreNamedOnceAndAgainWhenTheyComeBack() {
+    void emitsOneEventEachTimeMetalLbSpeakersAppear() {
         bench.turn();
         assertEquals(List.of(), bench.speakerEvents);
 
@@ -31,7 +31,7 @@ class OriginalSpeakersTest {
         bench.gossip.peer("node-3", new Peer(Status.ALIVE, Optional.empty(), 0, 0));
         bench.turn();
         bench.turn();
-        assertEquals(1, bench.speakerEvents.size(), "a second one is a line in the log");
+        assertEquals(1, bench.speakerEvents.size(), "a second MetalLB speaker is only logged");
 
         bench.gossip.speaker(2, Status.ALIVE, 0);
         bench.gossip.speaker(3, Status.ALIVE, 0);

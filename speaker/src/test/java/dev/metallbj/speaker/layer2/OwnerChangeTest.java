@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Which of two live nodes answers while an address moves, as the capture threads see it between two turns of the announcer. */
+/** Tests which of two nodes replies while an IP moves, as the capture threads see it between announcer iterations. */
 class OwnerChangeTest {
     private static final List<String> NODES = List.of("node-1", "node-2");
     private static final IpAddress OURS = firstFor("node-1");
@@ -32,21 +32,20 @@ class OwnerChangeTest {
     }
 
     @Test
-    void whatIsHandedOverIsNotAnsweredOnceAnotherClaimsIt() {
+    void stopsReplyingDuringAHandoverOnceTheIpIsClaimed() {
         exclude("node-1");
-        assertTrue(bench.announces(OURS.toString()), "until it is seen elsewhere");
+        assertTrue(bench.announces(OURS.toString()), "announced until another node claims it");
         assertFalse(isOfAnother(OURS, bench.now));
         bench.now += 1_000_000;
         bench.published.get().claimed(OURS, bench.now);
         assertTrue(isOfAnother(OURS, bench.now));
         bench.now += 1_000_000;
         bench.turn();
-        assertFalse(
-                isOfAnother(OURS, bench.now), "the announcer has looked at the claim, and it was nobody's that counts");
+        assertFalse(isOfAnother(OURS, bench.now), "the announcer found that the claim was not from a speaker");
     }
 
     @Test
-    void whatIsOwnedIsAnsweredWhoeverClaimsIt() {
+    void ownerKeepsReplyingDespiteClaims() {
         bench.now += 1_000_000;
         bench.published.get().claimed(OURS, bench.now);
         bench.published.get().claimed(IpAddress.parse("203.0.113.1"), bench.now);
@@ -54,20 +53,20 @@ class OwnerChangeTest {
     }
 
     @Test
-    void whatWasAskedBeforeATakeoverTheOwnerBeforeHasAnswered() {
+    void skipsRequestsCapturedBeforeATakeoverFromALiveNode() {
         long before = bench.now;
         bench.now += 90_000_000;
         exclude("node-2");
         assertTrue(bench.announces(THEIRS.toString()));
-        assertTrue(isOfAnother(THEIRS, before), "it waited in the buffer while this process was held back");
+        assertTrue(isOfAnother(THEIRS, before), "the request was buffered while this process was throttled");
         assertFalse(isOfAnother(THEIRS, bench.now));
         assertFalse(isOfAnother(OURS, before));
         bench.pass(Duration.ofMillis(1_100));
-        assertFalse(isOfAnother(THEIRS, before), "the clock of frames may be set, and must not silence an address");
+        assertFalse(isOfAnother(THEIRS, before), "a wall clock step must not suppress replies");
     }
 
     @Test
-    void nobodyHasAnsweredForADeadNode() {
+    void repliesToRequestsCapturedBeforeATakeoverFromADeadNode() {
         long before = bench.now;
         bench.now += 90_000_000;
         bench.gossip.speaker(2, Status.DEAD, bench.now);

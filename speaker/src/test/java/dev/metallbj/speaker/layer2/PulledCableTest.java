@@ -10,45 +10,45 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A node whose cable was out takes no address back (behaviour 5.9). */
+/** Tests that a node does not take its IPs back after its cable is reconnected (behaviour 5.9). */
 class PulledCableTest {
     private static final int ADDRESSES = 12;
 
     @ParameterizedTest
     @CsvSource({"3, 3000", "3, 150000", "2, 3000", "2, 150000"})
-    void addressesStayWhereTheyWent(int nodes, long millisSinceStart) {
-        SegmentWithHomes lab = new SegmentWithHomes(nodes, ADDRESSES, 1);
-        lab.rest(millisSinceStart);
-        assertTrue(lab.places().contains(1));
-        lab.speakers().unplug(1);
-        lab.run(1_400);
-        assertFalse(lab.places().contains(1));
-        lab.takeMoves();
+    void ipsStayOnTheirNewNodes(int nodes, long millisSinceStart) {
+        SegmentWithHomes segment = new SegmentWithHomes(nodes, ADDRESSES, 1);
+        segment.rest(millisSinceStart);
+        assertTrue(segment.places().contains(1));
+        segment.speakers().unplug(1);
+        segment.run(1_400);
+        assertFalse(segment.places().contains(1));
+        segment.takeMoves();
 
-        lab.speakers().plugIn(1);
-        lab.run(3_000);
-        lab.rest(150_000);
+        segment.speakers().plugIn(1);
+        segment.run(3_000);
+        segment.rest(150_000);
 
-        assertEquals(0, lab.longestNobody);
-        assertEquals(Map.of(), lab.takeMoves());
+        assertEquals(0, segment.longestNobody);
+        assertEquals(Map.of(), segment.takeMoves());
     }
 
     @Test
-    void afterARestartOfTheSwitchEachNodeHasItsAddressesAgain() {
-        SegmentWithHomes lab = new SegmentWithHomes(3, ADDRESSES, 1);
-        lab.rest(150_000);
-        List<Integer> before = lab.places();
+    void nodesRegainTheirIpsAfterASwitchRestart() {
+        SegmentWithHomes segment = new SegmentWithHomes(3, ADDRESSES, 1);
+        segment.rest(150_000);
+        List<Integer> before = segment.places();
         for (int node = 0; node < 3; node++) {
-            lab.speakers().unplug(node);
+            segment.speakers().unplug(node);
         }
-        lab.run(5_000);
+        segment.run(5_000);
 
         for (int node = 0; node < 3; node++) {
-            lab.speakers().plugIn(node);
-            lab.run(500);
+            segment.speakers().plugIn(node);
+            segment.run(500);
         }
-        lab.rest(30_000);
+        segment.rest(30_000);
 
-        assertEquals(before, lab.places());
+        assertEquals(before, segment.places());
     }
 }

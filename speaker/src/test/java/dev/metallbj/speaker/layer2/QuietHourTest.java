@@ -14,8 +14,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * An hour of virtual time with ten failovers, in which nodes, gossip and Services say something all the time: what is written follows from the
- * failovers, and from nothing else.
+ * Simulates one hour with ten failovers and constant Node, gossip and Service updates. Only the failovers may cause
+ * Events and status updates.
  */
 class QuietHourTest {
     private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
@@ -23,7 +23,7 @@ class QuietHourTest {
     private static final int FAILOVERS = 10;
 
     private final AnnouncerBench bench = new AnnouncerBench();
-    private Status two = Status.ALIVE;
+    private Status node2Status = Status.ALIVE;
     private final List<String> own = new ArrayList<>();
     private final List<String> inherited = new ArrayList<>();
 
@@ -42,30 +42,30 @@ class QuietHourTest {
                 inherited.add("default/s" + i);
             }
         }
-        // Of another load balancer, so that nothing is to be said about it.
+        // This IP belongs to another load balancer, so it must not be reported.
         bench.cluster.service("lost", "203.0.113.1");
     }
 
     @Test
-    void everyWriteHasItsFailover() {
-        assertTrue(own.size() > 5 && inherited.size() > 5, "otherwise nothing is shown");
-        List<String> told = new ArrayList<>(own);
-        told.add("all decided");
+    void writesToTheApiOnlyForFailovers() {
+        assertTrue(own.size() > 5 && inherited.size() > 5, "too few Services for a meaningful test");
+        List<String> updates = new ArrayList<>(own);
+        updates.add("all decided");
         List<String> events = new ArrayList<>();
         own.forEach(service -> events.add(service + " nodeAssigned"));
         for (int i = 0; i < FAILOVERS; i++) {
-            live(Duration.ofMinutes(3));
-            two = Status.DEAD;
-            bench.gossip.speaker(2, two, bench.now);
-            inherited.forEach(service -> told.add(service + " taken over"));
+            runWithNoise(Duration.ofMinutes(3));
+            node2Status = Status.DEAD;
+            bench.gossip.speaker(2, node2Status, bench.now);
+            inherited.forEach(service -> updates.add(service + " taken over"));
             inherited.forEach(service -> events.add(service + " nodeAssigned"));
-            live(Duration.ofMinutes(3));
-            two = Status.ALIVE;
-            bench.gossip.speaker(2, two, bench.now);
-            inherited.forEach(service -> told.add(service + " withdrawn"));
+            runWithNoise(Duration.ofMinutes(3));
+            node2Status = Status.ALIVE;
+            bench.gossip.speaker(2, node2Status, bench.now);
+            inherited.forEach(service -> updates.add(service + " withdrawn"));
         }
-        live(Duration.ofSeconds(30));
-        assertEquals(sorted(told), sorted(withoutRepeatedEnds(bench.told)));
+        runWithNoise(Duration.ofSeconds(30));
+        assertEquals(sorted(updates), sorted(withoutRepeatedWithdrawals(bench.told)));
         assertEquals(
                 sorted(events),
                 sorted(bench.events.stream()
@@ -73,11 +73,11 @@ class QuietHourTest {
                         .toList()));
     }
 
-    /** Nodes send heartbeats, gossip hears of everybody, Services are read anew; nothing of it means anything. */
-    private void live(Duration time) {
+    /** Advances the clock with Node heartbeats, gossip updates and Service resyncs that change no election. */
+    private void runWithNoise(Duration time) {
         for (long end = bench.now + time.toNanos(); bench.now < end; ) {
             bench.pass(Duration.ofSeconds(5));
-            bench.gossip.speaker(2, two, bench.now);
+            bench.gossip.speaker(2, node2Status, bench.now);
             bench.gossip.speaker(3, bench.now / 5_000_000_000L % 2 == 0 ? Status.SUSPECT : Status.ALIVE, bench.now);
             bench.cluster.node("node-3", Map.of("beat", "" + bench.now));
             bench.inbox.clusterChanged();
@@ -86,11 +86,11 @@ class QuietHourTest {
         }
     }
 
-    /** The end is told when the Service is given away, and again when the last answer was given. */
-    private static List<String> withoutRepeatedEnds(List<String> told) {
+    /** Removes repeated withdrawals. One is reported when the handover starts, and another when it ends. */
+    private static List<String> withoutRepeatedWithdrawals(List<String> updates) {
         List<String> once = new ArrayList<>();
         Map<String, String> last = new HashMap<>();
-        for (String one : told) {
+        for (String one : updates) {
             String service = one.split(" ")[0];
             if (!one.endsWith(" withdrawn") || !one.equals(last.get(service))) {
                 once.add(one);

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What only rule set 1 does: interfaces that are up, and addresses of several Services (behaviour 5, rule sets). */
+/** Tests what rule set 1 adds: interface state and shared IPs (behaviour 5, rule sets). */
 class RuleSetOneTest {
     private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
     private static final String OURS = rankedLike("node-1", "node-2", "node-3");
@@ -47,12 +47,12 @@ class RuleSetOneTest {
     }
 
     @Test
-    void aNodeWhoseInterfacesAreDownGivesWayAndComesBack() {
+    void yieldsWhileItsInterfacesAreDown() {
         Links before = bench.links;
         bench.links = NO_LINKS;
         bench.turn();
         assertFalse(bench.announces(OURS));
-        assertEquals(List.of(), bench.gossip.described.orElseThrow().interfaces(), "what the others decide by");
+        assertEquals(List.of(), bench.gossip.described.orElseThrow().interfaces(), "peers see no interface");
         assertEquals(List.of(), bench.events, "node-2 announces, so there is nothing to warn of");
 
         bench.links = before;
@@ -61,22 +61,22 @@ class RuleSetOneTest {
     }
 
     @Test
-    void aPeersLostInterfaceMovesWhatItHadAndNothingElse() {
-        says(2, false);
+    void takesOverOnlyTheIpsOfAPeerThatLostItsInterface() {
+        setPeerInterfaces(2, false);
         bench.pass(Duration.ofSeconds(10));
         assertTrue(bench.announces(THEIRS));
         assertEquals(Set.of(THEIRS), claimed());
 
         bench.sent.clear();
-        says(2, false, "eth0", "eth1");
+        setPeerInterfaces(2, false, "eth0", "eth1");
         bench.pass(Duration.ofSeconds(10));
         assertFalse(bench.announces(THEIRS));
         assertEquals(Set.of(), claimed());
     }
 
     @Test
-    void aPeersNewInterfaceWithoutConsequenceMovesNothing() {
-        says(2, false, "eth0", "eth1");
+    void peerGainingAnInterfaceMovesNothing() {
+        setPeerInterfaces(2, false, "eth0", "eth1");
         bench.pass(Duration.ofSeconds(10));
         assertFalse(bench.announces(THEIRS));
         assertEquals(Set.of(), claimed());
@@ -84,8 +84,8 @@ class RuleSetOneTest {
     }
 
     @Test
-    void whatIsNotSaidCountsAsUp() {
-        says(2, true);
+    void truncatedInterfaceListCountsAsUp() {
+        setPeerInterfaces(2, true);
         bench.turn();
         assertFalse(bench.announces(THEIRS));
     }
@@ -93,7 +93,7 @@ class RuleSetOneTest {
     @Test
     void onlyAllowedInterfacesCount() {
         bench.cluster.config = FakeCluster.config(List.of("eth1"));
-        says(3, false, "eth1");
+        setPeerInterfaces(3, false, "eth1");
         bench.clusterChanged();
         bench.pass(Duration.ofSeconds(3));
         assertFalse(bench.announces(OURS));
@@ -105,7 +105,7 @@ class RuleSetOneTest {
     }
 
     @Test
-    void withMoreInterfacesThanCanBeSaidThisNodeElectsAsTheOthersDo() {
+    void usesItsOwnTruncatedInterfaceListLikeItsPeers() {
         bench.links = new Links(
                 IntStream.range(0, 100)
                         .mapToObj(i -> AnnouncerBench.link(10 + i, "interface-" + i, "02:00:5e:10:00:05"))
@@ -114,35 +114,35 @@ class RuleSetOneTest {
         bench.cluster.config = FakeCluster.config(List.of("eth0"));
         bench.clusterChanged();
         assertFalse(bench.announces(OURS));
-        assertTrue(bench.events.getFirst().contains("announceFailed"), "the others hold this node for the winner");
+        assertTrue(bench.events.getFirst().contains("announceFailed"), "peers consider this node the winner");
     }
 
     @Test
-    void besideAnOriginalInterfacesAreNotLookedAt() {
+    void ignoresInterfacesWhileAMetalLbSpeakerIsAMember() {
         bench.gossip.peer("node-3", new Peer(Status.ALIVE, Optional.empty(), 0, 0));
-        says(2, false);
+        setPeerInterfaces(2, false);
         bench.turn();
         assertFalse(bench.announces(THEIRS));
     }
 
     @Test
-    void anAddressOfSeveralServicesIsAnnouncedByTheWinnerOfTheFirst() {
+    void sharedIpIsAnnouncedByTheWinnerOfItsFirstService() {
         bench.cluster.service("a", THEIRS, SHARED);
         bench.cluster.service("b", OURS, SHARED);
         bench.changed("a");
         bench.changed("b");
         bench.turn();
         assertTrue(bench.announces(OURS));
-        assertFalse(bench.announces(SHARED), "node-2 wins the first of them");
+        assertFalse(bench.announces(SHARED), "node-2 wins the first Service");
 
         bench.cluster.service("a", false, THEIRS, SHARED);
         bench.changed("a");
         bench.turn();
-        assertTrue(bench.announces(SHARED), "the first has no winner any more");
+        assertTrue(bench.announces(SHARED), "the first Service has no winner any more");
     }
 
     @Test
-    void besideAnOriginalEveryWinnerAnnouncesAnAddressOfSeveralServices() {
+    void everyWinnerAnnouncesASharedIpWhileAMetalLbSpeakerIsAMember() {
         bench.gossip.peer("node-3", new Peer(Status.ALIVE, Optional.empty(), 0, 0));
         bench.cluster.service("a", THEIRS, SHARED);
         bench.cluster.service("b", OURS, SHARED);
@@ -152,7 +152,7 @@ class RuleSetOneTest {
         assertTrue(bench.announces(SHARED));
     }
 
-    private void says(int number, boolean truncated, String... interfaces) {
+    private void setPeerInterfaces(int number, boolean truncated, String... interfaces) {
         List<MemberMeta.Interface> list = Arrays.stream(interfaces)
                 .map(name -> new MemberMeta.Interface(name, FakeGossip.mac(number)))
                 .toList();
@@ -164,7 +164,7 @@ class RuleSetOneTest {
         return bench.sent.stream()
                 .map(ArpPacket::senderIp)
                 .map(IpAddress::toString)
-                .filter(ip -> !ip.equals("0.0.0.0")) // a question to the new owner
+                .filter(ip -> !ip.equals("0.0.0.0")) // Skips probes to the new owner.
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
@@ -175,6 +175,6 @@ class RuleSetOneTest {
                 return ip;
             }
         }
-        throw new AssertionError("249 addresses are enough");
+        throw new AssertionError("no IP in the range has this node order");
     }
 }

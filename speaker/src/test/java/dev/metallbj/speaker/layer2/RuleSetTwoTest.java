@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What rule set 2 adds, as one of two speakers carries it out (behaviour 5, rule sets). */
+/** Tests what rule set 2 adds, on one of two speakers (behaviour 5, rule sets). */
 class RuleSetTwoTest {
     private static final String V6 = "2001:db8::77";
     private static final String MAC = "02:00:5e:10:00:02";
@@ -30,11 +30,11 @@ class RuleSetTwoTest {
     RuleSetTwoTest() {
         bench.cluster.node("node-2", Map.of());
         bench.links = new Links(List.of(AnnouncerBench.dualStack(2, "eth0", MAC)), Map.of());
-        other(Set.of(IpFamily.values()), Set.of());
+        setPeer(Set.of(IpFamily.values()), Set.of());
     }
 
     @Test
-    void aNodeThatLosesIpv6LeavesBothAddressesToOneThatHasIt() {
+    void dualStackServiceLeavesANodeThatLosesIpv6() {
         String v4 = wonBy("node-1");
         bench.cluster.service("web", v4, V6);
         bench.pass(Duration.ofSeconds(20));
@@ -43,27 +43,27 @@ class RuleSetTwoTest {
         bench.links = new Links(List.of(AnnouncerBench.link(2, "eth0", MAC)), Map.of());
         bench.pass(Duration.ofSeconds(5));
         assertFalse(bench.announces(v4) || bench.announces(V6));
-        Reach said = bench.gossip
+        Reach reach = bench.gossip
                 .described
                 .orElseThrow()
                 .interfaces()
                 .getFirst()
                 .reach()
                 .orElseThrow();
-        assertEquals(Set.of(IpFamily.IPV4), said.families());
+        assertEquals(Set.of(IpFamily.IPV4), reach.families());
 
-        other(Set.of(IpFamily.IPV4), Set.of());
+        setPeer(Set.of(IpFamily.IPV4), Set.of());
         bench.inbox.wake();
         bench.pass(Duration.ofSeconds(1));
-        assertTrue(bench.announces(v4), "nobody has IPv6");
+        assertTrue(bench.announces(v4), "no node has IPv6");
     }
 
     @Test
-    void theAddressOfAnotherNodeIsNeverAnsweredFor() {
+    void neverAnnouncesTheAddressOfAnotherNode() {
         String theirs = wonBy("node-1");
         String ours = wonBy("node-2");
-        has("node-1", ours);
-        has("node-2", theirs);
+        setNodeAddress("node-1", ours);
+        setNodeAddress("node-2", theirs);
         bench.cluster.service("ours", ours, theirs);
         bench.cluster.service("theirs", theirs);
         bench.pass(Duration.ofSeconds(20));
@@ -72,29 +72,32 @@ class RuleSetTwoTest {
     }
 
     @Test
-    void anAddressThatAServiceHadBeforeStaysWithItsWinner() {
+    void serviceKeepsAnIpThatANodeAcquiresLater() {
         String ip = wonBy("node-1");
         bench.cluster.service("web", ip);
         bench.pass(Duration.ofSeconds(20));
-        has("node-2", ip);
+        setNodeAddress("node-2", ip);
         bench.clusterChanged();
         bench.pass(Duration.ofSeconds(5));
         assertTrue(bench.announces(ip));
-        assertEquals(1, bench.gossip.described.orElseThrow().servicesFirst().size(), "for those who come later");
+        assertEquals(
+                1,
+                bench.gossip.described.orElseThrow().servicesFirst().size(),
+                "gossiped for speakers that start later");
     }
 
     @Test
-    void aSpeakerThatStartsLaterBelievesTheOthersWhoWasFirst() {
+    void newSpeakerLearnsAddressPrecedenceFromItsPeers() {
         String ip = wonBy("node-1");
-        has("node-2", ip);
-        other(Set.of(IpFamily.values()), Set.of(IpAddress.parse(ip).v4Bits()));
+        setNodeAddress("node-2", ip);
+        setPeer(Set.of(IpFamily.values()), Set.of(IpAddress.parse(ip).v4Bits()));
         bench.cluster.service("web", ip);
         bench.pass(Duration.ofSeconds(20));
         assertTrue(bench.announces(ip));
     }
 
     @Test
-    void theLossOfTheAddressOfGossipIsSaid() {
+    void reportsTheLossOfTheGossipAddress() {
         Links before = new Links(bench.links.all(), Map.of(AnnouncerBench.GOSSIP_ADDRESS, "eth0"));
         bench.links = before;
         bench.pass(Duration.ofSeconds(1));
@@ -102,18 +105,18 @@ class RuleSetTwoTest {
         bench.pass(Duration.ofSeconds(3));
         bench.links = before;
         bench.pass(Duration.ofSeconds(3));
-        assertEquals(List.of(), bench.speakerEvents, "back in time");
+        assertEquals(List.of(), bench.speakerEvents, "the address returned within the grace period");
         bench.links = new Links(before.all(), Map.of());
         bench.pass(Duration.ofMinutes(5));
         assertEquals(1, bench.speakerEvents.size());
         assertTrue(bench.speakerEvents.getFirst().startsWith("GossipAddressGone: "), bench.speakerEvents::toString);
     }
 
-    private void has(String node, String ip) {
+    private void setNodeAddress(String node, String ip) {
         bench.cluster.nodes.put(node, new NodeView(node, Map.of(), false, false, List.of(IpAddress.parse(ip))));
     }
 
-    private void other(Set<IpFamily> families, Set<Integer> servicesFirst) {
+    private void setPeer(Set<IpFamily> families, Set<Integer> servicesFirst) {
         MemberMeta.Interface eth0 =
                 new MemberMeta.Interface("eth0", FakeGossip.mac(2), Optional.of(new Reach(families, List.of())));
         MemberMeta meta = new MemberMeta(2, 2, false, List.of(eth0), false, false, servicesFirst);
@@ -130,6 +133,6 @@ class RuleSetTwoTest {
                 return ip;
             }
         }
-        throw new AssertionError("249 addresses are enough");
+        throw new AssertionError("no IP in the range has this node order");
     }
 }

@@ -12,50 +12,50 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whole histories of three speakers: never two that answer on one segment for long, never nobody for long (behaviour 7). */
+/** Runs fault scenarios with three speakers. No IP may have two owners, or none, for long (behaviour 7). */
 class SegmentHistoryTest {
     private static final int SPEAKERS = 3;
     private static final int ADDRESSES = 9;
 
-    /** Who meets on a healed segment before gossip does, or was silent for a moment, is noticed within these. */
-    private static final long MOST_DOUBLE = 1_500;
+    /** The time limits for detecting a second owner on a healed segment, and for replacing a silent owner. */
+    private static final long MAX_OVERLAP_MILLIS = 1_500;
 
-    private static final long MOST_NOBODY = 2_600;
+    private static final long MAX_OUTAGE_MILLIS = 2_600;
 
     private final List<String> ips = new ArrayList<>();
     private final Map<String, Long> problemSince = new HashMap<>();
-    private long longestDouble;
+    private long longestOverlap;
     private long longestNobody;
 
     @Test
-    void gossipCutAndSegmentWholeLeaveEachAddressToOneSpeaker() {
+    void gossipPartitionLeavesEachIpWithOneOwner() {
         MadeUpSegment segment = segment(3);
         run(segment, 5_000);
         reset();
         segment.gossipSide[0] = 1;
         segment.gossipSide[1] = 2;
         run(segment, 60_000);
-        assertEquals(0, longestDouble, "ms with two that answer");
-        assertEquals(0, longestNobody, "ms with nobody");
+        assertEquals(0, longestOverlap, "ms with two owners");
+        assertEquals(0, longestNobody, "ms without an owner");
     }
 
     @Test
-    void aThousandAddressesStayWithOneSpeakerEachWithinTheLimitOfQuestions() {
+    void gossipPartitionWithAThousandIpsStaysWithinTheProbeRateLimit() {
         MadeUpSegment segment = segment(7, 1_000);
         run(segment, 20_000, 1_000);
         reset();
         segment.gossipSide[0] = 1;
         run(segment, 10_000, 20);
-        assertEquals(0, longestDouble, "ms with two that answer");
-        assertEquals(0, longestNobody, "ms with nobody");
-        assertTrue(segment.mostQuestions() < 200, "questions in a second: " + segment.mostQuestions());
+        assertEquals(0, longestOverlap, "ms with two owners");
+        assertEquals(0, longestNobody, "ms without an owner");
+        assertTrue(segment.mostQuestions() < 200, "probes per second: " + segment.mostQuestions());
         segment.kill(0);
         run(segment, 3_000, 20);
-        assertTrue(longestNobody < 1_000, "ms with nobody: " + longestNobody);
+        assertTrue(longestNobody < 1_000, "ms without an owner: " + longestNobody);
     }
 
     @Test
-    void aSpeakerThatDiesWhileGossipIsCutIsReplaced() {
+    void failsOverDuringAGossipPartition() {
         MadeUpSegment segment = segment(4);
         run(segment, 5_000);
         segment.gossipSide[1] = 1;
@@ -63,43 +63,43 @@ class SegmentHistoryTest {
         reset();
         segment.kill(1);
         run(segment, 5_000);
-        assertEquals(0, longestDouble);
-        assertTrue(longestNobody < 1_500, "ms with nobody: " + longestNobody);
+        assertEquals(0, longestOverlap);
+        assertTrue(longestNobody < 1_500, "ms without an owner: " + longestNobody);
     }
 
     @Test
-    void aDeathIsNoticedByGossipAloneWithoutDelay() {
+    void failoverTakesNoLongerThanGossipDetection() {
         MadeUpSegment segment = segment(5);
         run(segment, 5_000);
         reset();
         segment.kill(1);
         run(segment, 5_000);
-        assertTrue(longestNobody < 560, "ms with nobody, of which gossip takes up to 540: " + longestNobody);
+        assertTrue(longestNobody < 560, "ms without an owner, of which gossip takes up to 540: " + longestNobody);
     }
 
     @Test
-    void aSegmentCutAndHealedHasOneAnswererOnEachSideAndSoonOneAgain() {
+    void segmentPartitionHasOneOwnerPerSideAndConvergesAfterHealing() {
         MadeUpSegment segment = segment(6);
         run(segment, 5_000);
         segment.wireSide[0] = 1;
         run(segment, 3_000);
         reset();
         run(segment, 12_000);
-        assertEquals(0, longestDouble + longestNobody);
+        assertEquals(0, longestOverlap + longestNobody);
         segment.wireSide[0] = 0;
         run(segment, 5_000);
-        assertTrue(longestDouble < 1_000, "ms with two that answer: " + longestDouble);
+        assertTrue(longestOverlap < 1_000, "ms with two owners: " + longestOverlap);
         assertEquals(0, longestNobody);
     }
 
-    /** One node is outside of the addresses' network, so that rule set 2 elects others than set 1. */
+    /** One node is outside the network of the IPs, so rule sets 1 and 2 elect different nodes. */
     @Test
-    void aRollingUpdateFromSetOneLeavesEachAddressToOneSpeaker() {
+    void rollingUpdateFromRuleSetOneLeavesEachIpWithOneOwner() {
         MadeUpSegment segment = new MadeUpSegment(SPEAKERS, 8, 1);
         addServices(segment, ADDRESSES);
         segment.inNetwork(2, false);
         run(segment, 5_000);
-        assertTrue(answeredBy(segment, 2) > 0, "set 1 does not look at networks");
+        assertTrue(answeredBy(segment, 2) > 0, "set 1 ignores networks");
         reset();
         for (int i = 0; i < SPEAKERS; i++) {
             segment.kill(i);
@@ -108,17 +108,17 @@ class SegmentHistoryTest {
             run(segment, 4_000);
         }
         assertTrue(answeredBy(segment, 2) > 0, "set 1 holds for 10 s more");
-        assertTrue(longestNobody < 560, "ms with nobody, after a kill: " + longestNobody);
-        assertTrue(longestDouble < 100, "ms with two, while the news travels: " + longestDouble);
+        assertTrue(longestNobody < 560, "ms without an owner, after a kill: " + longestNobody);
+        assertTrue(longestOverlap < 100, "ms with two owners, while the update propagates: " + longestOverlap);
         reset();
         run(segment, 15_000, 1);
         assertEquals(0, answeredBy(segment, 2));
-        assertEquals(0, longestNobody, "ms with nobody");
-        assertTrue(longestDouble < 100, "ms with two, while the news travels: " + longestDouble);
+        assertEquals(0, longestNobody, "ms without an owner");
+        assertTrue(longestOverlap < 100, "ms with two owners, while the update propagates: " + longestOverlap);
     }
 
     @Test
-    void aNodeThatStartsTakesNothingBeforeItIsReadyAndKeepsItAfterwards() {
+    void startingNodeTakesNoIpUntilItIsReady() {
         // Under rule set 2, IPs return to their node, so the test can see when the node starts to count.
         MadeUpSegment segment = new MadeUpSegment(SPEAKERS, 9, 2);
         addServices(segment, ADDRESSES);
@@ -134,13 +134,13 @@ class SegmentHistoryTest {
         segment.ready(1);
         run(segment, 3_000, 1);
         assertEquals(before, answeredBy(segment, 1));
-        assertEquals(0, longestNobody, "ms with nobody");
-        assertTrue(longestDouble < 100, "ms with two, while the news travels: " + longestDouble);
+        assertEquals(0, longestNobody, "ms without an owner");
+        assertTrue(longestOverlap < 100, "ms with two owners, while the update propagates: " + longestOverlap);
     }
 
-    /** Nobody else is there: it announces all the same. */
+    /** With no other speaker running, the node announces although it is not Ready. */
     @Test
-    void aNodeThatStartsAloneAnnounces() {
+    void unreadyNodeAnnouncesWhenItIsAlone() {
         MadeUpSegment segment = segment(10);
         segment.kill(0);
         segment.kill(1);
@@ -151,9 +151,9 @@ class SegmentHistoryTest {
         assertEquals(ADDRESSES, answeredBy(segment, 1));
     }
 
-    /** As behind a firewall that was forgotten: each side has only what the other has said last. */
+    /** Simulates a firewall that blocks gossip. Each side knows only the other side's last metadata. */
     @Test
-    void withoutGossipSpeakersOfDifferentNetworksStillAgree() {
+    void speakersInDifferentNetworksAgreeDuringAGossipPartition() {
         MadeUpSegment segment = segment(11);
         segment.inNetwork(0, false);
         run(segment, 5_000);
@@ -162,13 +162,13 @@ class SegmentHistoryTest {
         segment.gossipSide[1] = 2;
         run(segment, 30_000);
         assertEquals(0, answeredBy(segment, 0));
-        assertEquals(0, longestDouble, "ms with two that answer");
-        assertEquals(0, longestNobody, "ms with nobody");
+        assertEquals(0, longestOverlap, "ms with two owners");
+        assertEquals(0, longestNobody, "ms without an owner");
     }
 
-    /** DHCP has given every node another address: nobody reaches anybody until the speakers are started again. */
+    /** DHCP gives every node a new address, so gossip fails until the speakers are restarted. */
     @Test
-    void whenAllNodesGetOtherAddressesEachIsAnsweredBeforeAndAfterTheRestart() {
+    void ipsStayReachableWhenAllNodeAddressesChange() {
         MadeUpSegment segment = segment(12);
         run(segment, 5_000);
         reset();
@@ -176,7 +176,7 @@ class SegmentHistoryTest {
             segment.gossipSide[i] = 1 + i;
         }
         run(segment, 20_000);
-        assertEquals(0, longestDouble + longestNobody);
+        assertEquals(0, longestOverlap + longestNobody);
         for (int i = 0; i < SPEAKERS; i++) {
             segment.kill(i);
             run(segment, 1_500);
@@ -184,11 +184,11 @@ class SegmentHistoryTest {
             segment.start(i);
             run(segment, 8_000);
         }
-        assertTrue(longestDouble <= MOST_DOUBLE, "ms with two: " + longestDouble);
-        assertTrue(longestNobody <= MOST_NOBODY, "ms with nobody: " + longestNobody);
+        assertTrue(longestOverlap <= MAX_OVERLAP_MILLIS, "ms with two owners: " + longestOverlap);
+        assertTrue(longestNobody <= MAX_OUTAGE_MILLIS, "ms without an owner: " + longestNobody);
         reset();
         run(segment, 20_000);
-        assertEquals(0, longestDouble + longestNobody);
+        assertEquals(0, longestOverlap + longestNobody);
     }
 
     private int answeredBy(MadeUpSegment segment, int number) {
@@ -197,7 +197,7 @@ class SegmentHistoryTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-    void whateverHappensItIsOneSoon(long seed) {
+    void convergesOnOneOwnerAfterRandomFaults(long seed) {
         MadeUpSegment segment = segment(seed);
         SplittableRandom random = new SplittableRandom(seed * 7919);
         StringBuilder history = new StringBuilder();
@@ -205,37 +205,40 @@ class SegmentHistoryTest {
         for (int i = 0; i < 25; i++) {
             history.append(change(segment, random)).append(' ');
             run(segment, 200 + random.nextInt(5_000));
-            assertTrue(longestDouble <= MOST_DOUBLE, () -> longestDouble + " ms with two after " + history);
-            assertTrue(longestNobody <= MOST_NOBODY, () -> longestNobody + " ms with nobody after " + history);
+            assertTrue(
+                    longestOverlap <= MAX_OVERLAP_MILLIS,
+                    () -> longestOverlap + " ms with two owners after " + history);
+            assertTrue(
+                    longestNobody <= MAX_OUTAGE_MILLIS, () -> longestNobody + " ms without an owner after " + history);
         }
     }
 
     private String change(MadeUpSegment segment, SplittableRandom random) {
-        int who = random.nextInt(SPEAKERS);
+        int speaker = random.nextInt(SPEAKERS);
         return switch (random.nextInt(9)) {
             case 0 -> {
-                segment.gossipSide[who] = 1 + who;
-                yield "gossip-cut-" + who;
+                segment.gossipSide[speaker] = 1 + speaker;
+                yield "gossip-cut-" + speaker;
             }
             case 1 -> {
-                segment.wireSide[who] = 1 + who;
-                yield "wire-cut-" + who;
+                segment.wireSide[speaker] = 1 + speaker;
+                yield "wire-cut-" + speaker;
             }
             case 2 -> {
                 boolean isLast = true;
                 for (int i = 0; i < SPEAKERS; i++) {
-                    isLast &= i == who || !segment.isAlive(i);
+                    isLast &= i == speaker || !segment.isAlive(i);
                 }
-                if (!isLast && segment.isAlive(who)) {
-                    segment.kill(who);
+                if (!isLast && segment.isAlive(speaker)) {
+                    segment.kill(speaker);
                 }
-                yield "kill-" + who;
+                yield "kill-" + speaker;
             }
             case 3 -> {
-                if (!segment.isAlive(who)) {
-                    segment.start(who);
+                if (!segment.isAlive(speaker)) {
+                    segment.start(speaker);
                 }
-                yield "start-" + who;
+                yield "start-" + speaker;
             }
             case 4 -> {
                 segment.loss = random.nextInt(3) == 0 ? 0.1 : 0;
@@ -243,16 +246,16 @@ class SegmentHistoryTest {
             }
             case 5 -> {
                 boolean isIn = random.nextBoolean();
-                segment.inNetwork(who, isIn);
-                yield "in-network-" + who + "-" + isIn;
+                segment.inNetwork(speaker, isIn);
+                yield "in-network-" + speaker + "-" + isIn;
             }
             case 6 -> {
-                if (segment.isAlive(who)) {
-                    segment.ready(who);
+                if (segment.isAlive(speaker)) {
+                    segment.ready(speaker);
                 } else {
-                    segment.startUnready(who);
+                    segment.startUnready(speaker);
                 }
-                yield "ready-or-start-" + who;
+                yield "ready-or-start-" + speaker;
             }
             default -> {
                 for (int i = 0; i < SPEAKERS; i++) {
@@ -285,7 +288,7 @@ class SegmentHistoryTest {
 
     private void reset() {
         problemSince.clear();
-        longestDouble = 0;
+        longestOverlap = 0;
         longestNobody = 0;
     }
 
@@ -297,12 +300,12 @@ class SegmentHistoryTest {
         for (long i = 0; i < millis; i++) {
             segment.step();
             if (i % every == 0) {
-                look(segment);
+                sample(segment);
             }
         }
     }
 
-    private void look(MadeUpSegment segment) {
+    private void sample(MadeUpSegment segment) {
         for (String ip : ips) {
             int[] answering = new int[SPEAKERS + 1];
             boolean[] canAnswer = new boolean[SPEAKERS + 1];
@@ -312,15 +315,16 @@ class SegmentHistoryTest {
                 answering[side] += segment.answers(i, ip) ? 1 : 0;
             }
             for (int side = 0; side <= SPEAKERS; side++) {
-                longestDouble = Math.max(longestDouble, note(segment, ip + " two " + side, answering[side] > 1));
-                boolean nobody = canAnswer[side] && answering[side] == 0;
-                longestNobody = Math.max(longestNobody, note(segment, ip + " nobody " + side, nobody));
+                longestOverlap =
+                        Math.max(longestOverlap, trackDuration(segment, ip + " two " + side, answering[side] > 1));
+                boolean isUnowned = canAnswer[side] && answering[side] == 0;
+                longestNobody = Math.max(longestNobody, trackDuration(segment, ip + " unowned " + side, isUnowned));
             }
         }
     }
 
-    private long note(MadeUpSegment segment, String problem, boolean is) {
-        if (!is) {
+    private long trackDuration(MadeUpSegment segment, String problem, boolean isPresent) {
+        if (!isPresent) {
             problemSince.remove(problem);
             return 0;
         }

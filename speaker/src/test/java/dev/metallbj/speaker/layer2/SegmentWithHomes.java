@@ -13,36 +13,36 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Speakers on a made-up segment, a controller that writes homes as long as it is there, and a record of where each address was. */
+/** Adds a controller that assigns home nodes to a simulated segment, and records how each IP moves. */
 final class SegmentWithHomes {
-    /** From a report to the homes that it asks for. */
-    private static final long CONTROLLER_LOOKS_EVERY = 500;
+    /** The controller's polling interval, which is the longest delay from a report to the new home node. */
+    private static final long CONTROLLER_INTERVAL_MILLIS = 500;
 
     private final MadeUpSegment segment;
     final List<String> ips = new ArrayList<>();
     boolean hasController = true;
 
-    /** Whose hardware address was answered last and alone, for each address. */
+    /** For each IP, the last node whose MAC address was the only one in replies. */
     private final Map<String, Integer> places = new TreeMap<>();
 
     private final Map<String, List<String>> moves = new TreeMap<>();
     private long revision = 1_000;
-    /** In milliseconds. */
+    /** The simulated time in milliseconds. */
     private long elapsed;
 
-    private long nobodySince;
+    private long outageSince;
     long longestNobody;
 
-    private long doubledSince;
+    private long overlapSince;
 
-    /** For how long an address was answered for with several hardware addresses. */
+    /** The longest time in milliseconds for which replies for an IP carried different MAC addresses. */
     long longestDoubled;
 
     SegmentWithHomes(int speakers, int addresses, long seed) {
         this(speakers, addresses, seed, RuleNegotiation.NEWEST);
     }
 
-    /** @param newestRules that the first speakers know */
+    /** Creates a segment whose initial speakers support rule sets up to {@code newestRules}. */
     SegmentWithHomes(int speakers, int addresses, long seed, int newestRules) {
         segment = new MadeUpSegment(speakers, seed, newestRules);
         segment.cluster.config = FakeCluster.config(List.of(), "198.51.100.0", "198.51.110.255");
@@ -53,7 +53,7 @@ final class SegmentWithHomes {
         }
     }
 
-    /** As the API server stores it: with a new revision, of which everybody is told. */
+    /** Stores the home node as the API server does: with a new resourceVersion and a watch event for every speaker. */
     private void write(String name, Optional<HomeNode> home) {
         change(name, service(name).withHome(home));
     }
@@ -72,12 +72,12 @@ final class SegmentWithHomes {
         return Objects.requireNonNull(segment.cluster.services.get("default/" + name));
     }
 
-    /** A user writes the node alone, which counts from now on; empty = he asks for another one. */
+    /** Sets the home node as a user does, with immediate effect. An empty name asks the controller to choose one. */
     void moveByHand(int service, String node) {
         write("s" + service, node.isEmpty() ? Optional.empty() : Optional.of(new HomeNode(node, revision + 1)));
     }
 
-    /** Where the Pods of a Service with the policy Local are. */
+    /** Gives the Service the Local traffic policy and endpoints on the given nodes. */
     void endpoints(int service, Set<String> serving, Set<String> ready) {
         ServiceView before = service("s" + service);
         change(
@@ -101,7 +101,7 @@ final class SegmentWithHomes {
         run(millis, 1);
     }
 
-    /** In larger steps: nobody comes or goes. */
+    /** Runs in larger steps, for periods in which no speaker joins or leaves. */
     void rest(long millis) {
         run(millis, 50);
     }
@@ -110,16 +110,16 @@ final class SegmentWithHomes {
         for (long until = elapsed + millis; elapsed < until; ) {
             segment.step(step);
             elapsed += step;
-            if (elapsed / CONTROLLER_LOOKS_EVERY > (elapsed - step) / CONTROLLER_LOOKS_EVERY && hasController) {
-                control();
+            if (elapsed / CONTROLLER_INTERVAL_MILLIS > (elapsed - step) / CONTROLLER_INTERVAL_MILLIS && hasController) {
+                assignHomes();
             }
             if (elapsed / 5 > (elapsed - step) / 5) {
-                look();
+                sample();
             }
         }
     }
 
-    private void control() {
+    private void assignHomes() {
         for (int i = 0; i < segment.size(); i++) {
             String node = MadeUpSegment.name(i);
             for (String service : segment.awayFromHome(i)) {
@@ -134,7 +134,7 @@ final class SegmentWithHomes {
         }
     }
 
-    private void look() {
+    private void sample() {
         boolean isAnyMissing = false;
         boolean isAnyDoubled = false;
         for (String ip : ips) {
@@ -150,19 +150,19 @@ final class SegmentWithHomes {
             }
         }
         if (!isAnyMissing) {
-            nobodySince = elapsed;
+            outageSince = elapsed;
         }
-        longestNobody = Math.max(longestNobody, elapsed - nobodySince);
-        doubledSince = isAnyDoubled ? doubledSince : elapsed;
-        longestDoubled = Math.max(longestDoubled, elapsed - doubledSince);
+        longestNobody = Math.max(longestNobody, elapsed - outageSince);
+        overlapSince = isAnyDoubled ? overlapSince : elapsed;
+        longestDoubled = Math.max(longestDoubled, elapsed - overlapSince);
     }
 
-    /** The number of the node whose hardware address is answered for each address, in the order of the Services. */
+    /** Returns the number of the node that owns each IP, in Service order. */
     List<Integer> places() {
         return ips.stream().map(ip -> places.getOrDefault(ip, -1)).toList();
     }
 
-    /** What has moved since the last call. */
+    /** Returns the moves since the last call, and resets the longest outage. */
     Map<String, List<String>> takeMoves() {
         Map<String, List<String>> taken = Map.copyOf(moves);
         moves.clear();
@@ -170,7 +170,7 @@ final class SegmentWithHomes {
         return taken;
     }
 
-    /** The home of each Service's addresses. */
+    /** Returns the home node of each Service. */
     List<String> homes() {
         List<String> homes = new ArrayList<>();
         for (int i = 0; i < ips.size(); i++) {

@@ -26,18 +26,21 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** What the original's speaker shows in the stages of one story, which its own series tell, compared with what ours does, line by line. */
+/** Replays the stages of a recorded MetalLB scenario, and compares the speaker's metrics and Events line by line. */
 class SpeakerMetricsVectorsTest {
-    /** Where we do not show what the original shows, on purpose. */
+    /** The intended differences from MetalLB. */
     private enum Rule {
-        /** The layer2 counters of an address that is gone go with it (behaviour 12). */
-        COUNTERS_OF_A_GONE_ADDRESS,
-        /** Without a usable interface there is announceFailed only, and announced is 0 (behaviour 12). */
+        /** The layer 2 counters of a withdrawn IP are removed (behaviour 12). */
+        WITHDRAWN_IP_COUNTERS,
+        /**
+         * Without a usable interface, the speaker emits only announceFailed and does not count as announcing (behaviour
+         * 12).
+         */
         ANNOUNCE_FAILED_ONLY
     }
 
-    /** Families that the original does not have. */
-    private static final Set<String> OURS = Set.of(
+    /** The metric families that MetalLB does not have. */
+    private static final Set<String> ADDED_FAMILIES = Set.of(
             "metallb_layer2_questions_sent",
             "metallb_layer2_split_brains_avoided",
             "metallb_layer2_duplicate_answers",
@@ -48,14 +51,14 @@ class SpeakerMetricsVectorsTest {
     private static final Duration MOMENT = Duration.ofMillis(100);
     private static final Duration ROUND = Duration.ofMillis(1_100);
 
-    /** What stands between two headings. */
+    /** The lines between two headings of the recording. */
     private record Stage(String heading, List<String> lines) {
-        /** Labels included. */
+        /** Returns the values of the series with the prefix, keyed by name and labels. */
         Map<String, Double> series(String prefix) {
             return ExpositionText.parse(String.join("\n", lines)).only(prefix).series();
         }
 
-        /** By Service. */
+        /** Returns the announced IPs of each Service. */
         Map<String, List<IpAddress>> announced() {
             Map<String, List<IpAddress>> announced = new TreeMap<>();
             for (String series :
@@ -79,7 +82,7 @@ class SpeakerMetricsVectorsTest {
     private boolean noInterface;
 
     @Test
-    void everyStage() throws IOException {
+    void metricsAndEventsMatchMetalLbAtEveryStage() throws IOException {
         Set<IpAddress> before = Set.of();
         for (Stage stage : stages) {
             Set<IpAddress> now = new HashSet<>();
@@ -89,28 +92,29 @@ class SpeakerMetricsVectorsTest {
             bench.events.clear();
             changeCluster(stage);
             bench.pass(MOMENT);
-            useWire(stage);
+            replayTraffic(stage);
             compare(stage.lines(), bench.events);
         }
         System.out.println("metrics-speaker.txt: lines left out by rule: " + skipped);
     }
 
-    /** The announcer of the story's node. */
+    /** Creates the announcer for the node in the recording. */
     private AnnouncerBench bench() {
         String node = stages.stream()
                 .flatMap(stage -> stage.series("metallb_speaker_announced").keySet().stream())
                 .map(series -> label(series, "node"))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("nothing is announced in metrics-speaker.txt"));
-        AnnouncerBench made = new AnnouncerBench(node, new FakeCluster(), Duration.ZERO, false, 0);
-        made.cluster.node(node, Map.of());
-        made.cluster.config = FakeCluster.config(List.of(), addresses);
-        made.links = new Links(List.of(AnnouncerBench.dualStack(2, "eth0", "02:00:5e:10:00:02")), Map.of());
-        new ClientMetrics(made.metrics);
-        return made;
+        AnnouncerBench created = new AnnouncerBench(node, new FakeCluster(), Duration.ZERO, false, 0);
+        created.cluster.node(node, Map.of());
+        created.cluster.config = FakeCluster.config(List.of(), addresses);
+        created.links = new Links(List.of(AnnouncerBench.dualStack(2, "eth0", "02:00:5e:10:00:02")), Map.of());
+        new ClientMetrics(created.metrics);
+        return created;
     }
 
-    // The series say what is announced; the heading, whether a Service that is not was deleted or has no endpoint.
+    // The series show which Services are announced. The heading shows whether the others were deleted or lost their
+    // endpoints.
     private void changeCluster(Stage stage) {
         Map<String, ServiceView> services = bench.cluster.services;
         if (stage.heading().contains("deleted")) {
@@ -131,8 +135,11 @@ class SpeakerMetricsVectorsTest {
         return new ServiceView(name[0], name[1], Map.of(), TrafficPolicy.CLUSTER, false, ips, endpoints);
     }
 
-    /** As many questions and answers as the original had, and the time for its gratuitous rounds: two ARP frames each, or one of NDP. */
-    private void useWire(Stage stage) {
+    /**
+     * Replays MetalLB's request and reply counts, and waits for its gratuitous rounds (two ARP frames or one NDP frame
+     * each).
+     */
+    private void replayTraffic(Stage stage) {
         long rounds = 0;
         for (Map.Entry<String, Double> series : stage.series("metallb_layer2_").entrySet()) {
             IpAddress ip = IpAddress.parse(label(series.getKey(), "ip"));
@@ -170,7 +177,7 @@ class SpeakerMetricsVectorsTest {
                 }
             }
         }
-        // The order of events of one pass has no meaning.
+        // The order of Events within a stage is not significant.
         assertEquals(
                 expectedEvents.stream().sorted().toList(),
                 events.stream().filter(this::isKept).sorted().toList());
@@ -179,7 +186,7 @@ class SpeakerMetricsVectorsTest {
 
     private boolean isKept(String line) {
         if (line.startsWith("metallb_layer2_") && gone.contains(IpAddress.parse(label(line, "ip")))) {
-            return skip(Rule.COUNTERS_OF_A_GONE_ADDRESS);
+            return skip(Rule.WITHDRAWN_IP_COUNTERS);
         }
         if (noInterface && (line.contains("nodeAssigned") || line.startsWith("metallb_speaker_announced"))) {
             return skip(Rule.ANNOUNCE_FAILED_ONLY);
@@ -192,7 +199,7 @@ class SpeakerMetricsVectorsTest {
         return false;
     }
 
-    // HELP and TYPE of a family whose series were all left out.
+    // Drops the HELP and TYPE lines of families whose series were all skipped.
     private static List<String> withoutEmptyFamilies(List<String> lines) {
         List<String> kept = new ArrayList<>();
         for (String line : lines) {
@@ -210,7 +217,7 @@ class SpeakerMetricsVectorsTest {
         bench.metrics.writeTo(text);
         return text.toString(StandardCharsets.UTF_8)
                 .lines()
-                .filter(line -> !OURS.contains(family(line)))
+                .filter(line -> !ADDED_FAMILIES.contains(family(line)))
                 .toList();
     }
 

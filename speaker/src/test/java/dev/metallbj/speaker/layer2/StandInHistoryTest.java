@@ -12,20 +12,23 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Histories in which speakers and nodes go and return, with a controller or without: an address moves once when its node goes, and never otherwise (behaviour 5.9 and
- * 6.9). {@code -Dhistories=N} sets how many.
+ * Runs random speaker and node faults, with and without a controller. An IP moves once when its node fails, and never
+ * otherwise (behaviour 5.9 and 6.9). {@code -Dhistories=N} sets the number of scenarios.
  */
 class StandInHistoryTest {
     private static final int ADDRESSES = 8;
     private static final int FAULTS = 8;
 
-    /** All of them together are within the limit of standing in. */
+    /** Keeps the total downtime of all faults within the stand-in limit. */
     private static final int LONGEST_ABSENCE = 13_000;
 
-    /** Gossip takes up to 540 ms here; who was not the successor asks speaker and kernel only then, 150 ms each. */
-    private static final long MOST_NOBODY = 850;
+    /**
+     * Gossip takes up to 540 ms. A node that was not the successor then probes the speaker and the kernel for 150 ms
+     * each.
+     */
+    private static final long MAX_OUTAGE_MILLIS = 850;
 
-    private static final long MOST_DOUBLED = 10;
+    private static final long MAX_OVERLAP_MILLIS = 10;
 
     private enum Fault {
         UPDATE,
@@ -41,46 +44,53 @@ class StandInHistoryTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void anAddressMovesOnlyWhenItsNodeGoes(int seed) {
+    void ipMovesOnlyWhenItsNodeFails(int seed) {
         SplittableRandom random = new SplittableRandom(seed);
         int nodes = 2 + seed % 3;
-        SegmentWithHomes lab = new SegmentWithHomes(nodes, ADDRESSES, seed);
-        lab.speakers().giveNodesAddresses();
-        lab.rest(150_000);
-        lab.takeMoves();
-        lab.longestDoubled = 0;
-        List<String> story = new ArrayList<>();
+        SegmentWithHomes segment = new SegmentWithHomes(nodes, ADDRESSES, seed);
+        segment.speakers().giveNodesAddresses();
+        segment.rest(150_000);
+        segment.takeMoves();
+        segment.longestDoubled = 0;
+        List<String> scenario = new ArrayList<>();
 
         for (int i = 0; i < FAULTS; i++) {
             Fault fault = Fault.values()[random.nextInt(Fault.values().length)];
             int node = random.nextInt(nodes);
-            // A cordon counts for as long as it lasts: addresses stay away once they have new homes.
+            // A cordon has an effect only while it lasts, so it must last until the IPs have new home nodes.
             int millis = fault == Fault.DRAIN ? LONGEST_ABSENCE : random.nextInt(1_000, LONGEST_ABSENCE);
-            lab.hasController = fault == Fault.DRAIN || random.nextInt(4) > 0;
-            List<Integer> before = lab.places();
-            story.add(fault + " of " + MadeUpSegment.name(node) + " for " + millis
-                    + (lab.hasController ? "" : " without controller"));
+            segment.hasController = fault == Fault.DRAIN || random.nextInt(4) > 0;
+            List<Integer> before = segment.places();
+            scenario.add(fault + " of " + MadeUpSegment.name(node) + " for " + millis
+                    + (segment.hasController ? "" : " without controller"));
 
-            play(lab, fault, node, millis);
-            lab.run(random.nextInt(3_000, 12_000));
+            injectFault(segment, fault, node, millis);
+            segment.run(random.nextInt(3_000, 12_000));
 
-            assertTrue(lab.longestNobody < MOST_NOBODY, lab.longestNobody + " ms with nobody after " + story);
-            assertTrue(lab.longestDoubled <= MOST_DOUBLED, lab.longestDoubled + " ms with two after " + story);
-            Map<String, List<String>> moves = lab.takeMoves();
-            boolean nodeWent = fault != Fault.UPDATE && fault != Fault.CRASH;
+            assertTrue(
+                    segment.longestNobody < MAX_OUTAGE_MILLIS,
+                    segment.longestNobody + " ms without an owner after " + scenario);
+            assertTrue(
+                    segment.longestDoubled <= MAX_OVERLAP_MILLIS,
+                    segment.longestDoubled + " ms with two owners after " + scenario);
+            Map<String, List<String>> moves = segment.takeMoves();
+            boolean nodeFailed = fault != Fault.UPDATE && fault != Fault.CRASH;
             for (int address = 0; address < ADDRESSES; address++) {
-                List<String> its = moves.getOrDefault(lab.ips.get(address), List.of());
-                assertEquals(nodeWent && before.get(address) == node ? 1 : 0, its.size(), its + " after " + story);
+                List<String> ipMoves = moves.getOrDefault(segment.ips.get(address), List.of());
+                assertEquals(
+                        nodeFailed && before.get(address) == node ? 1 : 0,
+                        ipMoves.size(),
+                        ipMoves + " after " + scenario);
             }
         }
     }
 
-    private static void play(SegmentWithHomes lab, Fault fault, int node, int millis) {
-        MadeUpSegment speakers = lab.speakers();
+    private static void injectFault(SegmentWithHomes segment, Fault fault, int node, int millis) {
+        MadeUpSegment speakers = segment.speakers();
         switch (fault) {
             case UPDATE -> {
                 speakers.replace(node);
-                lab.run(300);
+                segment.run(300);
                 speakers.kill(node);
             }
             case CRASH -> speakers.kill(node);
@@ -88,7 +98,7 @@ class StandInHistoryTest {
             case CABLE -> speakers.unplug(node);
             case DRAIN -> speakers.cordon(node, true);
         }
-        lab.run(millis);
+        segment.run(millis);
         switch (fault) {
             case UPDATE, CRASH, POWER_CUT -> speakers.start(node);
             case CABLE -> speakers.plugIn(node);

@@ -12,28 +12,28 @@ import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A speaker may go: its node keeps the addresses, and another speaker answers in its name (behaviour 6.9). */
+/** Tests that a node keeps its IPs while its speaker is down, because a stand-in replies for it (behaviour 6.9). */
 class StandInTest {
     private static final int ADDRESSES = 9;
     private static final int NODE = 1;
 
     private final List<String> ips = new ArrayList<>();
 
-    /** Which node's hardware address was answered last. */
+    /** For each IP, the node whose MAC address was in the last reply. */
     private final Map<String, Integer> owner = new HashMap<>();
 
     private final Map<String, Long> silentSince = new HashMap<>();
     private MadeUpSegment segment = new MadeUpSegment(1, 1);
     private int moves;
     private long longestSilence;
-    private long doubled;
+    private long overlapMillis;
 
     @BeforeEach
     void threeSpeakers() {
-        begin(3);
+        startSpeakers(3);
     }
 
-    private void begin(int speakers) {
+    private void startSpeakers(int speakers) {
         ips.clear();
         segment = new MadeUpSegment(speakers, 5);
         segment.giveNodesAddresses();
@@ -50,20 +50,20 @@ class StandInTest {
     private void reset() {
         moves = 0;
         longestSilence = 0;
-        doubled = 0;
+        overlapMillis = 0;
         silentSince.clear();
     }
 
     private void run(long millis) {
         for (long i = 0; i < millis; i++) {
             segment.step();
-            ips.forEach(this::look);
+            ips.forEach(this::sample);
         }
     }
 
-    private void look(String ip) {
+    private void sample(String ip) {
         List<Integer> answered = segment.answered(ip);
-        doubled += answered.stream().distinct().count() > 1 ? 1 : 0;
+        overlapMillis += answered.stream().distinct().count() > 1 ? 1 : 0;
         if (answered.isEmpty()) {
             long since = silentSince.computeIfAbsent(ip, _ -> segment.now);
             longestSilence = Math.max(longestSilence, (segment.now - since) / MadeUpSegment.MILLI);
@@ -78,53 +78,53 @@ class StandInTest {
         return owner.values().stream().filter(one -> one == node).count();
     }
 
-    /** Ends the speaker as a rolling update does, and starts the next one after so long. */
-    private void replace(long away) {
+    /** Stops the speaker as a rolling update does, and starts its replacement after the given downtime. */
+    private void replace(long downtimeMillis) {
         segment.replace(NODE);
-        int patience = 2_500;
-        while (!segment.isDone(NODE) && patience-- > 0) {
+        int remainingMillis = 2_500;
+        while (!segment.isDone(NODE) && remainingMillis-- > 0) {
             run(1);
         }
         segment.kill(NODE);
-        run(away);
+        run(downtimeMillis);
         segment.start(NODE);
         run(5_000);
     }
 
     @Test
-    void anUpdateMovesNothingAndLeavesNothingUnanswered() {
+    void speakerUpdateCausesNoMoveAndNoOutage() {
         assertTrue(owned(NODE) > 0);
         replace(20_000);
         assertEquals(0, moves);
-        assertEquals(0, longestSilence, "ms without an answer");
-        assertEquals(0, doubled, "ms with two hardware addresses");
+        assertEquals(0, longestSilence, "ms without a reply");
+        assertEquals(0, overlapMillis, "ms with two hardware addresses");
     }
 
     @Test
-    void aCrashMovesNothing() {
+    void speakerCrashMovesNoIp() {
         segment.kill(NODE);
         run(20_000);
         segment.start(NODE);
         run(5_000);
         assertEquals(0, moves);
-        assertTrue(longestSilence < 560, "ms without an answer, as for any failover: " + longestSilence);
-        assertEquals(0, doubled);
+        assertTrue(longestSilence < 560, "ms without a reply, as for any failover: " + longestSilence);
+        assertEquals(0, overlapMillis);
     }
 
-    /** As within a CPU quota: gossip suspects it, and it still answers on the wire. */
+    /** Simulates CPU throttling: gossip suspects the speaker while it still replies to ARP requests. */
     @Test
-    void aCrashOfASlowSpeakerMovesNothing() {
+    void crashOfASuspectedSpeakerMovesNoIp() {
         segment.gossipSide[NODE] = 1;
         run(300);
         segment.kill(NODE);
         run(5_000);
 
         assertEquals(0, moves);
-        assertTrue(longestSilence < 560, "ms without an answer: " + longestSilence);
+        assertTrue(longestSilence < 560, "ms without a reply: " + longestSilence);
     }
 
     @Test
-    void aPowerCutMeanwhileIsNoticedAsFastAsAnyOther() {
+    void detectsAPowerCutQuicklyWhileStandingIn() {
         segment.replace(NODE);
         run(3_000);
         segment.kill(NODE);
@@ -141,17 +141,17 @@ class StandInTest {
     }
 
     @Test
-    void whoDoesNotComeBackLosesItsAddressesAfterTheLimit() {
+    void nodeLosesItsIpsAfterTheStandInLimit() {
         segment.kill(NODE);
         run(115_000);
         assertEquals(0, moves);
         run(10_000);
         assertEquals(0, owned(NODE));
-        assertTrue(longestSilence < 560, "ms without an answer: " + longestSilence);
+        assertTrue(longestSilence < 560, "ms without a reply: " + longestSilence);
     }
 
     @Test
-    void whereOtherNamesDoNotPassTheNextOneTakesOver() {
+    void nextNodeTakesOverWhenArpInspectionBlocksStandIns() {
         segment.blocksOtherNames = true;
         replace(20_000);
         assertTrue(moves > 0);
@@ -159,27 +159,27 @@ class StandInTest {
         assertEquals(
                 List.of("FramesBlocked"),
                 segment.bench(NODE).problems.stream().map(Problem::kind).toList(),
-                "the new speaker has tried it with nobody waiting");
+                "the new speaker ran a periodic anti-spoofing check");
         reset();
         segment.kill(NODE);
         run(2_000);
-        assertEquals(0, owned(NODE), "remembered");
-        assertTrue(longestSilence < 560, "ms without an answer: " + longestSilence);
+        assertEquals(0, owned(NODE), "the failed check is remembered");
+        assertTrue(longestSilence < 560, "ms without a reply: " + longestSilence);
     }
 
     @Test
-    void ofTwoNodesTheOtherOneStandsInToo() {
-        begin(2);
+    void standsInWithOnlyTwoNodes() {
+        startSpeakers(2);
         replace(20_000);
         assertEquals(0, moves);
-        assertEquals(0, longestSilence, "ms without an answer");
+        assertEquals(0, longestSilence, "ms without a reply");
         segment.kill(NODE);
         run(5_000);
         assertEquals(0, moves);
     }
 
     @Test
-    void theStandInMayGoNext() {
+    void ipsStayWhenTheStandInAlsoFails() {
         segment.kill(NODE);
         run(5_000);
         int next = segment.answers(
@@ -197,11 +197,11 @@ class StandInTest {
         segment.start(NODE);
         run(5_000);
         assertEquals(0, moves);
-        assertEquals(0, doubled);
+        assertEquals(0, overlapMillis);
     }
 
     @Test
-    void whoDiesAgainAndAgainIsGivenUp() {
+    void crashLoopingSpeakerLosesItsIps() {
         for (int i = 0; i < 5; i++) {
             segment.kill(NODE);
             run(21_000);
@@ -211,6 +211,6 @@ class StandInTest {
         assertEquals(0, moves);
         segment.kill(NODE);
         run(21_000);
-        assertEquals(0, owned(NODE), "two minutes away within ten");
+        assertEquals(0, owned(NODE), "down for two of the last ten minutes");
     }
 }

@@ -10,20 +10,20 @@ class ThrottlingDetectorTest {
     private final ThrottlingDetector throttling = new ThrottlingDetector(now);
 
     @Test
-    void aSinglePauseIsNoThrottling() {
-        assertFalse(look(1, 400));
-        assertFalse(look(50, 26));
-        assertFalse(look(1, 100));
+    void singlePauseIsNotThrottling() {
+        assertFalse(sample(1, 400));
+        assertFalse(sample(50, 26));
+        assertFalse(sample(1, 100));
     }
 
     @Test
-    void itLastsUntilASecondHasBeenCalm() {
-        assertTrue(look(2, 100));
-        assertTrue(look(30, 26));
-        assertFalse(look(10, 26));
+    void throttlingEndsAfterOneSecondWithoutStalls() {
+        assertTrue(sample(2, 100));
+        assertTrue(sample(30, 26));
+        assertFalse(sample(10, 26));
     }
 
-    private boolean look(int times, long afterMillis) {
+    private boolean sample(int times, long afterMillis) {
         boolean isThrottled = false;
         for (int i = 0; i < times; i++) {
             now += afterMillis * 1_000_000;

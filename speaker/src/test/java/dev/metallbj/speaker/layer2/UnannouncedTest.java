@@ -242,6 +242,6 @@ class UnannouncedTest {
                 return ip;
             }
         }
-        throw new AssertionError("254 addresses are enough");
+        throw new AssertionError("no IP in the range has this node order");
     }
 }

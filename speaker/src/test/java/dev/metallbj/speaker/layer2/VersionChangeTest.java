@@ -10,62 +10,65 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A rolling update from speakers of the first release, which know rule set 1 only, and back (behaviour 5, rule sets). */
+/**
+ * Tests a rolling update from the first release, which supports only rule set 1, and the rollback (behaviour 5, rule
+ * sets).
+ */
 class VersionChangeTest {
     private static final int FIRST_RELEASE = 1;
     private static final int SPEAKERS = 3;
 
-    /** Away from the node whose speaker is replaced, and back: as with the first release alone. */
+    /** An IP leaves the node whose speaker is replaced and then returns, as it does within the first release. */
     private static final int MOVES = 2;
 
-    private final SegmentWithHomes lab = new SegmentWithHomes(SPEAKERS, 30, 5, FIRST_RELEASE);
+    private final SegmentWithHomes segment = new SegmentWithHomes(SPEAKERS, 30, 5, FIRST_RELEASE);
 
     @BeforeEach
     void start() {
-        lab.speakers().giveNodesAddresses();
-        lab.run(15_000);
+        segment.speakers().giveNodesAddresses();
+        segment.run(15_000);
     }
 
     @Test
-    void anAddressMovesNoMoreOftenThanWithTheFirstReleaseAlone() {
-        List<Integer> before = lab.places();
+    void ipsMoveNoMoreOftenThanWithTheFirstRelease() {
+        List<Integer> before = segment.places();
         for (int round = 0; round < 2; round++) {
             roll(RuleNegotiation.NEWEST, MOVES);
-            assertEquals(before, lab.places());
-            lab.rest(60_000);
-            assertEquals(Map.of(), lab.takeMoves(), "when the new rules begin to hold");
-            assertEquals(before.stream().map(MadeUpSegment::name).toList(), lab.homes());
+            assertEquals(before, segment.places());
+            segment.rest(60_000);
+            assertEquals(Map.of(), segment.takeMoves(), "no IP moves when the new rule set takes effect");
+            assertEquals(before.stream().map(MadeUpSegment::name).toList(), segment.homes());
 
             roll(FIRST_RELEASE, MOVES);
-            assertEquals(before, lab.places());
+            assertEquals(before, segment.places());
         }
     }
 
-    /** The first release knows no homes: it decides by the hash where an address is that has moved since. */
+    /** The first release does not support home nodes, so it places an IP that has failed over by its hash again. */
     @Test
-    void whatWasOnANodeThatDiedMovesOnceMoreOnTheWayBack() {
+    void failedOverIpsMoveOnceMoreOnRollback() {
         roll(RuleNegotiation.NEWEST, MOVES);
-        lab.rest(60_000);
-        List<Integer> before = lab.places();
-        lab.speakers().powerOff(1);
-        lab.run(3_000);
-        lab.speakers().start(1);
-        lab.rest(60_000);
-        assertFalse(lab.places().contains(1));
-        lab.takeMoves();
+        segment.rest(60_000);
+        List<Integer> before = segment.places();
+        segment.speakers().powerOff(1);
+        segment.run(3_000);
+        segment.speakers().start(1);
+        segment.rest(60_000);
+        assertFalse(segment.places().contains(1));
+        segment.takeMoves();
         roll(FIRST_RELEASE, MOVES + 1);
-        assertEquals(before, lab.places());
+        assertEquals(before, segment.places());
     }
 
-    private void roll(int newestRules, int most) {
+    private void roll(int newestRules, int maxMoves) {
         for (int node = SPEAKERS - 1; node >= 0; node--) {
-            lab.speakers().replace(node);
-            lab.run(1_000);
-            lab.speakers().kill(node);
-            lab.run(1_500);
-            lab.speakers().start(node, newestRules);
-            lab.run(4_000);
+            segment.speakers().replace(node);
+            segment.run(1_000);
+            segment.speakers().kill(node);
+            segment.run(1_500);
+            segment.speakers().start(node, newestRules);
+            segment.run(4_000);
         }
-        lab.takeMoves().forEach((ip, moves) -> assertTrue(moves.size() <= most, () -> ip + " " + moves));
+        segment.takeMoves().forEach((ip, moves) -> assertTrue(moves.size() <= maxMoves, () -> ip + " " + moves));
     }
 }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class WarmUpTest {
     @Test
-    void endsSoonAndChangesNothing() throws InterruptedException {
+    void finishesWithinTenSeconds() throws InterruptedException {
         long begin = System.nanoTime();
         WarmUp.run(() -> {});
         Duration took = Duration.ofNanos(System.nanoTime() - begin);

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A node that gossip calls dead is asked before its addresses are taken over (behaviour 7.2 and 7.3). */
+/** Tests that a node that gossip declares dead is probed before its IPs are taken over (behaviour 7.2 and 7.3). */
 class WireCheckTest {
     private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
     private static final String THEIRS = rankedLike("node-2", "node-1", 0);
@@ -32,7 +32,7 @@ class WireCheckTest {
 
     private final AnnouncerBench bench = new AnnouncerBench();
 
-    /** On which interfaces node-2 still answers, and for what. */
+    /** The IPs for which node-2 still replies. */
     private Set<String> answeredFor = Set.of();
 
     private Set<String> answeredOn = Set.of("eth0");
@@ -51,13 +51,14 @@ class WireCheckTest {
     }
 
     @Test
-    void aSilentNodeThatWasSuspectedCostsNoTimeWhenItIsDead() {
+    void probesASuspectNodeSoThatTakeoverIsImmediate() {
         status(Status.SUSPECT);
         bench.pass(Duration.ofMillis(240));
-        ArpPacket question = bench.sent.getFirst();
-        assertEquals(ArpView.REQUEST, question.operation());
-        assertEquals(FakeGossip.mac(2), question.destination(), "unicast: a fabric may answer broadcasts for the dead");
-        assertEquals(IpAddress.parse("0.0.0.0"), question.senderIp());
+        ArpPacket probe = bench.sent.getFirst();
+        assertEquals(ArpView.REQUEST, probe.operation());
+        assertEquals(
+                FakeGossip.mac(2), probe.destination(), "unicast: a fabric may reply to broadcasts for a dead node");
+        assertEquals(IpAddress.parse("0.0.0.0"), probe.senderIp());
         assertEquals(6, bench.sent.size(), "two addresses, three times");
         status(Status.DEAD);
         assertTrue(bench.announces(THEIRS));
@@ -66,7 +67,7 @@ class WireCheckTest {
     }
 
     @Test
-    void newsOfADeathWaitsForTheVerdictOnly() {
+    void probesBeforeTakingOverFromANodeThatWasNotSuspected() {
         status(Status.DEAD);
         assertFalse(bench.announces(THEIRS));
         bench.pass(Duration.ofMillis(149));
@@ -76,7 +77,7 @@ class WireCheckTest {
     }
 
     @Test
-    void whoAnswersIsLeftAloneUntilItFallsSilent() {
+    void doesNotTakeOverWhileTheDeadNodeReplies() {
         answeredFor = Set.of(THEIRS, THEIRS_TOO);
         status(Status.SUSPECT);
         bench.pass(Duration.ofMillis(240));
@@ -97,7 +98,7 @@ class WireCheckTest {
     }
 
     @Test
-    void whatItDoesNotAnswerForIsTakenOver() {
+    void takesOverOnlyTheIpsThatGetNoReply() {
         answeredFor = Set.of(THEIRS);
         status(Status.DEAD);
         bench.pass(Duration.ofMillis(400));
@@ -106,7 +107,7 @@ class WireCheckTest {
     }
 
     @Test
-    void interfaceByInterface() {
+    void decidesForEachInterfaceSeparately() {
         bench.links = new Links(
                 List.of(
                         AnnouncerBench.link(2, "eth0", "02:00:5e:10:00:02"),
@@ -125,7 +126,7 @@ class WireCheckTest {
     }
 
     @Test
-    void anotherMachineThatAnswersForTheDeadDelaysNothing() {
+    void proxyArpRepliesDoNotDelayTheTakeover() {
         status(Status.SUSPECT);
         for (int i = 0; i < 24; i++) {
             claim(THEIRS, MacAddress.parse("02:00:5e:99:99:99"), Claim.Form.REPLY); // proxy ARP
@@ -136,7 +137,7 @@ class WireCheckTest {
     }
 
     @Test
-    void forServicesThatComeMeanwhileItCountsAsLive() {
+    void deadNodeThatRepliesAlsoWinsNewServices() {
         answeredFor = Set.of(THEIRS, THEIRS_TOO, LATER);
         status(Status.DEAD);
         bench.pass(Duration.ofSeconds(5));
@@ -147,7 +148,7 @@ class WireCheckTest {
     }
 
     @Test
-    void afterADoubleDeathTheFirstOwnerIsAskedToo() {
+    void probesTheFirstOwnerAfterTwoNodesDie() {
         bench.cluster.service("behind", BEHIND_TWO);
         bench.changed("behind");
         answeredFor = Set.of(THEIRS, THEIRS_TOO, BEHIND_TWO);
@@ -156,14 +157,15 @@ class WireCheckTest {
         bench.gossip.speaker(3, Status.DEAD, bench.now);
         bench.turn();
         bench.pass(Duration.ofSeconds(10));
-        assertFalse(bench.announces(BEHIND_TWO), "node-2 answers, although node-3 was before us");
+        assertFalse(
+                bench.announces(BEHIND_TWO), "node-2 still replies, although node-3 ranked directly above this node");
         answeredFor = Set.of();
         bench.pass(Duration.ofMillis(1_500));
         assertTrue(bench.announces(BEHIND_TWO));
     }
 
     @Test
-    void aSecondDeathDoesNotWaitForAnAnswerOfTheFirst() {
+    void secondFailoverIsNotDelayedByTheFirstDeadNode() {
         bench.cluster.services.clear();
         bench.cluster.service("behind", BEHIND_TWO);
         bench.clusterChanged();
@@ -174,11 +176,11 @@ class WireCheckTest {
         bench.pass(Duration.ofMillis(240));
         bench.gossip.speaker(3, Status.DEAD, bench.now);
         bench.turn();
-        assertTrue(bench.announces(BEHIND_TWO), "both were asked when the second one was suspected");
+        assertTrue(bench.announces(BEHIND_TWO), "both nodes were probed when node-3 became suspect");
     }
 
     @Test
-    void itEndsWhenGossipHasTheNodeBack() {
+    void stopsProbingWhenTheNodeRejoins() {
         answeredFor = Set.of(THEIRS, THEIRS_TOO);
         status(Status.DEAD);
         bench.pass(Duration.ofSeconds(2));
@@ -198,7 +200,7 @@ class WireCheckTest {
     }
 
     @Test
-    void whoHasSaidThatItGoesIsNotAsked() {
+    void doesNotProbeANodeThatLeft() {
         status(Status.LEFT);
         assertTrue(bench.announces(THEIRS));
         bench.pass(Duration.ofMillis(200));
@@ -206,14 +208,14 @@ class WireCheckTest {
     }
 
     @Test
-    void anOriginalIsNotAsked() {
+    void doesNotProbeAMetalLbSpeaker() {
         bench.gossip.peer("node-2", new Peer(Status.DEAD, Optional.empty(), bench.now, bench.now));
         bench.turn();
         assertTrue(bench.announces(THEIRS));
     }
 
     @Test
-    void underClassicRulesNobodyIsAsked() {
+    void classicRulesDisableProbes() {
         bench.gossip.peer("node-3", new Peer(Status.ALIVE, Optional.empty(), bench.now, bench.now));
         bench.turn();
         status(Status.DEAD);
@@ -221,7 +223,7 @@ class WireCheckTest {
     }
 
     @Test
-    void verdictsFromBeforeTheCableWasOutDoNotCount() {
+    void discardsProbeResultsAfterRejoining() {
         status(Status.DEAD);
         bench.pass(Duration.ofSeconds(1));
         assertTrue(bench.announces(THEIRS));
@@ -232,11 +234,11 @@ class WireCheckTest {
         answeredFor = Set.of(THEIRS, THEIRS_TOO);
         bench.gossip.phase(Phase.ALONE, bench.now);
         bench.pass(Duration.ofSeconds(5));
-        assertFalse(bench.announces(THEIRS), "asked anew");
+        assertFalse(bench.announces(THEIRS), "node-2 is probed again");
     }
 
     @Test
-    void oneMetThatGossipDoesNotKnowIsAskedUntilItFallsSilent() {
+    void probesASpeakerUnknownToGossipUntilItStopsReplying() {
         AnnouncerBench alone = new AnnouncerBench();
         alone.cluster.node("node-2", Map.of());
         alone.cluster.service("theirs", THEIRS);
@@ -255,11 +257,11 @@ class WireCheckTest {
         assertEquals(List.of(), alone.sent);
         alone.pass(Duration.ofMillis(200));
         assertEquals(mac, alone.sent.getFirst().destination());
-        assertTrue(alone.announces(THEIRS), "it fell silent");
+        assertTrue(alone.announces(THEIRS), "node-2 stopped replying");
     }
 
     @Test
-    void aThousandAddressesAreTakenOverAtOnce() {
+    void takesOverAThousandIpsImmediately() {
         for (int i = 0; i < 1_000; i++) {
             bench.cluster.service("many-" + i, "198.51." + (101 + i / 250) + "." + i % 250);
         }
@@ -270,7 +272,7 @@ class WireCheckTest {
         status(Status.SUSPECT);
         bench.pass(Duration.ofMillis(240));
         status(Status.DEAD);
-        bench.pass(Duration.ofMillis(1)); // turns without a pause until all are decided
+        bench.pass(Duration.ofMillis(1)); // Iterates until all Services are evaluated.
         assertTrue(
                 bench.published.get().size() > before + 100,
                 "got " + bench.published.get().size());
@@ -281,7 +283,7 @@ class WireCheckTest {
         bench.turn();
     }
 
-    /** The segment: node-2 answers for what it has. */
+    /** Simulates the replies of node-2. */
     private void answer(String interfaceName, ArpPacket packet) {
         String ip = packet.targetIp().toString();
         if (packet.destination().equals(FakeGossip.mac(2))
@@ -305,6 +307,6 @@ class WireCheckTest {
                 return ip;
             }
         }
-        throw new AssertionError("254 addresses are enough");
+        throw new AssertionError("no IP in the range has this node order");
     }
 }

@@ -14,11 +14,11 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The announcer of node-1, where the API says who is a member. */
+/** Tests the announcer of node-1 when membership comes from the Kubernetes API instead of gossip. */
 class WithoutGossipTest {
     private static final Set<String> NODES = Set.of("node-1", "node-2", "node-3");
 
-    /** In the order of its nodes node-2 is the first and node-1 the second. */
+    /** An IP that ranks node-2 first and node-1 second. */
     private static final String IP = ip("node-2", "node-1", "node-3");
 
     private final AnnouncerBench bench = new AnnouncerBench();
@@ -39,9 +39,9 @@ class WithoutGossipTest {
         assertFalse(bench.announces(IP));
     }
 
-    /** The others judge by the same, and announce already. */
+    /** The other speakers see the same membership, so they already announce the IP. */
     @Test
-    void whoIsNoMemberAnnouncesNothing() {
+    void nonMemberAnnouncesNothing() {
         members("node-1");
         assertTrue(bench.announces(IP));
         members("node-3");
@@ -50,9 +50,9 @@ class WithoutGossipTest {
         assertFalse(bench.announces(IP));
     }
 
-    /** Among thousands, those of the node that is gone. */
+    /** The IPs of the lost node must not wait behind thousands of other Services. */
     @Test
-    void whatNobodyAnswersForAnyMoreIsDecidedFirst() {
+    void evaluatesTheIpsOfALostNodeFirst() {
         for (int i = 0; i < 2_000; i++) {
             bench.cluster.service("a" + i, ip("node-3", "node-1", "node-2"));
         }
@@ -62,11 +62,11 @@ class WithoutGossipTest {
         }
         assertFalse(bench.announces(IP));
         members("node-1", "node-3");
-        assertTrue(bench.announces(IP), "in the first turn");
+        assertTrue(bench.announces(IP), "in the first iteration");
     }
 
     @Test
-    void aSpeakerSaysThatNobodyAnnounces() {
+    void reportsThatNoNodeCanAnnounce() {
         for (String node : NODES) {
             bench.cluster.node(node, Map.of(NodeView.EXCLUDE_LABEL, ""));
         }
@@ -77,7 +77,7 @@ class WithoutGossipTest {
     }
 
     @Test
-    void whoStopsAnnouncesNothingAgain() {
+    void terminatingSpeakerDoesNotAnnounceAgain() {
         for (Members known : List.of(Members.EVERY_NODE, Members.of(Set.of("node-1")))) {
             AnnouncerBench stopping = new AnnouncerBench();
             stopping.cluster.members = known;
@@ -107,6 +107,6 @@ class WithoutGossipTest {
                 return ip;
             }
         }
-        throw new AssertionError("254 addresses are enough");
+        throw new AssertionError("no IP in the range has this node order");
     }
 }

@@ -17,16 +17,16 @@ class CaptureFilterTest {
     private static final IpAddress NODE_V4 = IpAddress.parse("192.0.2.11");
     private static final IpAddress NODE_V6 = IpAddress.parse("2001:db8::11");
 
-    /** Each change of a filter loses the questions that clients ask meanwhile. */
+    /** Replacing the filter drops the client requests that arrive during the change. */
     @Test
-    void staysAsItIsWhileNodesAreAsked() {
+    void filterDoesNotChangeWhileNodesAreProbed() {
         Config config = pool("198.51.100.0", "198.51.100.255");
         List<Cidr> before = CaptureFilter.blocks(config, List.of(), Set.of());
         assertEquals(before, CaptureFilter.blocks(config, List.of(), Set.of(NODE_V4)));
     }
 
     @Test
-    void whereNothingIsAnnouncedAnswersOfNodesAreHeardToo() {
+    void capturesProbedNodeAddressesWhenNothingIsAnnounced() {
         Config config = pool("198.51.100.0", "198.51.100.255");
         assertEquals(
                 List.of(new Cidr(IpAddress.parse("198.51.100.0"), 24), new Cidr(NODE_V6, 128)),

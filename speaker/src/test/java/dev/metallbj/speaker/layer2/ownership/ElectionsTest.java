@@ -22,7 +22,7 @@ class ElectionsTest {
     private static final int NODES = 500;
     private static final int DEAD = 300;
 
-    /** Of 500 nodes 300 have lost their power at once; each of them may still reply. */
+    /** 300 of 500 nodes are declared dead at once, and any of them may still reply. */
     @Test
     void deadNodeThatRepliesIsRankedInALargeCluster() {
         FakeCluster cluster = new FakeCluster();

@@ -21,25 +21,25 @@ class NewEndpointDelayTest {
     private long now;
 
     @Test
-    void whatIsFoundAtFirstCountsAtOnce() {
+    void initialEndpointsCountImmediately() {
         assertCounts(Set.of("a", "b"), Set.of("a"), Set.of("a", "b"), Set.of("a"));
         assertEquals(NewEndpointDelay.NEVER, endpoints.nextDue());
     }
 
     @Test
-    void aNewOneWaitsWhileAnotherServesAlsoOneThatEnds() {
+    void newEndpointIsDelayedWhileAnotherServesEvenIfTerminating() {
         assertCounts(Set.of("a"), Set.of("a"), Set.of("a"), Set.of("a"));
         assertCounts(Set.of("a", "b"), Set.of("b"), Set.of("a"), Set.of());
         assertEquals(now + WAIT, endpoints.nextDue());
-        assertEquals(List.of(), again());
+        assertEquals(List.of(), dueServices());
         now += WAIT;
-        assertEquals(List.of(SERVICE), again());
+        assertEquals(List.of(SERVICE), dueServices());
         assertCounts(Set.of("a", "b"), Set.of("b"), Set.of("a", "b"), Set.of("b"));
         assertEquals(NewEndpointDelay.NEVER, endpoints.nextDue());
     }
 
     @Test
-    void nobodyWaitsWhenTheOthersAreGone() {
+    void newEndpointCountsImmediatelyWhenNoOtherServes() {
         assertCounts(Set.of("a"), Set.of("a"), Set.of("a"), Set.of("a"));
         assertCounts(Set.of("a", "b"), Set.of("b"), Set.of("a"), Set.of());
         assertCounts(Set.of("b"), Set.of("b"), Set.of("b"), Set.of("b"));
@@ -49,27 +49,28 @@ class NewEndpointDelayTest {
     }
 
     @Test
-    void aNodeThatServesGoesOnServingWithItsNextEndpoint() {
+    void servingNodeKeepsServingWithItsNextEndpoint() {
         assertCounts(Set.of("a", "b"), Set.of("b"), Set.of("a", "b"), Set.of("b"));
         assertCounts(Set.of("a", "b"), Set.of("a", "b"), Set.of("a", "b"), Set.of("b"));
     }
 
     @Test
-    void trafficThatArrivesAnywhereNeedsNoEndpoint() {
+    void clusterTrafficPolicyIsNotDelayed() {
         ServiceView web = view(TrafficPolicy.CLUSTER, new Endpoints(true, Set.of("a")));
         assertSame(web, endpoints.settled(SERVICE, web, now));
         ServiceView more = view(TrafficPolicy.CLUSTER, new Endpoints(true, Set.of("a", "b")));
         assertSame(more, endpoints.settled(SERVICE, more, now));
     }
 
-    private void assertCounts(Set<String> serving, Set<String> ready, Set<String> ableThen, Set<String> readyThen) {
+    private void assertCounts(
+            Set<String> serving, Set<String> ready, Set<String> expectedServing, Set<String> expectedReady) {
         ServiceView view = view(TrafficPolicy.LOCAL, new Endpoints(!serving.isEmpty(), serving, ready));
         assertEquals(
-                new Endpoints(!serving.isEmpty(), ableThen, readyThen),
+                new Endpoints(!serving.isEmpty(), expectedServing, expectedReady),
                 endpoints.settled(SERVICE, view, now).endpoints());
     }
 
-    private List<String> again() {
+    private List<String> dueServices() {
         List<String> services = new ArrayList<>();
         endpoints.tick(now, services::add);
         return services;

@@ -20,47 +20,47 @@ class NodeAddressPrecedenceTest {
     private static final Set<Integer> DIGEST = Set.of(NetworkDigest.of(IP).digest());
 
     private final SharedAddresses services = new SharedAddresses();
-    private final NodeAddressPrecedence first = new NodeAddressPrecedence(services);
+    private final NodeAddressPrecedence precedence = new NodeAddressPrecedence(services);
 
     @Test
-    void whoHadTheAddressBeforeKeepsIt() {
-        first.follow(Set.of(), Group.OFF);
-        give("a/x");
-        first.follow(Set.of(IP), Group.OFF);
-        assertEquals(DIGEST, first.known());
+    void serviceThatHadTheIpFirstKeepsIt() {
+        precedence.follow(Set.of(), Group.OFF);
+        assignIp("a/x");
+        precedence.follow(Set.of(IP), Group.OFF);
+        assertEquals(DIGEST, precedence.known());
         services.remove("a/x");
-        first.dropOld();
-        assertEquals(Set.of(), first.all(), "the next Service gets it from the Node");
-        give("a/y");
-        assertEquals(Set.of(), first.all());
+        precedence.dropOld();
+        assertEquals(Set.of(), precedence.all(), "the Node takes precedence over the next Service");
+        assignIp("a/y");
+        assertEquals(Set.of(), precedence.all());
     }
 
     @Test
-    void anAddressThatWasANodesIsItsAgainWhenTheNodeIsRegisteredAnew() {
-        first.follow(Set.of(IP), Group.OFF);
-        give("a/x");
-        first.follow(Set.of(), Group.OFF);
-        first.follow(Set.of(IP), Group.OFF);
-        assertEquals(Set.of(), first.all());
+    void nodeKeepsItsAddressWhenItIsRegisteredAgain() {
+        precedence.follow(Set.of(IP), Group.OFF);
+        assignIp("a/x");
+        precedence.follow(Set.of(), Group.OFF);
+        precedence.follow(Set.of(IP), Group.OFF);
+        assertEquals(Set.of(), precedence.all());
     }
 
     @Test
-    void aNewcomerBelievesTheOthersAndSaysItOn() {
-        first.follow(Set.of(IP), saying(DIGEST));
-        assertEquals(DIGEST, first.all());
-        assertEquals(Set.of(), first.known(), "no Service has it yet");
-        give("a/x");
-        assertEquals(DIGEST, first.known());
-        first.follow(Set.of(IP), saying(Set.of()));
-        assertEquals(DIGEST, first.all());
+    void newSpeakerAdoptsAndGossipsThePrecedenceOfItsPeers() {
+        precedence.follow(Set.of(IP), groupGossiping(DIGEST));
+        assertEquals(DIGEST, precedence.all());
+        assertEquals(Set.of(), precedence.known(), "no Service has it yet");
+        assignIp("a/x");
+        assertEquals(DIGEST, precedence.known());
+        precedence.follow(Set.of(IP), groupGossiping(Set.of()));
+        assertEquals(DIGEST, precedence.all());
     }
 
-    private void give(String service) {
+    private void assignIp(String service) {
         services.put(service, List.of(IP));
-        first.follow(List.of(IP));
+        precedence.follow(List.of(IP));
     }
 
-    private static Group saying(Set<Integer> digests) {
+    private static Group groupGossiping(Set<Integer> digests) {
         MemberMeta meta = new MemberMeta(2, 2, false, List.of(), false, false, digests);
         Peer peer = new Peer(Status.ALIVE, Optional.of(meta), 0, 0);
         return new Group(Phase.JOINED, 0, Map.of("node-2", peer), 0, 0);

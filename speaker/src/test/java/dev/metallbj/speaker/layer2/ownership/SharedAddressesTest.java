@@ -14,7 +14,7 @@ class SharedAddressesTest {
     private final SharedAddresses sharers = new SharedAddresses();
 
     @Test
-    void orderedByNamespaceAndThenName() {
+    void ordersServicesByNamespaceThenName() {
         sharers.put("a-b/x", List.of(ONE));
         sharers.put("a/z", List.of(ONE));
         assertEquals(Set.of("a-b/x", "a/z"), sharers.put("a/y", List.of(ONE, TWO)));
@@ -24,7 +24,7 @@ class SharedAddressesTest {
     }
 
     @Test
-    void whoeverLosesASharerIsTold() {
+    void returnsTheServicesAffectedWhenSharingEnds() {
         sharers.put("a/x", List.of(ONE));
         sharers.put("a/y", List.of(ONE));
         assertEquals(Set.of("a/y"), sharers.put("a/x", List.of(TWO)));

@@ -10,33 +10,33 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Machines that are no speakers and have an address that is announced here (behaviour 7.4). */
+/** Tests conflicts with hosts that are not speakers and use an IP that this node announces (behaviour 7.4). */
 class AddressConflictTrackerTest {
     private static final IpAddress IP = IpAddress.parse("2001:db8::7");
     private static final Target TARGET = new Target(IP, "eth0");
     private static final MacAddress MAC = MacAddress.parse("02:00:5e:99:99:99");
 
     private final AddressConflictTracker conflicts = new AddressConflictTracker();
-    private final ProbeRateLimiter budget = new ProbeRateLimiter();
+    private final ProbeRateLimiter rateLimiter = new ProbeRateLimiter();
 
     @Test
-    void whatIsWithdrawnWithinTwoSecondsIsNotAskedFor() {
+    void doesNotProbeAnIpWithdrawnWithinTwoSeconds() {
         conflicts.announced(TARGET, 0);
         conflicts.withdrawn(TARGET);
-        assertEquals(List.of(), conflicts.collect(budget, AddressConflictTracker.FIRST_PROBE));
+        assertEquals(List.of(), conflicts.collect(rateLimiter, AddressConflictTracker.FIRST_PROBE));
         assertEquals(Prober.NEVER, conflicts.nextDue(0));
     }
 
     @Test
-    void aConflictLastsWhileSomebodyIsHeard() {
+    void conflictLastsWhileClaimsArrive() {
         assertTrue(conflicts.claimed(TARGET, MAC, 0));
         long now = 0;
         for (int i = 0; i < 10; i++) {
             now += AddressConflictTracker.AGAIN;
             assertEquals(
                     List.of(new ProbeRequest(TARGET, List.of(), ProbeRateLimiter.Purpose.BACKGROUND)),
-                    conflicts.collect(budget, now));
-            assertFalse(conflicts.claimed(TARGET, MAC, now), "said already");
+                    conflicts.collect(rateLimiter, now));
+            assertFalse(conflicts.claimed(TARGET, MAC, now), "already reported");
             assertEquals(Set.of(), conflicts.conclude(now));
         }
         assertEquals(Set.of(), conflicts.conclude(now + AddressConflictTracker.OVER - 1));
@@ -45,7 +45,7 @@ class AddressConflictTrackerTest {
     }
 
     @Test
-    void itIsDefendedOnceInTenSeconds() {
+    void defendsOnceEveryTenSeconds() {
         assertFalse(conflicts.takeDefence(IP, 0), "nothing to defend");
         conflicts.claimed(TARGET, MAC, 0);
         assertTrue(conflicts.takeDefence(IP, 0));
@@ -54,13 +54,13 @@ class AddressConflictTrackerTest {
     }
 
     @Test
-    void aFloodOfClaimsIsRememberedWithinBounds() {
-        int news = 0;
+    void boundsItsStateUnderAFloodOfClaims() {
+        int newConflicts = 0;
         for (int i = 0; i < 5_000; i++) {
             Target target = new Target(IpAddress.ofV4(0xc0000200 + i), "eth0");
-            news += conflicts.claimed(target, MAC, 0) ? 1 : 0;
-            news += conflicts.claimed(TARGET, new MacAddress(0x0200_5e00_0000L + i), 0) ? 1 : 0;
+            newConflicts += conflicts.claimed(target, MAC, 0) ? 1 : 0;
+            newConflicts += conflicts.claimed(TARGET, new MacAddress(0x0200_5e00_0000L + i), 0) ? 1 : 0;
         }
-        assertTrue(news <= 1_010, "remembered: " + news);
+        assertTrue(newConflicts <= 1_010, "remembered: " + newConflicts);
     }
 }

@@ -13,17 +13,17 @@ class ProbeRateLimiterTest {
     private static final long SECOND = 1_000_000_000L;
 
     @Test
-    void noSecondHasTwoHundredFramesWhateverIsAsked() {
-        ProbeRateLimiter budget = new ProbeRateLimiter();
+    void allowsFewerThan200FramesInAnySecond() {
+        ProbeRateLimiter rateLimiter = new ProbeRateLimiter();
         SplittableRandom random = new SplittableRandom(7);
         ArrayDeque<Long> sent = new ArrayDeque<>();
         int most = 0;
         for (long now = 0; now < 20 * SECOND; now += random.nextLong(3_000_000)) {
             int frames = 1 + random.nextInt(9);
             if (random.nextInt(3_000) == 0) {
-                now += random.nextLong(2 * SECOND); // what was not used must not add up
+                now += random.nextLong(2 * SECOND); // Unused capacity must not accumulate.
             }
-            if (budget.take("eth0", frames, Purpose.FAILOVER, now)) {
+            if (rateLimiter.take("eth0", frames, Purpose.FAILOVER, now)) {
                 for (int i = 0; i < frames; i++) {
                     sent.add(now);
                 }
@@ -33,19 +33,19 @@ class ProbeRateLimiterTest {
             }
             most = Math.max(most, sent.size());
         }
-        assertTrue(most < 200 && most > 150, "most in a second: " + most);
+        assertTrue(most < 200 && most > 150, "peak frames per second: " + most);
     }
 
     @Test
-    void whatMattersLessLeavesSomething() {
-        ProbeRateLimiter budget = new ProbeRateLimiter();
+    void backgroundProbesLeaveCapacityForFailover() {
+        ProbeRateLimiter rateLimiter = new ProbeRateLimiter();
         int background = 0;
-        while (budget.take("eth0", 1, Purpose.BACKGROUND, 0)) {
+        while (rateLimiter.take("eth0", 1, Purpose.BACKGROUND, 0)) {
             background++;
         }
         assertEquals(12, background);
-        assertFalse(budget.take("eth0", 1, Purpose.BACKGROUND, 0));
-        assertTrue(budget.take("eth0", 9, Purpose.FAILOVER, 0));
-        assertTrue(budget.take("eth1", 1, Purpose.BACKGROUND, 0), "each interface has its own");
+        assertFalse(rateLimiter.take("eth0", 1, Purpose.BACKGROUND, 0));
+        assertTrue(rateLimiter.take("eth0", 9, Purpose.FAILOVER, 0));
+        assertTrue(rateLimiter.take("eth1", 1, Purpose.BACKGROUND, 0), "each interface has its own limit");
     }
 }

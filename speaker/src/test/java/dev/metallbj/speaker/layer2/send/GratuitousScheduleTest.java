@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** In virtual time: the clock jumps to whatever the schedule says is due next. */
+/** Runs the schedule in virtual time: the clock jumps to the next due frame. */
 class GratuitousScheduleTest {
     private static final long MILLI = 1_000_000L;
     private static final int ETH0 = 2;
@@ -38,7 +38,7 @@ class GratuitousScheduleTest {
     }
 
     @Test
-    void fiveRoundsOfBothForms() {
+    void burstSendsFiveRoundsOfBothForms() {
         schedule.burst(ip(1), ETH0, now);
         runToEnd();
         assertEquals(
@@ -56,7 +56,7 @@ class GratuitousScheduleTest {
     }
 
     @Test
-    void manyAddressesSendAllRepliesFirstAtFourThousandASecond() {
+    void sendsAllRepliesFirstAt4000FramesPerSecond() {
         for (int ip = 0; ip < 1000; ip++) {
             schedule.burst(ip(ip), ETH0, now);
         }
@@ -69,7 +69,7 @@ class GratuitousScheduleTest {
     }
 
     @Test
-    void anAddressThatComesLaterIsNotKeptWaitingByTheRequestForms() {
+    void newIpIsSentBeforeQueuedRequestForms() {
         for (int ip = 0; ip < 1000; ip++) {
             schedule.burst(ip(ip), ETH0, now);
         }
@@ -81,7 +81,7 @@ class GratuitousScheduleTest {
     }
 
     @Test
-    void laterRoundsAreStretchedToFiveHundredASecond() {
+    void limitsLaterRoundsTo500FramesPerSecond() {
         for (int ip = 0; ip < 1000; ip++) {
             schedule.burst(ip(ip), ETH0, now);
         }
@@ -96,7 +96,7 @@ class GratuitousScheduleTest {
     }
 
     @Test
-    void interfacesHaveTheirOwnPace() {
+    void eachInterfaceHasItsOwnRateLimit() {
         for (int ip = 0; ip < 400; ip++) {
             schedule.burst(ip(ip), ETH0, now);
             schedule.burst(ip(ip), ETH0 + 1, now);
@@ -106,7 +106,7 @@ class GratuitousScheduleTest {
     }
 
     @Test
-    void aCancelledAddressIsSilentAndANewBurstBeginsAnew() {
+    void cancelStopsABurstAndANewBurstStartsOver() {
         schedule.burst(ip(1), ETH0, now);
         runUntil(1500 * MILLI);
         assertEquals(4, sent.size());
@@ -120,7 +120,7 @@ class GratuitousScheduleTest {
     }
 
     @Test
-    void aRefreshIsOneRoundAndAddsNothingToABurst() {
+    void refreshSendsOneRoundUnlessABurstIsRunning() {
         schedule.refresh(ip(1), ETH0, now);
         schedule.burst(ip(2), ETH0, now);
         schedule.refresh(ip(2), ETH0, now);
@@ -132,7 +132,7 @@ class GratuitousScheduleTest {
     }
 
     @Test
-    void aRoundOfIpv6IsOneAdvertisement() {
+    void ipv6RoundIsOneAdvertisement() {
         schedule.burst(ipv6(1), ETH0, now);
         runToEnd();
         assertEquals(
@@ -149,7 +149,7 @@ class GratuitousScheduleTest {
     }
 
     @Test
-    void bothFamiliesShareThePaceOfAnInterface() {
+    void bothFamiliesShareTheInterfaceRateLimit() {
         for (int i = 0; i < 500; i++) {
             schedule.burst(ip(i), ETH0, now);
             schedule.burst(ipv6(i), ETH0, now);
@@ -164,7 +164,7 @@ class GratuitousScheduleTest {
     }
 
     @Test
-    void nothingIsLeftBehind() {
+    void nothingIsDueAfterABurstEnds() {
         schedule.burst(ip(1), ETH0, now);
         runToEnd();
         assertEquals(GratuitousSchedule.NEVER, schedule.nextDue());

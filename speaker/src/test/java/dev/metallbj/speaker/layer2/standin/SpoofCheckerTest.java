@@ -17,19 +17,19 @@ class SpoofCheckerTest {
     private static final MacAddress THIRD = MacAddress.parse("02:00:00:00:00:03");
 
     @Test
-    void standingInDoesNotWaitForARoutineTestWhoseWitnessLeaves() {
-        SpoofChecker passages = new SpoofChecker();
-        passages.follow(
+    void urgentCheckDoesNotWaitForAPeriodicCheckWhoseWitnessLeaves() {
+        SpoofChecker checker = new SpoofChecker();
+        checker.follow(
                 List.of(new Link(1, "eth0", OWN, 3, true, false, true, Optional.empty(), Set.of())),
                 Set.of(LEAVING, THIRD));
-        passages.test("eth0", IP, LEAVING, List.of(LEAVING), false, 0);
+        checker.test("eth0", IP, LEAVING, List.of(LEAVING), false, 0);
 
-        passages.test("eth0", IP, LEAVING, List.of(LEAVING, THIRD), true, 1);
+        checker.test("eth0", IP, LEAVING, List.of(LEAVING, THIRD), true, 1);
 
         assertEquals(
                 List.of(LEAVING, THIRD),
-                passages.collect(1).stream().map(SpoofCheckFrame::witness).toList());
-        passages.conclude(1 + SpoofChecker.LIMIT);
-        assertEquals(SpoofChecker.Passage.CLOSED, passages.of("eth0"));
+                checker.collect(1).stream().map(SpoofCheckFrame::witness).toList());
+        checker.conclude(1 + SpoofChecker.LIMIT);
+        assertEquals(SpoofChecker.Passage.CLOSED, checker.of("eth0"));
     }
 }

@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Published sets for tests of other packages. */
+/** Creates {@link Announcements} for tests in other packages. */
 public final class AnnouncementsOf {
     private AnnouncementsOf() {}
 
-    /** These addresses, on every interface, with counters of these metrics. */
+    /** Announces the IPs on every interface, with counters registered in the given metrics. */
     public static Announcements addresses(Metrics metrics, String... ips) {
         AnnounceMetrics families = new AnnounceMetrics(metrics, "node-1");
         List<Announcement> announced = new ArrayList<>();
@@ -23,7 +23,7 @@ public final class AnnouncementsOf {
         return Announcements.of(announced, Announcements.Validity.at(0));
     }
 
-    /** The same, for frames captured from that millisecond on. */
+    /** Returns a copy that applies only to frames captured at or after the given wall clock time. */
     public static Announcements notBefore(Announcements announced, long millis) {
         return announced.with(new Announcements.Validity(0, millis, ""));
     }
