@@ -1,4 +1,4 @@
-# Each alert with what makes it fire, and with what must not. Run by PrometheusRulesIT on the rules that the chart renders.
+# Cases in which each alert must and must not fire. PrometheusRulesIT runs them against the chart's rendered rules.
 rule_files: [rules.yaml]
 evaluation_interval: 30s
 tests:

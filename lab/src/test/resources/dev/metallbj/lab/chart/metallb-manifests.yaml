@@ -1,4 +1,4 @@
-# What MetalLB's manifests have beside the CustomResourceDefinitions, laid out as theirs: names, labels and selectors of their own.
+# The objects in MetalLB's manifests other than the CRDs, with the same names, labels and selectors.
 apiVersion: v1
 kind: ServiceAccount
 metadata: {name: controller, namespace: metallb-system, labels: {app: metallb}}

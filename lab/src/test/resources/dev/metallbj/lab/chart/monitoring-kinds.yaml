@@ -1,4 +1,4 @@
-# The kinds of the Prometheus Operator, with the fields that it has where the chart writes. A PodMonitor can name no file.
+# The Prometheus Operator's CRDs, reduced to the parts that the chart uses. A PodMonitor cannot refer to a file.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: {name: servicemonitors.monitoring.coreos.com}
