@@ -88,7 +88,7 @@ class ClusterE2eIT {
 
     @Test
     @Order(1)
-    void threeNodesGetReadyAndTheMachineKeepsItsSettings() throws IOException {
+    void threeNodesBecomeReadyAndHostSysctlsAreUnchanged() throws IOException {
         settingsBefore = machineSettings();
         long begin = System.nanoTime();
         started = Optional.of(Cluster.start(3, List.of(Installation.image()), step -> {}));
@@ -154,7 +154,7 @@ class ClusterE2eIT {
     /** The speaker's process keeps running for the drain time after it has left gossip. */
     @Test
     @Order(7)
-    void aSpeakerWithBgpSessionsIsReplacedAsWell() {
+    void replacingASpeakerWithBgpSessionsLosesNoRequest() {
         ClusterRouter router = new ClusterRouter(cluster(), installation());
         router.awaitNodes(ip, 3);
         assertNothingLost(
@@ -271,7 +271,7 @@ class ClusterE2eIT {
 
     @Test
     @Order(16)
-    void nothingIsLeftOnTheMachine() throws IOException {
+    void closingTheClusterLeavesNothingOnTheHost() throws IOException {
         String id = cluster().run().id();
         Path folder = cluster().run().folder();
         cluster().close();

@@ -33,25 +33,25 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Members are invented by the ten thousand for a speaker with as little memory as it has in a cluster, and no key. */
+/** Sends 50,000 fake members to a speaker that has its production heap size and no gossip key. */
 @Timeout(120)
 class InventedMembersIT {
-    private static final int INVENTED = 50_000;
-    private static final int IN_ONE_EXCHANGE = 1_000;
-    private static final int PER_MILLISECOND = 10;
-    private static final Duration SOON = Duration.ofSeconds(8);
+    private static final int FAKE_MEMBERS = 50_000;
+    private static final int MEMBERS_PER_SYNC = 1_000;
+    private static final int PACKETS_PER_MILLISECOND = 10;
+    private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
     private final LoopbackAddresses addresses = new LoopbackAddresses();
     private final IpAddress address = addresses.next();
     private final InetSocketAddress port = at(address);
-    private final IpAddress nobody = addresses.next();
-    private final DatagramSocket silent = new DatagramSocket(at(nobody));
+    private final IpAddress fakeAddress = addresses.next();
+    private final DatagramSocket silent = new DatagramSocket(at(fakeAddress));
     private final ServerSocket silentStreams = new ServerSocket();
     private Process speaker = new ProcessBuilder("true").start();
 
-    /** All who are invented are said to be at one address, where this test holds the ports and does not answer: the speaker asks them. */
+    /** All fake members share one address. The test binds its ports and never replies to the speaker's probes. */
     InventedMembersIT() throws IOException {
-        silentStreams.bind(at(nobody));
+        silentStreams.bind(at(fakeAddress));
     }
 
     @AfterEach
@@ -65,58 +65,58 @@ class InventedMembersIT {
         return new InetSocketAddress(address.toString(), GossipMember.PORT);
     }
 
-    /** What it has come to. */
-    private record Figures(int live, long cpuMillis, int logLines, int problems) {}
+    /** The speaker's live members, CPU time, log lines and reported problems so far. */
+    private record Stats(int live, long cpuMillis, int logLines, int problems) {}
 
     @Test
-    void byGossip() throws Exception {
+    void fakeMembersInGossipPacketsDoNotOverloadTheSpeaker() throws Exception {
         start();
-        Figures before = figures();
+        Stats before = stats();
         try (Pings pings = new Pings(port, "node-1")) {
             sendAll();
             pings.assertAnswered();
         }
-        assertUnharmed(before, 400);
+        assertNotOverloaded(before, 400);
     }
 
     @Test
-    void byExchanges() throws Exception {
+    void fakeMembersInPushPullSyncsDoNotOverloadTheSpeaker() throws Exception {
         start();
-        Figures before = figures();
+        Stats before = stats();
         try (Pings pings = new Pings(port, "node-1")) {
-            exchangeAll();
+            pushAll();
             pings.assertAnswered();
         }
-        assertUnharmed(before, 400);
+        assertNotOverloaded(before, 400);
     }
 
     @Test
-    void aNodeOfTheClusterJoinsAmongThem() throws Exception {
+    void aClusterNodeCanJoinDespiteFakeMembers() throws Exception {
         IpAddress own = addresses.next();
         start(own.toString());
-        Figures before = figures();
-        exchangeAll();
+        Stats before = stats();
+        pushAll();
         sendAll();
         List<SpeakerPod> pods = List.of(new SpeakerPod("node-1", List.of(address), ""));
         try (GossipMember other = new GossipMember("node-2", own, Encryption.OFF, () -> pods)) {
             assertTrue(
-                    Await.until(SOON, () -> other.sees("node-1", Status.ALIVE) && liveThere() == 1), other::toString);
+                    Await.until(TIMEOUT, () -> other.sees("node-1", Status.ALIVE) && liveMembers() == 1), other::toString);
         }
-        assertUnharmed(before, 1);
+        assertNotOverloaded(before, 1);
     }
 
-    private void assertUnharmed(Figures before, int most) throws IOException {
-        Figures after = figures();
-        System.out.println("with " + INVENTED + " invented members: " + before + ", then " + after);
-        assertTrue(after.live <= most, after::toString);
+    private void assertNotOverloaded(Stats before, int maxLive) throws IOException {
+        Stats after = stats();
+        System.out.println("with " + FAKE_MEMBERS + " fake members: " + before + ", then " + after);
+        assertTrue(after.live <= maxLive, after::toString);
         assertTrue(after.cpuMillis - before.cpuMillis < 10_000, after::toString);
         assertTrue(after.logLines < 1_000, after::toString);
-        assertEquals(1, after.problems, "told once");
+        assertEquals(1, after.problems, "reported problems");
     }
 
-    private int liveThere() {
+    private int liveMembers() {
         try {
-            return figures().live;
+            return stats().live;
         } catch (IOException e) {
             throw new AssertionError(e);
         }
@@ -139,7 +139,7 @@ class InventedMembersIT {
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         assertEquals("open", speaker.inputReader().readLine());
-        assertTrue(Await.until(SOON, this::canConnect), "no port");
+        assertTrue(Await.until(TIMEOUT, this::canConnect), "the gossip port is not open");
     }
 
     private boolean canConnect() {
@@ -151,46 +151,49 @@ class InventedMembersIT {
         }
     }
 
-    private Figures figures() throws IOException {
+    private Stats stats() throws IOException {
         speaker.outputWriter().write("\n");
         speaker.outputWriter().flush();
         BufferedReader output = speaker.inputReader();
         String line = output.readLine();
-        assertTrue(line != null, "the speaker has ended");
+        assertTrue(line != null, "the speaker has exited");
         List<Integer> numbers =
                 Arrays.stream(line.split(" ")).map(Integer::valueOf).toList();
-        return new Figures(numbers.get(0), numbers.get(1), numbers.get(2), numbers.get(3));
+        return new Stats(numbers.get(0), numbers.get(1), numbers.get(2), numbers.get(3));
     }
 
     private void sendAll() throws IOException, InterruptedException {
         try (DatagramSocket socket = new DatagramSocket()) {
-            for (int i = 0; i < INVENTED; i++) {
-                byte[] packet = MessageEncoder.encode(invented(i));
+            for (int i = 0; i < FAKE_MEMBERS; i++) {
+                byte[] packet = MessageEncoder.encode(fakeMember(i));
                 socket.send(new DatagramPacket(packet, packet.length, port));
-                if (i % PER_MILLISECOND == 0) {
+                if (i % PACKETS_PER_MILLISECOND == 0) {
                     Thread.sleep(1);
                 }
             }
         }
     }
 
-    private void exchangeAll() throws IOException {
+    private void pushAll() throws IOException {
         StreamEncoder encoder = new StreamEncoder(Encryption.OFF, false);
-        for (int from = 0; from < INVENTED; from += IN_ONE_EXCHANGE) {
-            List<NodeState> nodes = IntStream.range(from, from + IN_ONE_EXCHANGE)
-                    .mapToObj(i -> state(invented(i)))
+        for (int from = 0; from < FAKE_MEMBERS; from += MEMBERS_PER_SYNC) {
+            List<NodeState> nodes = IntStream.range(from, from + MEMBERS_PER_SYNC)
+                    .mapToObj(i -> state(fakeMember(i)))
                     .toList();
             byte[] stream = encoder.encode(new Message.PushPull(true, nodes, Bytes.EMPTY), new byte[0]);
             try (Socket socket = new Socket()) {
                 socket.connect(port);
                 socket.getOutputStream().write(stream);
-                assertTrue(socket.getInputStream().readAllBytes().length > 0, "an answer");
+                assertTrue(socket.getInputStream().readAllBytes().length > 0, "no push/pull response");
             }
         }
     }
 
-    /** Names of 200 characters, and as much metadata as there may be; half of them say that they are of our kind. */
-    private Message.Alive invented(int number) {
+    /**
+     * Returns a member with a 200-character name and the largest possible metadata. Every second one claims to be a
+     * metallb-java speaker.
+     */
+    private Message.Alive fakeMember(int number) {
         byte[] meta = new byte[512];
         new Random(number).nextBytes(meta);
         if (number % 2 == 0) {
@@ -200,7 +203,7 @@ class InventedMembersIT {
         return new Message.Alive(
                 1,
                 name + "x".repeat(200 - name.length()),
-                Bytes.of(nobody.toBytes()),
+                Bytes.of(fakeAddress.toBytes()),
                 GossipMember.PORT,
                 Bytes.of(meta),
                 Versions.MEMBERLIST);

@@ -15,9 +15,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 
-/** Pings a member by UDP again and again, one after the other, and notes how long the answers take. */
+/** Sends UDP pings to a member, one at a time, and records their round-trip times. Thread-safe. */
 final class Pings implements AutoCloseable {
-    private static final int LOST_MILLIS = 3_000;
+    private static final int TIMEOUT_MILLIS = 3_000;
 
     private final InetSocketAddress port;
     private final String node;
@@ -32,13 +32,13 @@ final class Pings implements AutoCloseable {
 
     private void run() {
         try {
-            socket.setSoTimeout(LOST_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
             for (int i = 1; !socket.isClosed(); i++) {
                 add(ping(i));
                 Thread.sleep(10);
             }
         } catch (IOException | InterruptedException e) {
-            // Closed.
+            // The socket was closed.
         }
     }
 
@@ -49,7 +49,7 @@ final class Pings implements AutoCloseable {
         try {
             socket.receive(new DatagramPacket(new byte[2_000], 2_000));
         } catch (SocketTimeoutException e) {
-            // Counts as long as that.
+            // A lost ping is recorded with the timeout as its round-trip time.
         }
         return (System.nanoTime() - start) / 1e6;
     }
@@ -58,18 +58,18 @@ final class Pings implements AutoCloseable {
         millis.add(time);
     }
 
-    /** At most one in ten may be late: the machine has other things to do as well. */
+    /** Asserts that 90% of the pings took less than 100 ms. The rest may be late, because the machine is shared. */
     synchronized void assertAnswered() {
         Collections.sort(millis);
-        double most = millis.get(millis.size() * 9 / 10);
+        double p90 = millis.get(millis.size() * 9 / 10);
         System.out.printf(
                 Locale.ROOT,
-                "%d pings: half answered in %.1f ms, nine of ten in %.1f ms, all in %.1f ms%n",
+                "%d pings: median %.1f ms, 90th percentile %.1f ms, maximum %.1f ms%n",
                 millis.size(),
                 millis.get(millis.size() / 2),
-                most,
+                p90,
                 millis.getLast());
-        assertTrue(most < 100, most + " ms");
+        assertTrue(p90 < 100, p90 + " ms");
     }
 
     @Override

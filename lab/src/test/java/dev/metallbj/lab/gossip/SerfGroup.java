@@ -27,9 +27,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** Agents of ours and serf agents with one key or none. */
+/** A gossip group of this project's agents and Serf agents, which share one key or use none. Not thread-safe. */
 final class SerfGroup implements AutoCloseable {
-    static final Duration SOON = Duration.ofSeconds(15);
+    static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final Run run = Run.begin();
     private final Processes processes = new Processes(run);
@@ -38,7 +38,6 @@ final class SerfGroup implements AutoCloseable {
     private final List<Serf> serfs = new ArrayList<>();
     private final LoopbackAddresses addresses;
 
-    /** Skips the test, with the reason printed, where there is no serf. */
     SerfGroup(LoopbackAddresses addresses, boolean encrypted) {
         this.addresses = addresses;
         byte[] bytes = new byte[32];
@@ -71,7 +70,7 @@ final class SerfGroup implements AutoCloseable {
         return addresses.next();
     }
 
-    /** Sends one packet from a host that is no member. */
+    /** Sends one packet from a host that is not a member. */
     void send(IpAddress to, List<? extends Message> messages) {
         byte[] nonce = new byte[12];
         new SecureRandom().nextBytes(nonce);
@@ -86,7 +85,7 @@ final class SerfGroup implements AutoCloseable {
     }
 
     void soon(String what, BooleanSupplier condition) {
-        assertTrue(Await.until(SOON, condition), () -> "not soon: " + what + "\n" + this);
+        assertTrue(Await.until(TIMEOUT, condition), () -> "timed out waiting until:" + what + "\n" + this);
     }
 
     @Override

@@ -17,12 +17,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Our agent and the original, as serf embeds it, in one group. */
+/** Checks interoperability with hashicorp/memberlist, as Serf embeds it. */
 class SerfInteropIT {
-    /** Sooner than the original declares anybody dead whom it finds silent. */
+    /** Shorter than the time in which hashicorp/memberlist declares an unresponsive member dead. */
     private static final Duration BEFORE_ANY_SUSPICION = Duration.ofSeconds(3);
 
-    private static final int MANY = 200;
+    private static final int MEMBER_COUNT = 200;
     private static final Versions SERF = new Versions(1, 5, 2, 2, 5, 5);
 
     private static final LoopbackAddresses ADDRESSES = new LoopbackAddresses();
@@ -32,10 +32,10 @@ class SerfInteropIT {
         SerfGroup.orSkip();
     }
 
-    /** We join serf, another serf joins us; all probe each other; nobody is suspected; both kinds leave. */
+    /** Joins, probes and leaves in both directions. No member may be suspected. */
     @ParameterizedTest(name = "encrypted: {0}")
     @ValueSource(booleans = {false, true})
-    void bothWaysOfJoiningProbingAndLeaving(boolean encrypted) throws InterruptedException {
+    void bothImplementationsJoinProbeAndLeave(boolean encrypted) throws InterruptedException {
         try (SerfGroup group = new SerfGroup(ADDRESSES, encrypted)) {
             Serf first = group.serf("serf-1");
             GossipMember one = group.ours("ours-1", first.pod());
@@ -51,7 +51,7 @@ class SerfInteropIT {
 
             double answers = one.metric("probe_rtt_seconds_count");
             double received = one.metric("packets_received_total{transport=\"udp\"}");
-            group.soon("probes answered, and probes of serf's", () -> {
+            group.soon("both sides probe each other", () -> {
                 double answered = one.metric("probe_rtt_seconds_count") - answers;
                 return answered >= 10
                         && one.metric("packets_received_total{transport=\"udp\"}") - received > answered + 1;
@@ -60,16 +60,16 @@ class SerfInteropIT {
 
             second.leave();
             group.soon("serf has left", () -> one.sees("serf-2", Status.LEFT));
-            assertTrue(one.leave(), "everybody was told");
-            // Serf calls a member that leaves without serf's own good-bye "failed"; that it does at once shows that it
-            // understood.
+            assertTrue(one.leave(), "the leave message was broadcast");
+            // Serf reports a member as "failed" if it leaves without Serf's own leave message. Doing so before any
+            // suspicion could expire shows that Serf understood the memberlist message.
             assertTrue(
                     Await.until(BEFORE_ANY_SUSPICION, () -> !alive(first, "ours-1")),
-                    () -> "not told that we left\n" + group);
+                    () -> "Serf did not receive the leave message\n" + group);
         }
     }
 
-    /** Somebody who is wrong says that the others are silent. */
+    /** Injects a false suspicion about each member. */
     @Test
     void falseSuspicionsAreRefutedByBoth() {
         try (SerfGroup group = new SerfGroup(ADDRESSES, false)) {
@@ -79,38 +79,38 @@ class SerfInteropIT {
 
             double refuted = one.metric("refutations_total");
             group.send(serf.address(), List.of(new Message.Suspect(50, "ours-1", "serf-9")));
-            group.soon("we contradict", () -> one.metric("refutations_total") > refuted);
+            group.soon("we refute the suspicion", () -> one.metric("refutations_total") > refuted);
 
             group.send(one.address(), List.of(new Message.Suspect(50, "serf-1", "serf-9")));
-            group.soon("we heard it", () -> !one.sees("serf-1", Status.ALIVE));
-            group.soon("serf contradicts", () -> one.sees("serf-1", Status.ALIVE));
+            group.soon("we suspect serf", () -> !one.sees("serf-1", Status.ALIVE));
+            group.soon("serf refutes the suspicion", () -> one.sees("serf-1", Status.ALIVE));
             assertTrue(alive(serf, "ours-1"), serf::toString);
         }
     }
 
-    /** The exchange is compressed, and encrypted: serf reads ours, and we read serf's. */
+    /** The push/pull sync is compressed and encrypted, and is tested in both directions. */
     @Test
-    void twoHundredMembersGoOverInOneExchange() {
+    void onePushPullSyncTransfersTwoHundredMembers() {
         try (SerfGroup group = new SerfGroup(ADDRESSES, true)) {
             Serf serf = group.serf("serf-1");
             GossipMember one = group.ours("ours-1", serf.pod());
             group.soon("we join", () -> one.sees("serf-1", Status.ALIVE));
-            tellOf(MANY, one.address(), group);
-            group.soon("we know them", () -> one.group().peers().size() >= MANY);
+            sendAliveMessages(MEMBER_COUNT, one.address(), group);
+            group.soon("we know them", () -> one.group().peers().size() >= MEMBER_COUNT);
             Serf reader = group.serf("serf-2", one.address());
-            group.soon("serf read our state", () -> reader.members().size() >= MANY);
+            group.soon("serf read our state", () -> reader.members().size() >= MEMBER_COUNT);
             GossipMember newcomer = group.ours("ours-2", reader.pod());
             group.soon(
                     "we read serf's state",
-                    () -> newcomer.group().peers().size() >= MANY
+                    () -> newcomer.group().peers().size() >= MEMBER_COUNT
                             && newcomer.metric("bytes_received_total{transport=\"tcp\"}") > 1_000);
             assertEquals(List.of(), newcomer.problems());
         }
     }
 
-    /** By the group of two: serf's LAN times, about five seconds each, at once. */
+    /** Runs two groups of two members at once, because detection takes about 5 s with Serf's LAN timers. */
     @Test
-    void killedMembersAreDeadAndMayComeBackUnderTheSameName() {
+    void killedMembersAreDeclaredDeadAndCanRejoinWithTheSameName() {
         try (SerfGroup group = new SerfGroup(ADDRESSES, true)) {
             Serf killed = group.serf("serf-1");
             GossipMember one = group.ours("ours-1", killed.pod());
@@ -134,14 +134,14 @@ class SerfInteropIT {
         return "alive".equals(serf.members().get(node));
     }
 
-    private static void tellOf(int count, IpAddress to, SerfGroup group) {
-        List<Message> news = new ArrayList<>();
+    private static void sendAliveMessages(int count, IpAddress to, SerfGroup group) {
+        List<Message> messages = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            news.add(new Message.Alive(
+            messages.add(new Message.Alive(
                     1, "absent-" + i, Bytes.of(group.address().toBytes()), GossipMember.PORT, Bytes.EMPTY, SERF));
-            if (news.size() == 8 || i == count - 1) {
-                group.send(to, news);
-                news.clear();
+            if (messages.size() == 8 || i == count - 1) {
+                group.send(to, messages);
+                messages.clear();
             }
         }
     }

@@ -9,31 +9,31 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A mixed group for a long time: {@code -Dsoak.minutes=10}. Wants a machine that does nothing else. */
+/** Runs a mixed group with Serf for {@code -Dsoak.minutes} (default 10). Needs an otherwise idle machine. */
 @Tag("soak")
 class SerfSoakIT {
     private static final int MINUTES = Integer.getInteger("soak.minutes", 10);
 
     @BeforeAll
-    static void wanted() {
+    static void needsSerf() {
         SerfGroup.orSkip();
     }
 
     @Test
-    void nobodyIsSuspectedWithoutReason() throws InterruptedException {
+    void noHealthyMemberIsSuspected() throws InterruptedException {
         try (SerfGroup group = new SerfGroup(new LoopbackAddresses(), true)) {
             Serf first = group.serf("serf-1");
             Serf second = group.serf("serf-2", first.address());
             List<Serf> serfs = List.of(first, second);
-            // One after the other: only who knows nobody announces serf's versions, and only with these serf takes
-            // part.
+            // Join one at a time. Only an agent that knows no member yet advertises Serf's protocol versions, which
+            // Serf requires.
             GossipMember one = group.ours("ours-1", first.pod(), second.pod());
             group.soon("the first of ours joins", () -> one.group().peers().size() == 2);
             GossipMember two = group.ours("ours-2", first.pod(), second.pod(), one.pod());
             group.soon("the second of ours joins", () -> two.group().peers().size() == 3);
             GossipMember three = group.ours("ours-3", first.pod(), one.pod(), two.pod());
             List<GossipMember> ours = List.of(one, two, three);
-            group.soon("all know all", () -> allLive(ours, serfs));
+            group.soon("all members know each other", () -> allLive(ours, serfs));
             double suspicions = suspicions(ours);
             long end = System.nanoTime() + Duration.ofMinutes(MINUTES).toNanos();
             while (System.nanoTime() < end) {
@@ -42,7 +42,7 @@ class SerfSoakIT {
             }
             double suspected = suspicions(ours) - suspicions;
             System.out.printf(
-                    "%d minutes, 3 of ours and 2 of serf: nobody dead, %.0f probes answered, %.0f suspicions, %.0f stalls%n",
+                    "%d minutes, 3 of ours and 2 of serf: no member dead, %.0f probes answered, %.0f suspicions, %.0f stalls%n",
                     MINUTES, sum(ours, "probe_rtt_seconds_count"), suspected, sum(ours, "stalls_total"));
             assertEquals(0, suspected, group::toString);
         }

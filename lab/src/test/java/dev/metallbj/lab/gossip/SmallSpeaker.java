@@ -23,16 +23,16 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The gossip of the speaker on node-1 in a process of its own, without a key. Its standard output says {@code open}, and then for each line of input what
- * it has come to: live members, CPU in ms, lines logged, problems told.
+ * Runs the gossip of node-1's speaker in its own process, without a key. Prints {@code open}, and then responds to each
+ * input line with four numbers: live members, CPU time in ms, log lines and reported problems.
  */
 public final class SmallSpeaker {
     private SmallSpeaker() {}
 
     /**
-     * Runs until its input ends.
+     * Runs until standard input ends.
      *
-     * @param args the address of node-1; that of node-2 too if both are nodes of a cluster, otherwise no nodes are known
+     * @param args the IP of node-1, and optionally that of node-2; without the second IP, the speaker knows no Nodes
      */
     public static void main(String[] args) throws IOException {
         AtomicInteger lines = new AtomicInteger();

@@ -17,15 +17,15 @@ import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What speakers learn of each other by gossip, beside what the module memberlist tests itself. */
+/** Checks the metadata that speakers share through gossip. The memberlist module tests the protocol itself. */
 class SpeakersGossipTest {
-    private static final Duration SOON = Duration.ofSeconds(8);
+    private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
     private final LoopbackAddresses addresses = new LoopbackAddresses();
     private final IpAddress first = addresses.next();
     private final IpAddress second = addresses.next();
 
-    /** Their Pods have addresses of both families, and gossip uses one. */
+    /** The Pods have IPs of both families, and gossip uses one of them. */
     private final List<SpeakerPod> pods = List.of(pod("node-1", first), pod("node-2", second));
 
     private static SpeakerPod pod(String node, IpAddress address) {
@@ -39,16 +39,16 @@ class SpeakersGossipTest {
     }
 
     @Test
-    void whatASpeakerSaysAboutItselfIsReadByTheOthersAndKeptWhenItIsDead() {
+    void aSpeakersMetadataReachesItsPeersAndIsKeptAfterItDies() {
         try (GossipMember one = new GossipMember("node-1", first, Encryption.OFF, meta(1), () -> pods)) {
             try (GossipMember two = new GossipMember("node-2", second, Encryption.OFF, meta(2), () -> pods)) {
                 assertTrue(
-                        Await.until(SOON, () -> one.sees("node-2", Status.ALIVE) && two.sees("node-1", Status.ALIVE)),
+                        Await.until(TIMEOUT, () -> one.sees("node-2", Status.ALIVE) && two.sees("node-1", Status.ALIVE)),
                         () -> one + "\n" + two);
                 assertEquals(Optional.of(meta(2)), metaOf("node-2", one));
                 assertEquals(Optional.of(meta(1)), metaOf("node-1", two));
             }
-            assertTrue(Await.until(SOON, () -> one.sees("node-2", Status.DEAD)), one::toString);
+            assertTrue(Await.until(TIMEOUT, () -> one.sees("node-2", Status.DEAD)), one::toString);
             assertEquals(Optional.of(meta(2)), metaOf("node-2", one), "its MACs are still needed");
             assertFalse(one.group().hasLive());
         }

@@ -35,19 +35,22 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * What the heap pays for an answer, on the capture thread from the kernel's frame to the kernel's taking of the answer: our own code nothing
- * (FrameAnswererTest), pcap4j and JNA a few objects, and no more in the five-thousandth answer than in the two-thousandth.
+ * Measures the capture thread's heap allocation from receiving a request to sending the reply. Our own code allocates
+ * nothing. pcap4j and JNA allocate a few objects, and that amount must not grow over time.
  */
 @NeedsLab
 class AnswerAllocationIT {
     private static final IpAddress IPV4 = IpAddress.parse("192.0.2.10");
     private static final IpAddress IPV6 = IpAddress.parse("2001:db8::10");
-    private static final int ANSWERS = 1_000;
+    private static final int REPLIES_PER_ROUND = 1_000;
     private static final int ROUNDS = 5;
-    /** Bytes that pcap4j 1.8.2 and JNA 5.19.1 take, 304 and 328, and some for a JVM that lays objects out otherwise. */
-    private static final long MOST_FOR_ARP = 320;
+    /**
+     * pcap4j 1.8.2 and JNA 5.19.1 allocate 304 bytes for ARP and 328 for NDP. The margin allows for other object
+     * layouts.
+     */
+    private static final long MAX_ARP_BYTES = 320;
 
-    private static final long MOST_FOR_NDP = 344;
+    private static final long MAX_NDP_BYTES = 344;
 
     private static Run run;
     private static Client client;
@@ -92,38 +95,38 @@ class AnswerAllocationIT {
     }
 
     @Test
-    void anArpAnswerCostsPcap4jAndJnaTheSameEachTime() {
-        try (Questioner questioner = Questioner.arp(client)) {
-            assertSteady("arp-eth0", questioner, IPV4, MOST_FOR_ARP);
+    void anArpReplyAllocatesASmallConstantAmount() {
+        try (Questioner resolver = Questioner.arp(client)) {
+            assertSteady("arp-eth0", resolver, IPV4, MAX_ARP_BYTES);
         }
     }
 
     @Test
-    void anAdvertisementToo() {
-        try (Questioner questioner = Questioner.ndp(client)) {
-            assertSteady("ndp-eth0", questioner, IPV6, MOST_FOR_NDP);
+    void aNeighborAdvertisementAllocatesASmallConstantAmount() {
+        try (Questioner resolver = Questioner.ndp(client)) {
+            assertSteady("ndp-eth0", resolver, IPV6, MAX_NDP_BYTES);
         }
     }
 
-    private static void assertSteady(String thread, Questioner questioner, IpAddress ip, long most) {
-        byte[] question = questioner.question(ip);
-        long[] perAnswer = new long[ROUNDS];
+    private static void assertSteady(String thread, Questioner resolver, IpAddress ip, long maxBytes) {
+        byte[] request = resolver.question(ip);
+        long[] bytesPerReply = new long[ROUNDS];
         for (int round = 0; round < ROUNDS; round++) {
             long before = allocated(thread);
-            for (int i = 0; i < ANSWERS; i++) {
-                assertTrue(questioner.ask(question, ip).isPresent(), "an answer");
+            for (int i = 0; i < REPLIES_PER_ROUND; i++) {
+                assertTrue(resolver.ask(request, ip).isPresent(), "no reply");
             }
-            perAnswer[round] = (allocated(thread) - before) / ANSWERS;
+            bytesPerReply[round] = (allocated(thread) - before) / REPLIES_PER_ROUND;
         }
-        System.out.printf("%s: %s bytes for an answer%n", thread, Arrays.toString(perAnswer));
+        System.out.printf("%s: %s bytes per reply%n", thread, Arrays.toString(bytesPerReply));
         // The first round loads classes.
         for (int round = 1; round < ROUNDS; round++) {
-            assertTrue(perAnswer[round] <= most, () -> Arrays.toString(perAnswer));
+            assertTrue(bytesPerReply[round] <= maxBytes, () -> Arrays.toString(bytesPerReply));
         }
-        assertTrue(perAnswer[ROUNDS - 1] <= perAnswer[1] + 8, () -> Arrays.toString(perAnswer));
+        assertTrue(bytesPerReply[ROUNDS - 1] <= bytesPerReply[1] + 8, () -> Arrays.toString(bytesPerReply));
     }
 
-    /** By the JVM's own account of the thread, in bytes. */
+    /** Returns the bytes that a thread has allocated, as the JVM counts them. */
     private static long allocated(String thread) {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long id = Arrays.stream(threads.getThreadInfo(threads.getAllThreadIds()))

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The captures that are open are those of the interfaces that there are, whatever happens to these. */
+/** Checks that exactly the usable interfaces have an open capture while interfaces change. */
 @NeedsLab
 class CapturesFollowIT {
     private static final int FRAME_LENGTH = 60;
@@ -33,15 +33,15 @@ class CapturesFollowIT {
     private static Namespace inside;
     private static Changes changes;
 
-    @SuppressWarnings("NullAway.Init") // made inside the namespace, by build()
+    @SuppressWarnings("NullAway.Init") // initialized by build()
     private static LinkMonitor monitor;
 
-    @SuppressWarnings("NullAway.Init") // as above
+    @SuppressWarnings("NullAway.Init") // initialized by build()
     private static Captures captures;
 
     private static Thread loop;
     private static volatile boolean stopping;
-    /** Open, and sending there works, so the handle is that of the interface which there is. */
+    /** The interfaces whose capture is open and can send, which shows that its handle is not stale. */
     private static volatile Set<String> working = Set.of();
 
     @BeforeAll
@@ -80,15 +80,15 @@ class CapturesFollowIT {
     }
 
     @Test
-    void everythingThatHappensToAnInterface() {
+    void capturesTrackEveryKindOfInterfaceChange() {
         changes.await("the first interface", System.nanoTime(), () -> works("eth0"));
         inside.ipBatch(
                 List.of("link add eth1 index 81 type veth peer name veth1", "link set veth1 up", "link set eth1 up"));
-        changes.await("comes", System.nanoTime(), () -> works("eth0", "eth1"));
+        changes.await("created", System.nanoTime(), () -> works("eth0", "eth1"));
         changes.make("goes down", () -> works("eth0"), "link set eth1 down");
         changes.make("comes up", () -> works("eth0", "eth1"), "link set eth1 up");
         changes.make("loses its carrier", () -> works("eth0"), "link set veth1 down");
-        changes.make("has it again", () -> works("eth0", "eth1"), "link set veth1 up");
+        changes.make("regains its carrier", () -> works("eth0", "eth1"), "link set veth1 up");
         changes.make("another MAC", () -> works("eth0", "eth1"), "link set eth1 address 02:00:5e:10:00:99");
         changes.make("renamed", () -> works("eth0", "ens9"), "link set eth1 name ens9");
         inside.ip("link", "add", "bridge1", "type", "bridge");
@@ -108,7 +108,7 @@ class CapturesFollowIT {
         changes.await(
                 "the same index, name and MAC, another interface", System.nanoTime(), () -> works("eth0", "eth2"));
         changes.make("gone", () -> works("eth0"), "link del eth2");
-        for (int i = 0; i < 20; i++) { // it fails often, and is opened at once all the same
+        for (int i = 0; i < 20; i++) { // repeated failures must not delay the next attempt to open it
             inside.ipBatch(List.of(
                     "link add eth1 type veth peer name veth1",
                     "link set veth1 up",
@@ -116,7 +116,7 @@ class CapturesFollowIT {
                     "link del eth1"));
         }
         inside.ipBatch(List.of("link add eth1 type veth peer name veth1", "link set veth1 up", "link set eth1 up"));
-        changes.await("comes after twenty that went at once", System.nanoTime(), () -> works("eth0", "eth1"));
+        changes.await("created after twenty short-lived interfaces", System.nanoTime(), () -> works("eth0", "eth1"));
         assertTrue(works("eth0", "eth1"));
     }
 
@@ -131,7 +131,7 @@ class CapturesFollowIT {
         }
     }
 
-    // What the announcer's loop does.
+    // Updates the captures as the announcer's loop does.
     private static void follow() {
         byte[] frame = new byte[FRAME_LENGTH];
         frame[12] = 0x08;

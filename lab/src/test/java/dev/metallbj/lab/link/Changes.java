@@ -9,38 +9,38 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Changes interfaces and takes the time until that shows, counted from the end of the command that changed them. */
+/** Changes interfaces and measures the time from the end of the command until the change is observed. */
 final class Changes {
-    /** For what never shows, not for what is late: a shared machine can stand still for seconds. How long it took is printed. */
-    private static final Duration LIMIT = Duration.ofSeconds(15);
+    /** Generous, because a shared machine can stall for seconds. The actual time is printed. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final Namespace namespace;
     private final Supplier<String> seen;
 
-    /** @param seen what the part under test sees, for the message when something does not show */
+    /** @param seen describes the state of the component under test, for failure messages */
     Changes(Namespace namespace, Supplier<String> seen) {
         this.namespace = namespace;
         this.seen = seen;
     }
 
     /**
-     * Runs {@code ip} with these words and waits until {@code shows}; prints how long that took.
+     * Runs an {@code ip} command, waits until the condition is true, and prints the elapsed time.
      *
-     * @param what for the reader
+     * @param what describes the change in the output
      */
-    void make(String what, BooleanSupplier shows, String command) {
+    void make(String what, BooleanSupplier condition, String command) {
         namespace.ip(command.split(" "));
-        await(what, System.nanoTime(), shows);
+        await(what, System.nanoTime(), condition);
     }
 
-    /** Waits until {@code shows}. */
-    void await(String what, long since, BooleanSupplier shows) {
-        while (!shows.getAsBoolean() && System.nanoTime() - since < LIMIT.toNanos()) {
+    /** Waits until the condition is true, and prints the time elapsed since a {@link System#nanoTime} value. */
+    void await(String what, long since, BooleanSupplier condition) {
+        while (!condition.getAsBoolean() && System.nanoTime() - since < TIMEOUT.toNanos()) {
             LockSupport.parkNanos(200_000);
         }
         assertTrue(
-                shows.getAsBoolean(),
-                () -> what + " does not show within " + LIMIT + "; seen: " + seen.get() + "; the kernel's: "
+                condition.getAsBoolean(),
+                () -> what + "  was not observed within" + TIMEOUT + "; seen: " + seen.get() + "; kernel state:"
                         + namespace.ip("-o", "link"));
         long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - since);
         System.out.printf("%-60s %8.1f ms%n", what, micros / 1000.0);

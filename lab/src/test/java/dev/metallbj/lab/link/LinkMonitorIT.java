@@ -35,12 +35,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What the kernel tells of interfaces that are made, changed and removed in a namespace. */
+/** Checks that the link monitor tracks interfaces that are created, changed and deleted in a network namespace. */
 @NeedsLab
 class LinkMonitorIT {
     private static final int PAIRS = 600;
 
-    /** Removed as one: the kernel takes 10 s to remove so many one after the other. */
+    /** An interface group, which is deleted at once. Deleting so many interfaces one by one takes 10 s. */
     private static final String GROUP = "77";
 
     private static final AtomicInteger CHANGES = new AtomicInteger();
@@ -72,7 +72,7 @@ class LinkMonitorIT {
     }
 
     @AfterEach
-    void leaveNothing() {
+    void deleteInterfaces() {
         for (String name : List.of("net1", "net2", "bridge1", "mac1", "tap1")) {
             if (inside.ip("-brief", "link").lines().anyMatch(line -> line.matches(name + "[ @].*"))) {
                 inside.ip("link", "del", name);
@@ -81,7 +81,7 @@ class LinkMonitorIT {
     }
 
     @Test
-    void startReturnsWithWhatThereIs() {
+    void existingInterfacesAreKnownWhenStartReturns() {
         Link eth0 = link("eth0").orElseThrow();
         assertEquals(node.addresses().mac(), eth0.mac().toString());
         assertTrue(eth0.carriesArp());
@@ -97,8 +97,8 @@ class LinkMonitorIT {
     }
 
     @Test
-    void anInterfaceComesAndGoes() {
-        changes.make("made", () -> link("net1").isPresent(), "link add net1 type veth peer name veth1");
+    void tracksCreationCarrierAndDeletion() {
+        changes.make("created", () -> link("net1").isPresent(), "link add net1 type veth peer name veth1");
         assertFalse(usable("net1"));
         changes.make("up, without carrier", () -> has("net1", link -> (link.flags() & 1) == 1), "link set net1 up");
         assertFalse(usable("net1"));
@@ -112,7 +112,7 @@ class LinkMonitorIT {
     }
 
     @Test
-    void anInterfaceChangesItsNameAndMac() {
+    void tracksNameAndMacChanges() {
         makePair("net1", 71);
         changes.make(
                 "another MAC",
@@ -124,7 +124,7 @@ class LinkMonitorIT {
     }
 
     @Test
-    void theSameIndexAgainIsAnotherInterface() {
+    void aReusedIndexIsANewInterface() {
         makePair("net1", 72);
         inside.ipBatch(List.of(
                 "link del net1",
@@ -137,7 +137,7 @@ class LinkMonitorIT {
     }
 
     @Test
-    void aPortOfABridgeIsNotUsedUntilItIsReleased() {
+    void aBridgePortIsUnusableUntilItIsReleased() {
         makePair("net1", 73);
         changes.make("a bridge", () -> link("bridge1").isPresent(), "link add bridge1 type bridge");
         changes.make("enslaved", () -> !usable("net1"), "link set net1 master bridge1");
@@ -149,14 +149,14 @@ class LinkMonitorIT {
     }
 
     @Test
-    void macvlanAndTap() {
+    void tracksMacvlanAndTapInterfaces() {
         changes.make("macvlan", () -> usable("mac1"), "link add mac1 link eth0 up type macvlan mode bridge");
         inside.ip("tuntap", "add", "tap1", "mode", "tap");
-        changes.make("tap without a program", () -> has("tap1", link -> !link.isUp()), "link set tap1 up");
+        changes.make("tap without a reader", () -> has("tap1", link -> !link.isUp()), "link set tap1 up");
     }
 
     @Test
-    void addressesOfAllInterfaces() {
+    void tracksAddressesOfExcludedInterfaces() {
         changes.make("address on lo", () -> "lo".equals(local("192.0.2.77")), "addr add 192.0.2.77/32 dev lo");
         changes.make(
                 "IPv6 on lo", () -> "lo".equals(local("2001:db8:100::77")), "addr add 2001:db8:100::77/128 dev lo");
@@ -165,7 +165,7 @@ class LinkMonitorIT {
     }
 
     @Test
-    void aThousandInterfacesThatDoNotMatterAreNoChangeAndOneThatMattersIsSeen() {
+    void aThousandExcludedInterfacesCauseNoUpdatesAndHideNoChange() {
         int before = CHANGES.get();
         inside.ipBatch(manyPairs());
         changes.make(
@@ -174,11 +174,11 @@ class LinkMonitorIT {
         changes.make("gone after them", () -> link("net1").isEmpty(), "link del net1");
         assertTrue(CHANGES.get() - before <= 3, "published " + (CHANGES.get() - before) + " times");
         monitor.lookAgain();
-        changes.make("as ever after a listing", () -> usable("eth0"), "link show");
+        changes.make("unchanged after a relist", () -> usable("eth0"), "link show");
     }
 
     @Test
-    void whatIsLostInAFloodIsListedAnew() throws IOException {
+    void relistsInterfacesAfterANetlinkOverflow() throws IOException {
         CountDownLatch release = new CountDownLatch(1);
         AtomicBoolean blocking = new AtomicBoolean();
         LinkMonitor slow = new LinkMonitor(InterfaceExcludes.defaults(), () -> {
@@ -206,7 +206,7 @@ class LinkMonitorIT {
             long begin = System.nanoTime();
             release.countDown();
             changes.await(
-                    "right again after " + drops() + " lost messages",
+                    "recovered after " + drops() + " lost messages",
                     begin,
                     () -> slow.links().byName("net2").isPresent()
                             && slow.links().byName("net1").isEmpty());
@@ -234,7 +234,7 @@ class LinkMonitorIT {
         }
     }
 
-    // proc(5), /proc/net/netlink: what was dropped because a socket was full, of all sockets of the namespace.
+    // Returns the messages that the namespace's netlink sockets dropped because they were full. See proc(5).
     private static long drops() throws IOException {
         List<String> lines = inside.call(() -> Files.readAllLines(Path.of("/proc/thread-self/net/netlink")));
         return lines.stream()
@@ -250,7 +250,7 @@ class LinkMonitorIT {
     }
 
     @Test
-    void carrierOfTheInterfaceWithAnAddress() {
+    void carrierWatchFollowsTheInterfaceThatHasTheAddress() {
         CarrierWatch watch = new CarrierWatch(
                 monitor::links, IpAddress.parse(node.addresses().v4()));
         Carrier plugged = inside.call(watch::get).orElseThrow();
@@ -258,7 +258,7 @@ class LinkMonitorIT {
         assertEquals("eth0", plugged.interfaceName());
         node.unplug();
         Carrier unplugged = watch.get().orElseThrow();
-        assertFalse(unplugged.up(), "told at once");
+        assertFalse(unplugged.up(), "reported immediately");
         node.plugIn();
         changes.await(
                 "carrier is back",
@@ -271,7 +271,7 @@ class LinkMonitorIT {
     }
 
     @Test
-    void neighboursOfBothFamilies() {
+    void readsTheNeighborTableOfBothFamilies() {
         MacAddress mac = MacAddress.parse("02:00:5e:10:00:55");
         inside.ip("neigh", "replace", "198.51.100.55", "lladdr", mac.toString(), "dev", "eth0");
         inside.ip("neigh", "replace", "2001:db8:51::55", "lladdr", mac.toString(), "dev", "eth0");
@@ -288,7 +288,7 @@ class LinkMonitorIT {
                 "link add " + name + " index " + index + " type veth peer name veth1",
                 "link set veth1 up",
                 "link set " + name + " up"));
-        changes.await("made and up", System.nanoTime(), () -> usable(name));
+        changes.await("created and up", System.nanoTime(), () -> usable(name));
     }
 
     private static Optional<Link> link(String name) {

@@ -1,3 +1,3 @@
-/** Tests of the speaker's eyes and ears on real interfaces that change. */
+/** Tests the speaker's link monitor and packet captures on real interfaces that change. */
 @org.jspecify.annotations.NullMarked
 package dev.metallbj.lab.link;

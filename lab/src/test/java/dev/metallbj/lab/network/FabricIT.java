@@ -26,10 +26,13 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Segments that misbehave, and probes of both families: what answers here are kernels, so that it is known what must be seen. */
+/**
+ * Tests the lab's simulated network faults and its probes for both IP families. Only kernels reply, so the expected
+ * results are known.
+ */
 @NeedsLab
 class FabricIT {
-    private static final Duration SOON = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration WINDOW = Duration.ofMillis(200);
 
     @AutoClose
@@ -39,7 +42,7 @@ class FabricIT {
     private static Host a;
     private static Host b;
     private static Client client;
-    private static Client stranger;
+    private static Client otherHost;
 
     @BeforeAll
     static void build() {
@@ -48,7 +51,7 @@ class FabricIT {
         a = segment.addNode("a", 0, List.of("eth0"));
         b = segment.addNode("b", 1, List.of("eth0"));
         client = new Client(segment.addClient("client", 0), run);
-        stranger = new Client(segment.addClient("stranger", 1), run);
+        otherHost = new Client(segment.addClient("stranger", 1), run);
     }
 
     @AfterEach
@@ -66,7 +69,7 @@ class FabricIT {
     }
 
     @Test
-    void solicitationsGetTheOneAnswerOfTheOwner() throws InterruptedException {
+    void onlyTheOwnerRepliesToASolicitation() throws InterruptedException {
         assertEquals(List.of(mac(b)), answers(client, b.addresses().v6()));
         assertEquals(List.of(), answers(client, "2001:db8:100::1"));
         try (AnswerProbe probe = AnswerProbe.start(client, a.addresses().v6())) {
@@ -78,7 +81,7 @@ class FabricIT {
     }
 
     @Test
-    void twoOwnersOfAnIpv6AddressAreSeenAsTwoAnswers() {
+    void twoOwnersOfAnIpv6AddressSendTwoReplies() {
         for (Host host : List.of(a, b)) {
             host.namespace().ip("addr", "add", "2001:db8:100::9/128", "dev", "eth0", "nodad");
         }
@@ -92,7 +95,7 @@ class FabricIT {
     }
 
     @Test
-    void aRouterWithProxyArpAnswersForEverything() {
+    void aProxyArpRouterRepliesForUnassignedIps() {
         Host router = segment.addClient("router", 9);
         router.proxyArp("192.0.2.0/24");
         assertEquals(List.of(mac(router)), answers(client, "192.0.2.200"));
@@ -100,7 +103,7 @@ class FabricIT {
     }
 
     @Test
-    void aFabricThatSuppressesArpAnswersForTheDead() {
+    void arpSuppressionRepliesForAnUnpluggedHost() {
         String ip = a.addresses().v4();
         segment.suppressArp(ip);
         a.unplug();
@@ -110,7 +113,7 @@ class FabricIT {
         } finally {
             a.plugIn();
         }
-        assertEquals(List.of(), answers(client, ip), "nobody else hears the broadcast");
+        assertEquals(List.of(), answers(client, ip), "no other host receives the broadcast");
         segment.heal();
         assertEquals(List.of(mac(a)), answers(client, ip));
     }
@@ -119,21 +122,22 @@ class FabricIT {
     void multicastReachesListenersOnlyBehindAQuerier() throws InterruptedException {
         segment.startMulticastQuerier();
         Thread.sleep(1_500);
-        // The kernel of b has joined the group of its own addresses, and of no other.
-        try (Wire heard = Wire.on(b.port(), "icmp6 and ip6[40] = " + Ndp.SOLICITATION)) {
+        // The kernel of b has joined only the multicast groups of its own addresses.
+        try (Wire capture = Wire.on(b.port(), "icmp6 and ip6[40] = " + Ndp.SOLICITATION)) {
             assertEquals(List.of(mac(b)), answers(client, b.addresses().v6()));
-            assertTrue(Await.until(SOON, () -> !heard.frames().isEmpty()));
-            heard.clear();
+            assertTrue(Await.until(TIMEOUT, () -> !capture.frames().isEmpty()));
+            capture.clear();
             answers(client, "2001:db8:100::abcd");
-            assertEquals(List.of(), heard.frames(frame -> frame.source().equals(client.mac())));
+            assertEquals(List.of(), capture.frames(frame -> frame.source().equals(client.mac())));
         } finally {
-            // Whoever joins a group in another test is heard of by the bridge a moment after the first question.
+            // With a querier, the bridge would learn a group that another test joins only after that test's first
+            // request.
             segment.stopMulticastQuerier();
         }
     }
 
     @Test
-    void lossInOneDirectionLeavesTheOtherAlone() throws InterruptedException {
+    void oneWayLossDropsItsShareOfReplies() throws InterruptedException {
         segment.loseOneWay(b, client.host(), 30);
         try (AnswerProbe probe = AnswerProbe.start(client, b.addresses().v4(), Duration.ofMillis(1))) {
             Thread.sleep(600);
@@ -144,7 +148,7 @@ class FabricIT {
     }
 
     @Test
-    void aFurtherSegmentIsAnotherWorld() {
+    void anAdditionalSegmentIsIsolated() {
         Segment office = Segment.createFurther(run, "office");
         Client desk = new Client(office.addClient("desk", 2), run);
         Port port = office.addInterface(a, "eth1", AddressPlan.node(0, 1));
@@ -160,23 +164,23 @@ class FabricIT {
     @Test
     void everyFormOfAClaimReachesANode() {
         int forms = 0;
-        try (Wire heard = Wire.on(a.port(), "ether src " + stranger.mac() + " and (arp or icmp6)")) {
+        try (Wire capture = Wire.on(a.port(), "ether src " + otherHost.mac() + " and (arp or icmp6)")) {
             for (String ip : List.of("192.0.2.9", "2001:db8:100::9")) {
                 for (ClaimForm form : ClaimForm.of(IpAddress.parse(ip))) {
-                    stranger.inject(form.frame(stranger.mac(), IpAddress.parse(ip), mac(a)));
+                    otherHost.inject(form.frame(otherHost.mac(), IpAddress.parse(ip), mac(a)));
                     forms++;
                 }
             }
             int wanted = forms;
             assertEquals(9, wanted);
             assertTrue(
-                    Await.until(SOON, () -> claims(heard) == wanted),
-                    () -> heard.frames().toString());
+                    Await.until(TIMEOUT, () -> claims(capture) == wanted),
+                    () -> capture.frames().toString());
         }
     }
 
-    private static long claims(Wire heard) {
-        return heard
+    private static long claims(Wire capture) {
+        return capture
                 .frames(frame ->
                         frame.arp().isPresent() || Ndp.of(frame.bytes()).isPresent())
                 .stream()
@@ -189,13 +193,13 @@ class FabricIT {
     }
 
     @Test
-    void aReflectorSendsBackWhatOneHostSaysToAll() {
-        try (Reflector loop = Reflector.start(stranger, client.mac(), "arp");
-                Wire heard = Wire.on(a.port(), "arp and ether src " + client.mac())) {
+    void aReflectorRepeatsAHostsBroadcastOnce() {
+        try (Reflector loop = Reflector.start(otherHost, client.mac(), "arp");
+                Wire capture = Wire.on(a.port(), "arp and ether src " + client.mac())) {
             client.inject(client.arpRequest(IpAddress.parse("192.0.2.9")));
             assertTrue(
-                    Await.until(SOON, () -> heard.frames().size() == 2),
-                    () -> heard.frames().toString());
+                    Await.until(TIMEOUT, () -> capture.frames().size() == 2),
+                    () -> capture.frames().toString());
             assertEquals(1, loop.reflected());
         }
         assertFalse(answers(client, a.addresses().v4()).isEmpty());

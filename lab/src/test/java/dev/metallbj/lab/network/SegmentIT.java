@@ -32,12 +32,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Two nodes and a client on one segment; what answers here are kernels. */
+/** Tests the lab's network segment with two nodes and a client. Only kernels reply. */
 @NeedsLab
 class SegmentIT {
-    private static final Duration SOON = Duration.ofSeconds(2);
-    /** Long enough for an answer that must not come. */
-    private static final Duration SILENCE = Duration.ofMillis(300);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    /** How long to wait before concluding that there is no reply. */
+    private static final Duration NO_REPLY_TIMEOUT = Duration.ofMillis(300);
 
     private static Run run;
     private static Segment segment;
@@ -70,20 +70,20 @@ class SegmentIT {
     }
 
     @Test
-    void nothingAppearsOnTheMachineItself() {
+    void theHostsInterfacesAreUnchanged() {
         assertEquals(interfacesBefore, Commands.run("ip", "-brief", "link"));
     }
 
     @Test
     void hostsReachEachOtherOverBothFamilies() {
-        assertTrue(client.ping(a.addresses().v4(), SOON));
-        assertTrue(client.ping(b.addresses().v6(), SOON));
-        assertTrue(client.ping(AddressPlan.CONTROL_PLANE.v4(), SOON));
-        assertFalse(client.ping("198.51.100.99", SILENCE));
+        assertTrue(client.ping(a.addresses().v4(), TIMEOUT));
+        assertTrue(client.ping(b.addresses().v6(), TIMEOUT));
+        assertTrue(client.ping(AddressPlan.CONTROL_PLANE.v4(), TIMEOUT));
+        assertFalse(client.ping("198.51.100.99", NO_REPLY_TIMEOUT));
     }
 
     @Test
-    void arpGivesTheOneAnswerOfTheOwner() {
+    void onlyTheOwnerRepliesToAnArpRequest() {
         List<ArpAnswer> answers = client.arp(b.addresses().v4());
         assertEquals(1, answers.size(), answers::toString);
         assertEquals(MacAddress.parse(b.addresses().mac()), answers.getFirst().mac());
@@ -91,7 +91,7 @@ class SegmentIT {
     }
 
     @Test
-    void twoOwnersAreSeenAsTwoAnswers() {
+    void twoOwnersSendTwoReplies() {
         for (Host host : List.of(a, b)) {
             host.namespace().ip("addr", "add", "192.0.2.9/32", "dev", "eth0");
         }
@@ -108,8 +108,8 @@ class SegmentIT {
     void theBridgeShowsEveryFrameOnce() {
         try (Wire wire = Wire.onBridge(segment, "arp")) {
             client.inject(client.arpRequest(IpAddress.parse("192.0.2.77")));
-            assertTrue(wire.await(frame -> frame.arp().isPresent(), SOON).isPresent());
-            wire.await(frame -> false, SILENCE);
+            assertTrue(wire.await(frame -> frame.arp().isPresent(), TIMEOUT).isPresent());
+            wire.await(frame -> false, NO_REPLY_TIMEOUT);
             assertEquals(
                     1,
                     wire.frames(frame -> asksFor(frame.arp().orElseThrow(), "192.0.2.77"))
@@ -122,8 +122,8 @@ class SegmentIT {
     }
 
     @Test
-    void theKernelsNeighboursCanBeReadAndForgotten() {
-        assertTrue(client.ping(a.addresses().v4(), SOON));
+    void theNeighborCacheCanBeReadAndFlushed() {
+        assertTrue(client.ping(a.addresses().v4(), TIMEOUT));
         assertEquals(
                 MacAddress.parse(a.addresses().mac()),
                 client.neighbour(a.addresses().v4()).orElseThrow());
@@ -132,23 +132,23 @@ class SegmentIT {
     }
 
     @Test
-    void aCutSeparatesTwoHostsAndNobodyElse() {
+    void aCutSeparatesOnlyTheTwoHosts() {
         segment.cut(client.host(), a);
-        assertFalse(client.ping(a.addresses().v4(), SILENCE));
-        assertTrue(client.ping(b.addresses().v4(), SOON));
+        assertFalse(client.ping(a.addresses().v4(), NO_REPLY_TIMEOUT));
+        assertTrue(client.ping(b.addresses().v4(), TIMEOUT));
 
         segment.cutFromControlPlane(client.host());
-        assertFalse(client.ping(AddressPlan.CONTROL_PLANE.v4(), SILENCE));
+        assertFalse(client.ping(AddressPlan.CONTROL_PLANE.v4(), NO_REPLY_TIMEOUT));
 
         segment.heal();
         client.flushNeighbours();
-        assertTrue(client.ping(a.addresses().v4(), SOON));
-        assertTrue(client.ping(AddressPlan.CONTROL_PLANE.v4(), SOON));
+        assertTrue(client.ping(a.addresses().v4(), TIMEOUT));
+        assertTrue(client.ping(AddressPlan.CONTROL_PLANE.v4(), TIMEOUT));
     }
 
-    /** The client says to another host who has an address: itself, and somebody else. */
+    /** The client sends each reply twice: with another host's MAC and with its own. */
     @Test
-    void aSwitchThatInspectsAnswersDropsThoseForTheMacOfAnother() {
+    void arpInspectionDropsRepliesWithAnotherHostsMac() {
         segment.inspectAnswers();
         MacAddress own = client.mac();
         MacAddress other = MacAddress.parse(a.addresses().mac());
@@ -163,7 +163,7 @@ class SegmentIT {
                 client.inject(
                         new Ndp(to, own, v6, to6, Ndp.ADVERTISEMENT, Ndp.OVERRIDE, v6, Optional.of(named)).encode());
             }
-            wire.await(frame -> false, SILENCE);
+            wire.await(frame -> false, NO_REPLY_TIMEOUT);
             assertEquals(
                     List.of(own),
                     wire.frames().stream()
@@ -183,36 +183,36 @@ class SegmentIT {
     void aOneWayCutLetsTheOtherDirectionThrough() {
         segment.cutOneWay(a, client.host());
         try (Wire wire = Wire.on(a.port(), "arp")) {
-            assertFalse(client.ping(a.addresses().v4(), SILENCE));
-            assertTrue(client.ping(b.addresses().v4(), SOON));
+            assertFalse(client.ping(a.addresses().v4(), NO_REPLY_TIMEOUT));
+            assertTrue(client.ping(b.addresses().v4(), TIMEOUT));
             assertFalse(
-                    wire.frames(frame -> frame.source().equals(client.mac())).isEmpty(), "the question arrives");
+                    wire.frames(frame -> frame.source().equals(client.mac())).isEmpty(), "the request arrives");
         }
         segment.heal();
         segment.cutOneWay(client.host(), a);
         try (Wire wire = Wire.on(a.port(), "arp")) {
-            assertFalse(client.ping(a.addresses().v4(), SILENCE));
-            assertTrue(wire.frames(frame -> frame.source().equals(client.mac())).isEmpty(), "no question arrives");
+            assertFalse(client.ping(a.addresses().v4(), NO_REPLY_TIMEOUT));
+            assertTrue(wire.frames(frame -> frame.source().equals(client.mac())).isEmpty(), "no request arrives");
         }
     }
 
     @Test
     void aNodeCanBeCutFromAllOthersAndStillBeReachedByClients() {
         segment.cutFromNodes(a);
-        assertTrue(client.ping(a.addresses().v4(), SOON));
-        assertTrue(client.ping(b.addresses().v4(), SOON));
+        assertTrue(client.ping(a.addresses().v4(), TIMEOUT));
+        assertTrue(client.ping(b.addresses().v4(), TIMEOUT));
         assertFalse(reaches(a, b));
         segment.heal();
         assertTrue(reaches(a, b));
     }
 
     @Test
-    void aShareOfAllFramesIsLost() throws InterruptedException {
+    void packetLossAppliesInBothDirections() throws InterruptedException {
         segment.lose(b, 20);
         try (AnswerProbe probe = AnswerProbe.start(client, b.addresses().v4(), Duration.ofMillis(1))) {
             Thread.sleep(600);
             AnswerReport report = probe.report();
-            // 20 % of the requests and 20 % of the answers: 36 % in all.
+            // Losing 20% of the requests and 20% of the replies leaves 36% without a reply.
             double lost = report.unanswered() / (double) report.sent();
             assertTrue(report.sent() > 100 && lost > 0.15 && lost < 0.6, report::toString);
         }
@@ -220,7 +220,7 @@ class SegmentIT {
     }
 
     @Test
-    void aBlockedPortIsBlockedAndNoOther() throws IOException {
+    void blockingAPortLeavesOtherPortsOpen() throws IOException {
         segment.block(b, 7946);
         assertFalse(connects(a, b, 7946));
         assertTrue(connects(a, b, 7947));
@@ -228,11 +228,11 @@ class SegmentIT {
         assertTrue(connects(a, b, 7946));
     }
 
-    /** Whether a TCP connection is refused, which is an answer. */
+    /** Returns whether a TCP connection attempt gets any response, including a refusal. */
     private static boolean connects(Host from, Host to, int port) throws IOException {
         return from.namespace().call(() -> {
             try (Socket socket = new Socket()) {
-                socket.connect(new InetSocketAddress(to.addresses().v4(), port), (int) SILENCE.toMillis());
+                socket.connect(new InetSocketAddress(to.addresses().v4(), port), (int) NO_REPLY_TIMEOUT.toMillis());
                 return true;
             } catch (ConnectException e) {
                 return true;
@@ -245,7 +245,7 @@ class SegmentIT {
     private static boolean reaches(Host from, Host to) {
         return from.namespace().call(() -> {
             try {
-                return InetAddress.getByName(to.addresses().v4()).isReachable((int) SILENCE.toMillis());
+                return InetAddress.getByName(to.addresses().v4()).isReachable((int) NO_REPLY_TIMEOUT.toMillis());
             } catch (IOException e) {
                 return false;
             }
@@ -253,19 +253,19 @@ class SegmentIT {
     }
 
     @Test
-    void aPulledCableIsALostCarrierInsideTheHost() {
+    void unpluggingAHostRemovesItsCarrier() {
         b.unplug();
         try {
-            assertFalse(client.ping(b.addresses().v4(), SILENCE));
+            assertFalse(client.ping(b.addresses().v4(), NO_REPLY_TIMEOUT));
             assertTrue(b.namespace().ip("link", "show", "eth0").contains("NO-CARRIER"));
         } finally {
             b.plugIn();
         }
-        assertTrue(client.ping(b.addresses().v4(), SOON));
+        assertTrue(client.ping(b.addresses().v4(), TIMEOUT));
     }
 
     @Test
-    void aNameTooLongForAnInterfaceIsRefused() {
+    void aNameTooLongForAnInterfaceIsRejected() {
         assertThrows(IllegalArgumentException.class, () -> segment.addNode("a-rather-long-name", 5, List.of("eth0")));
     }
 }

@@ -23,11 +23,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** A whole lab without our programs: the test itself decides which node a service's address leads to. */
+/** Tests the lab's nodes without a controller or speaker. The test itself routes a Service's IP to a node. */
 @NeedsLab
 class DataPathIT {
     private static final String SERVICE_IP = "192.0.2.10";
-    private static final Duration LIMIT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private static Lab lab;
     private static Client client;
@@ -41,7 +41,7 @@ class DataPathIT {
                 .nodeLabel("zone", "one")
                 .start();
         client = lab.client();
-        System.out.printf("lab stands after %d ms%n", (System.nanoTime() - begin) / 1_000_000);
+        System.out.printf("lab started in %d ms%n", (System.nanoTime() - begin) / 1_000_000);
     }
 
     @AfterAll
@@ -52,7 +52,7 @@ class DataPathIT {
     }
 
     @Test
-    void theNodeThatIsReachedAnswersForTheServicesAddressUntilItIsGone() {
+    void anyNodeServesAServiceIpUntilTheServiceIsDeleted() {
         lab.apiServer().manifests().applyText("""
                         apiVersion: v1
                         kind: Service
@@ -61,17 +61,17 @@ class DataPathIT {
                           type: LoadBalancer
                           ports: [{name: web, port: 80}, {name: dns, port: 53, protocol: UDP}]
                         """, "default", Map.of());
-        giveAddress("echo");
+        assignIp("echo");
 
         for (Node node : lab.nodes()) {
-            leadTo(node);
-            assertTrue(Await.until(LIMIT, () -> body().equals(Optional.of(node.name()))), () -> node + ": " + body());
+            routeTo(node);
+            assertTrue(Await.until(TIMEOUT, () -> body().equals(Optional.of(node.name()))), () -> node + ": " + body());
             assertEquals(Optional.of(node.name() + " ping"), client.udp(SERVICE_IP, 53, "ping"));
         }
         assertTrue(client.arp(SERVICE_IP).isEmpty(), "no kernel may answer ARP for a service's address");
 
         lab.kubernetes().services().inNamespace("default").withName("echo").delete();
-        assertTrue(Await.until(LIMIT, () -> body().isEmpty()));
+        assertTrue(Await.until(TIMEOUT, () -> body().isEmpty()));
         assertThrows(IOException.class, () -> client.http(SERVICE_IP, 80));
     }
 
@@ -91,7 +91,7 @@ class DataPathIT {
     }
 
     @Test
-    void endpointsAndPodsAreWrittenAsTheClusterWouldWriteThem() {
+    void endpointsAndPodsAreWrittenAsInARealCluster() {
         lab.apiServer()
                 .manifests()
                 .applyText(
@@ -131,21 +131,21 @@ class DataPathIT {
     }
 
     @Test
-    void aProgramInANodesNamespaceSeesItsInterfacesAndItsLimits() throws IOException {
+    void aProcessInANodesNamespaceSeesItsInterfacesAndLimits() throws IOException {
         Optional<String> reason = Cgroup.unavailable();
         assumeTrue(reason.isEmpty(), () -> reason.orElse(""));
         Cgroup limits = Cgroup.create(lab.run(), "seen", 200, 64 << 20);
-        Command look = Command.of(
-                        "look", List.of("/bin/sh", "-c", "ls /sys/class/net; cat " + limits.memoryLimitFile()))
+        Command inspect = Command.of(
+                        "inspect", List.of("/bin/sh", "-c", "ls /sys/class/net; cat " + limits.memoryLimitFile()))
                 .in(lab.nodes().getFirst().host().namespace())
                 .within(limits);
-        Child child = lab.processes().start(look);
-        assertEquals(0, child.awaitExit(LIMIT).orElseThrow(), () -> child.logTail(10));
+        Child child = lab.processes().start(inspect);
+        assertEquals(0, child.awaitExit(TIMEOUT).orElseThrow(), () -> child.logTail(10));
         assertEquals(List.of("ens3", "eth0", "lo", Integer.toString(64 << 20)), Files.readAllLines(child.log()));
     }
 
-    /** What the controller does. */
-    private static void giveAddress(String service) {
+    /** Assigns the IP as the controller would. */
+    private static void assignIp(String service) {
         lab.kubernetes()
                 .services()
                 .inNamespace("default")
@@ -161,8 +161,8 @@ class DataPathIT {
                         .build());
     }
 
-    /** What a speaker's answer does. */
-    private static void leadTo(Node node) {
+    /** Sets the client's neighbor entry as a speaker's reply would. */
+    private static void routeTo(Node node) {
         client.host()
                 .namespace()
                 .ip(

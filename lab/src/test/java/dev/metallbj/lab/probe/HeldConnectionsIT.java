@@ -15,13 +15,13 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Two servers that keep connections, one of which ends them. */
+/** Holds connections to two servers, one of which closes them. */
 @NeedsLab
 class HeldConnectionsIT {
     private static final int PORT = 8080;
 
     @Test
-    void whatEndsIsToldAndTheOthersStay() throws IOException {
+    void onlyClosedConnectionsAreReportedAsBroken() throws IOException {
         try (Run run = Run.begin()) {
             Segment segment = Segment.create(run);
             Host a = segment.addNode("a", 0, List.of("eth0"));
@@ -64,7 +64,7 @@ class HeldConnectionsIT {
     }
 
     @Test
-    void anAnswerCountsOnceAllOfItIsThere() {
+    void aResponseCountsOnlyWhenItIsComplete() {
         assertEquals(Optional.empty(), HeldConnection.body("HTTP/1.1 200 OK\r\nContent-Length: 6\r\n"));
         assertEquals(Optional.empty(), HeldConnection.body("HTTP/1.1 200 OK\r\nContent-Length: 6\r\n\r\nnode-"));
         assertEquals(Optional.of("node-a"), HeldConnection.body("HTTP/1.1 200 OK\r\ncontent-length: 6\r\n\r\nnode-a"));

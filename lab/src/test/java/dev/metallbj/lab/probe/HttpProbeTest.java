@@ -15,21 +15,21 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import org.junit.jupiter.api.Test;
 
-/** What the kernel says of connections that nobody looked at in time. */
+/** Checks how the probe classifies connections that fail before it polls them. */
 class HttpProbeTest {
     @Test
-    void aConnectionThatWasResetBeforeAnybodyLookedHasStood() throws IOException {
+    void aConnectionResetBeforeThePollCountsAsEstablished() throws IOException {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 SocketChannel client = begin(server.getLocalSocketAddress())) {
             Socket accepted = server.accept();
-            accepted.setSoLinger(true, 0); // closed by a reset
+            accepted.setSoLinger(true, 0); // closes with a reset
             accepted.close();
             assertFalse(HttpProbe.wasNeverEstablished(failure(client)));
         }
     }
 
     @Test
-    void aRefusedConnectionHasNot() throws IOException {
+    void aRefusedConnectionWasNeverEstablished() throws IOException {
         SocketAddress closed;
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             closed = new InetSocketAddress(server.getInetAddress(), server.getLocalPort());

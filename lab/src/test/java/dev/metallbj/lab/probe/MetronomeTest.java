@@ -6,19 +6,19 @@ import org.junit.jupiter.api.Test;
 
 class MetronomeTest {
     @Test
-    void beatsDoNotDriftWhenTheyAreALittleLate() {
+    void slightlyLateTicksDoNotDrift() {
         assertEquals(15, Metronome.next(10, 10, 5));
         assertEquals(15, Metronome.next(10, 14, 5));
     }
 
     @Test
-    void missedBeatsAreLeftOut() {
+    void missedTicksAreSkipped() {
         assertEquals(20, Metronome.next(10, 15, 5));
         assertEquals(115, Metronome.next(10, 112, 5));
     }
 
     @Test
-    void anEarlyBeatIsStillFollowedByTheNext() {
+    void anEarlyTickDoesNotShiftTheNext() {
         assertEquals(15, Metronome.next(10, 9, 5));
     }
 }

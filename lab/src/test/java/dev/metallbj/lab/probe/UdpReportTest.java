@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 class UdpReportTest {
     private static final long MILLI = 1_000_000;
 
-    /** One probe every 5 ms from 1 s on; each letter is the node that answered, a blank nobody. */
+    /**
+     * Builds a report with one probe every 5 ms, starting at 1 s. Each letter is the node that replied; a space means
+     * none.
+     */
     private static UdpReport every5ms(String answers) {
         List<Probe> probes = new ArrayList<>();
         for (int i = 0; i < answers.length(); i++) {
@@ -28,7 +31,7 @@ class UdpReportTest {
     }
 
     @Test
-    void anOutageIsFromTheLastAnsweredProbeToTheNextAnsweredOne() {
+    void anOutageLastsFromOneSuccessfulProbeToTheNext() {
         UdpReport report = every5ms("aaa    bbb");
         Outage outage = report.longestOutage().orElseThrow();
         assertEquals(Duration.ofMillis(25), outage.duration());
@@ -41,7 +44,7 @@ class UdpReportTest {
     }
 
     @Test
-    void everyOutageIsFoundAndTheLongestIsTheLongest() {
+    void findsEveryOutageAndTheLongest() {
         UdpReport report = every5ms("a aa  a   a");
         assertEquals(
                 List.of(10L, 15L, 20L),
@@ -50,14 +53,14 @@ class UdpReportTest {
     }
 
     @Test
-    void withoutALostProbeThereIsNoOutageHoweverLateTheProbesAre() {
+    void lateProbesAreNotAnOutage() {
         UdpReport report = new UdpReport(List.of(probe(0, 'a'), probe(5, 'a'), probe(905, 'b'), probe(910, 'b')));
         assertTrue(report.outages().isEmpty());
         assertEquals(Duration.ofMillis(900), report.largestGap());
     }
 
     @Test
-    void anOutageDuringWhichTheClientStoodStillSaysSo() {
+    void anOutageRecordsAStallOfTheClient() {
         UdpReport report = new UdpReport(List.of(probe(0, 'a'), probe(5, ' '), probe(405, ' '), probe(410, 'b')));
         Outage outage = report.longestOutage().orElseThrow();
         assertEquals(Duration.ofMillis(410), outage.duration());
@@ -79,7 +82,7 @@ class UdpReportTest {
     }
 
     @Test
-    void ownersAreInOrderAndLostProbesEndNone() {
+    void ownersAreInOrderAndLostProbesDoNotEndAPeriod() {
         assertEquals(
                 List.of(
                         new Tenure<>("a", 1_000 * MILLI, 1_015 * MILLI, 3),
@@ -89,14 +92,14 @@ class UdpReportTest {
     }
 
     @Test
-    void aPartHasTheProbesThatWereSentInIt() {
+    void anIntervalContainsTheProbesSentDuringIt() {
         UdpReport part = every5ms("aa  bb").between(1_005 * MILLI, 1_020 * MILLI);
         assertEquals(3, part.sent());
         assertEquals(2, part.lost());
     }
 
     @Test
-    void nothingWasSentAndNothingIsKnown() {
+    void anEmptyReportHasNoLossOrOutage() {
         UdpReport report = new UdpReport(List.of());
         assertEquals(0, report.lost());
         assertEquals(Optional.empty(), report.longestOutage());

@@ -1,3 +1,3 @@
-/** Tests of what a client measures. */
+/** Tests the probes that measure availability from a client. */
 @org.jspecify.annotations.NullMarked
 package dev.metallbj.lab.probe;

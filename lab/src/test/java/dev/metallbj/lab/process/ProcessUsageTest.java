@@ -15,7 +15,7 @@ class ProcessUsageTest {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     @Test
-    void cpuTimeIsThatOfAllThreads() {
+    void cpuTimeIncludesAllThreads() {
         long begin = System.nanoTime();
         Duration before = ProcessUsage.cpu(SELF);
         long ownBefore = THREADS.getCurrentThreadCpuTime();
@@ -30,7 +30,7 @@ class ProcessUsageTest {
     }
 
     @Test
-    void memoryAndThreadsAreThoseOfTheKernel() {
+    void readsMemoryAndThreadCountsFromTheKernel() {
         ProcessUsage usage = ProcessUsage.of(SELF);
         assertTrue(usage.anonymousBytes() > 1 << 20 && usage.anonymousBytes() < usage.residentBytes(), usage::toString);
         assertTrue(usage.peakResidentBytes() >= usage.residentBytes() / 2, usage::toString);

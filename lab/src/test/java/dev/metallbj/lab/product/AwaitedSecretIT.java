@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Simulates a new installation, where the speakers start before the controller has created the gossip Secret. */
 @NeedsLab
 class AwaitedSecretIT {
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String SECRET = "metallb-memberlist";
 
     @Test
@@ -22,7 +22,7 @@ class AwaitedSecretIT {
         try (Lab lab = Lab.withSharedApiServer().nodes(1).start()) {
             Program speaker = lab.startSpeaker(
                     lab.nodes().getFirst(), "--ml-secret-key-path=/nonexistent", "--ml-secret-name=" + SECRET);
-            speaker.awaitLog(line -> line.event().equals("waitingForSecret"), LIMIT);
+            speaker.awaitLog(line -> line.event().equals("waitingForSecret"), TIMEOUT);
             lab.kubernetes()
                     .secrets()
                     .inNamespace(lab.namespace())
@@ -33,9 +33,9 @@ class AwaitedSecretIT {
                             .withStringData(Map.of("secretkey", "some text for this test"))
                             .build())
                     .create();
-            LogLine on = speaker.awaitLog(line -> line.message().equals("gossip is enabled"), LIMIT);
+            LogLine on = speaker.awaitLog(line -> line.message().equals("gossip is enabled"), TIMEOUT);
             assertEquals("true", on.field("encrypted"));
-            speaker.awaitReady(LIMIT);
+            speaker.awaitReady(TIMEOUT);
         }
     }
 }

@@ -90,10 +90,10 @@ class BadFramesIT {
     /** Cisco UCS sends all frames this way. */
     @Test
     void priorityTaggedFramesCountAsUntagged() {
-        IpAddress asker = IpAddress.parse("198.51.100." + nextGood++);
+        IpAddress requester = IpAddress.parse("198.51.100." + nextGood++);
         try (Wire wire = product.lab().client().capture("arp[6:2] = 2")) {
-            product.lab().client().inject(tagged(requestFrom(asker), 5, 0));
-            assertTrue(wire.await(reply -> isTo(reply, asker), PATIENCE).isPresent());
+            product.lab().client().inject(tagged(requestFrom(requester), 5, 0));
+            assertTrue(wire.await(reply -> isTo(reply, requester), PATIENCE).isPresent());
         }
     }
 
@@ -167,7 +167,7 @@ class BadFramesIT {
             product.lab().client().inject(frame);
             product.lab().client().inject(requestFrom(good));
             assertTrue(
-                    wire.await(reply -> isTo(reply, good), PATIENCE).isPresent(), "the good question is not answered");
+                    wire.await(reply -> isTo(reply, good), PATIENCE).isPresent(), "no reply to the valid request");
             assertEquals(List.of(), wire.frames(reply -> isTo(reply, BAD)));
         }
     }
@@ -187,7 +187,7 @@ class BadFramesIT {
         }
     }
 
-    private static boolean isTo(Frame frame, IpAddress asker) {
-        return frame.arp().filter(arp -> arp.targetIp().equals(asker)).isPresent();
+    private static boolean isTo(Frame frame, IpAddress requester) {
+        return frame.arp().filter(arp -> arp.targetIp().equals(requester)).isPresent();
     }
 }

@@ -245,7 +245,9 @@ class CombinedFaultsIT {
         }
     }
 
-    /** The speakers reach the API server at different times. An early one may serve the IPs of a late one until then. */
+    /**
+     * The speakers reach the API server at different times. An early one may serve the IPs of a late one until then.
+     */
     @Test
     @Order(11)
     void aColdStartCausesNoDuplicatesAndEndsWithEveryIpAtHome() {

@@ -34,7 +34,7 @@ class CrowdedPortsIT {
     private static final long MEMORY = 100L << 20;
 
     /** {@code livenessProbe.timeoutSeconds} of the chart. */
-    private static final Duration PROBE_LIMIT = Duration.ofSeconds(5);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
 
     private static final int ROUNDS = 3;
     private static final int WEBHOOK_PORT = 9443;
@@ -68,15 +68,15 @@ class CrowdedPortsIT {
             controllerLimits.limitCpu(MILLI_CPU);
             speakerLimits.limitCpu(MILLI_CPU);
 
-            LivenessProbes ofController = LivenessProbes.start(lab.segment().namespace(), PROBE_LIMIT);
-            LivenessProbes ofSpeaker = LivenessProbes.start(node.host().namespace(), PROBE_LIMIT);
+            LivenessProbes ofController = LivenessProbes.start(lab.segment().namespace(), PROBE_TIMEOUT);
+            LivenessProbes ofSpeaker = LivenessProbes.start(node.host().namespace(), PROBE_TIMEOUT);
             try (ofController;
                     ofSpeaker) {
                 for (int round = 1; round <= ROUNDS; round++) {
-                    try (KeptConnections crowd =
+                    try (KeptConnections connections =
                             new KeptConnections(lab.client().host().namespace())) {
-                        crowd(
-                                crowd,
+                        openConnections(
+                                connections,
                                 AddressPlan.CONTROL_PLANE.v4(),
                                 node.host().addresses().v4());
                         apply(lab, "pool-" + round, "192.0.2." + round);
@@ -86,7 +86,7 @@ class CrowdedPortsIT {
             }
             for (LivenessProbes probes : List.of(ofController, ofSpeaker)) {
                 System.out.printf(
-                        "beside a crowd, within 100m CPU: %d probes, longest %d ms%n",
+                        "with idle connections and a 100m CPU limit: %d probes, longest %d ms%n",
                         probes.count(), probes.longest().toMillis());
                 assertEquals(List.of(), probes.failed());
                 assertTrue(probes.count() >= ROUNDS, "only " + probes.count() + " probes");
@@ -96,15 +96,15 @@ class CrowdedPortsIT {
         }
     }
 
-    private static void crowd(KeptConnections crowd, String controller, String speaker) throws IOException {
+    private static void openConnections(KeptConnections connections, String controller, String speaker) throws IOException {
         for (String address : List.of(controller, speaker)) {
-            crowd.open(100, address, Program.HEALTH_PORT, NOTHING);
-            crowd.open(100, address, Program.HEALTH_PORT, WHOLE_REQUEST);
-            crowd.open(10, address, Program.HEALTH_PORT, HALF_A_REQUEST);
+            connections.open(100, address, Program.HEALTH_PORT, NOTHING);
+            connections.open(100, address, Program.HEALTH_PORT, WHOLE_REQUEST);
+            connections.open(10, address, Program.HEALTH_PORT, HALF_A_REQUEST);
         }
-        crowd.open(110, controller, WEBHOOK_PORT, NOTHING);
-        crowd.open(10, controller, WEBHOOK_PORT, HALF_A_HANDSHAKE);
-        crowd.openEncrypted(100, controller, WEBHOOK_PORT);
+        connections.open(110, controller, WEBHOOK_PORT, NOTHING);
+        connections.open(10, controller, WEBHOOK_PORT, HALF_A_HANDSHAKE);
+        connections.openEncrypted(100, controller, WEBHOOK_PORT);
     }
 
     /** The webhook's failurePolicy is Fail, so creating a pool needs its response. */
@@ -114,9 +114,9 @@ class CrowdedPortsIT {
 
     /** Only the webhook can detect that another pool contains the address. */
     private static void assertOverlapIsRejected(Lab lab) {
-        KubernetesClientException refused =
+        KubernetesClientException rejection =
                 assertThrows(KubernetesClientException.class, () -> apply(lab, "wrong", "192.0.2.200"));
-        String message = String.valueOf(refused.getMessage());
+        String message = String.valueOf(rejection.getMessage());
         assertTrue(message.contains("denied the request") && message.contains("first"), message);
     }
 }

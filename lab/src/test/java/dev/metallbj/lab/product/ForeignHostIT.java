@@ -70,14 +70,14 @@ class ForeignHostIT {
 
     private Lab lab;
     private Node node;
-    private Client stranger;
+    private Client otherHost;
 
     @BeforeAll
     void start() {
         product = Product.start(Lab.withSharedApiServer().nodes(1));
         lab = product.lab();
         node = lab.nodes().getFirst();
-        stranger = lab.addClient("stranger", 1);
+        otherHost = lab.addClient("stranger", 1);
         lab.apiServer().manifests().applyText(CONFIGURATION, "default", Map.of());
         create("echo", V4 + "," + V6, "RequireDualStack");
         product.awaitAnnouncer(V4, lab.nodes());
@@ -115,9 +115,9 @@ class ForeignHostIT {
     @Test
     @Order(2)
     void reflectedFramesAreNotAConflict() {
-        try (Reflector loop = Reflector.start(stranger, nodeMac(), "arp or icmp6")) {
+        try (Reflector loop = Reflector.start(otherHost, nodeMac(), "arp or icmp6")) {
             restartSpeaker();
-            assertTrue(Await.until(PATIENCE, () -> loop.reflected() > 6), "frames have come back: " + loop.reflected());
+            assertTrue(Await.until(PATIENCE, () -> loop.reflected() > 6), "reflected frames: " + loop.reflected());
         }
         awaitAnswered(V4);
         awaitAnswered(V6);
@@ -128,13 +128,13 @@ class ForeignHostIT {
     @Order(3)
     void aRequestInAJumboFrameGetsAReply() {
         lab.segment().setMtu(9_000);
-        byte[] question = Arrays.copyOf(lab.client().arpRequest(IpAddress.parse(V4)), 9_014);
+        byte[] request = Arrays.copyOf(lab.client().arpRequest(IpAddress.parse(V4)), 9_014);
         try (Wire wire = lab.client().capture("arp[6:2] = 2")) {
-            lab.client().inject(question);
+            lab.client().inject(request);
             assertTrue(
                     wire.await(frame -> frame.destination().equals(lab.client().mac()), PATIENCE)
                             .isPresent(),
-                    "no answer");
+                    "no reply");
         } finally {
             lab.segment().setMtu(1_500);
         }
@@ -176,7 +176,7 @@ class ForeignHostIT {
             for (ClaimForm form : ClaimForm.of(IpAddress.parse(ip))) {
                 // Each claim comes from another MAC.
                 MacAddress claimant = MacAddress.parse("02:00:c6:33:65:%02x".formatted(number++));
-                stranger.inject(form.frame(claimant, IpAddress.parse(ip), nodeMac()));
+                otherHost.inject(form.frame(claimant, IpAddress.parse(ip), nodeMac()));
                 assertTrue(
                         Await.until(
                                 PATIENCE,
@@ -197,7 +197,7 @@ class ForeignHostIT {
         MacAddress claimant = MacAddress.parse("02:00:c6:33:65:f0");
         try (Wire wire = Wire.onBridge(lab.segment(), "arp")) {
             for (int i = 0; i < 40; i++) {
-                stranger.inject(ClaimForm.GRATUITOUS_REPLY.frame(claimant, IpAddress.parse(V4), nodeMac()));
+                otherHost.inject(ClaimForm.GRATUITOUS_REPLY.frame(claimant, IpAddress.parse(V4), nodeMac()));
                 Thread.sleep(100);
             }
             assertTrue(defences(wire) <= 1, () -> wire.frames().toString());
@@ -220,12 +220,12 @@ class ForeignHostIT {
     @Test
     @Order(7)
     void anIpThatAnotherHostUsesIsAnnouncedAndReported() {
-        stranger.host().namespace().ip("addr", "add", "192.0.2.9/32", "dev", "eth0");
+        otherHost.host().namespace().ip("addr", "add", "192.0.2.9/32", "dev", "eth0");
         create("late", "192.0.2.9", "SingleStack");
         product.awaitEvent("default", "late", "AddressConflict: ");
         assertTrue(product.events("default", "late")
                 .toString()
-                .contains(stranger.mac().toString()));
+                .contains(otherHost.mac().toString()));
         assertTrue(Await.until(PATIENCE, () -> product.answers("192.0.2.9").contains(nodeMac())));
     }
 
@@ -234,9 +234,9 @@ class ForeignHostIT {
     void withOnConflictRefuseAnIpIsAnnouncedOnceTheOtherHostIsGone() {
         restartSpeaker("--on-conflict=refuse");
         awaitAnswered(V4);
-        assertTrue(Await.until(PATIENCE, () -> product.answers("192.0.2.9").equals(List.of(stranger.mac()))));
+        assertTrue(Await.until(PATIENCE, () -> product.answers("192.0.2.9").equals(List.of(otherHost.mac()))));
         assertFalse(product.answers("192.0.2.9").contains(nodeMac()));
-        stranger.host().namespace().ip("addr", "del", "192.0.2.9/32", "dev", "eth0");
+        otherHost.host().namespace().ip("addr", "del", "192.0.2.9/32", "dev", "eth0");
         assertTrue(
                 Await.until(
                         CONFLICT_END_TIMEOUT, () -> product.answers("192.0.2.9").equals(List.of(nodeMac()))),

@@ -50,12 +50,12 @@ class GossipProblemsIT {
     private static void expectProblem(Node node, String reason) {
         Program speaker = product.speaker(node);
         assertTrue(
-                Await.until(PATIENCE, () -> speaker.log().stream().anyMatch(line -> says(line.text(), reason))),
+                Await.until(PATIENCE, () -> speaker.log().stream().anyMatch(line -> isWarning(line.text(), reason))),
                 () -> "no line with " + reason + "; " + Product.log(speaker));
         product.awaitEvent(OPERATOR, node.speakerPod(), reason + ": ");
     }
 
-    private static boolean says(String line, String reason) {
+    private static boolean isWarning(String line, String reason) {
         return line.contains('"' + reason + '"') && line.contains("\"level\":\"warn\"");
     }
 
@@ -126,7 +126,7 @@ class GossipProblemsIT {
         AddressPlan.Addresses addresses = AddressPlan.client(1);
         SpeakerPod known = new SpeakerPod(
                 right.name(), List.of(IpAddress.parse(right.addresses().v4())), "");
-        GossipMember stranger = lab.segment()
+        GossipMember unknownMember = lab.segment()
                 .addClient("elsewhere", 1)
                 .namespace()
                 .call(() -> new GossipMember(
@@ -135,18 +135,18 @@ class GossipProblemsIT {
                         lab.gossip().encryption(),
                         () -> List.of(known)));
         Node node = new Node("elsewhere", addresses, lab.kubernetes());
-        try (stranger) {
+        try (unknownMember) {
             Program speaker = product.speaker(right);
             assertTrue(Await.until(PATIENCE, () -> speaker.members("alive") == 3), () -> Product.log(speaker));
-            assertFalse(saysJoined(speaker, node), () -> Product.log(speaker));
+            assertFalse(hasLoggedJoin(speaker, node), () -> Product.log(speaker));
             node.register(Map.of());
-            assertTrue(Await.until(PATIENCE, () -> saysJoined(speaker, node)), () -> Product.log(speaker));
+            assertTrue(Await.until(PATIENCE, () -> hasLoggedJoin(speaker, node)), () -> Product.log(speaker));
         } finally {
             node.unregister();
         }
     }
 
-    private static boolean saysJoined(Program speaker, Node node) {
+    private static boolean hasLoggedJoin(Program speaker, Node node) {
         return speaker.log().stream()
                 .map(line -> line.text())
                 .anyMatch(line -> line.contains("speaker joined the gossip group")

@@ -243,7 +243,7 @@ class HomeClusterIT {
 
     @Test
     @Order(10)
-    void aPoolThatIsDeletedTakesItsAddressesBack() {
+    void deletingAPoolReleasesItsIps() {
         product.delete(OPERATOR, "home-cluster/ipaddresspool.yaml");
         // The IPs are released after 30 s, in case the pool is only being replaced.
         assertTrue(Await.until(

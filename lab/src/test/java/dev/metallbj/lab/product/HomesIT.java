@@ -20,24 +20,27 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Controller and speakers agree on where addresses are at home: as they are given, moved by hand, and spread by one request. */
+/**
+ * Checks that the speakers follow the home nodes that the controller assigns, that a user sets, and that rebalancing
+ * selects.
+ */
 @NeedsLab
 class HomesIT {
     private static final List<String> SERVICES = List.of("web-0", "web-1", "web-2", "web-3", "web-4", "web-5");
 
-    /** Speakers are not listened to in the first 30 s of leading, and speak after 10 s. */
-    private static final Duration HEARD = Duration.ofSeconds(60);
+    /** A new leader ignores the speakers' reports for 30 s, and a speaker reports a move after 10 s. */
+    private static final Duration HOME_UPDATE_TIMEOUT = Duration.ofSeconds(60);
 
-    /** A speaker that has come back would have taken over, and have said so, by then. */
-    private static final Duration SETTLED = Duration.ofSeconds(15);
+    /** The time in which a restarted speaker would have taken its IPs back and reported that. */
+    private static final Duration SETTLE_PERIOD = Duration.ofSeconds(15);
 
     @Test
-    void whoIsTheHomeAnswers() {
+    void theHomeNodeAnnouncesEachIp() {
         try (Product product = Product.start(Lab.withSharedApiServer().nodes(3))) {
             Lab lab = product.lab();
             product.apply(lab.namespace(), "gitops/default/ipaddresspool.yaml");
             product.apply(lab.namespace(), "gitops/default/l2advertisement.yaml");
-            assertTrue(Await.until(PATIENCE, () -> product.speakers().stream().allMatch(HomesIT::goesByHomes)));
+            assertTrue(Await.until(PATIENCE, () -> product.speakers().stream().allMatch(HomesIT::usesHomeNodes)));
             for (String name : SERVICES) {
                 lab.apiServer().manifests().applyText("""
                         apiVersion: v1
@@ -57,19 +60,19 @@ class HomesIT {
             SERVICES.forEach(name -> annotate(lab, name, ""));
             awaitAgreement(product, List.of(2, 2, 2));
 
-            // Whoever takes over keeps them.
+            // The nodes that take over keep the IPs after the speaker returns.
             product.speaker(first).stop();
             assertTrue(
-                    Await.until(HEARD, () -> !homes(product).containsValue(first.name())),
+                    Await.until(HOME_UPDATE_TIMEOUT, () -> !homes(product).containsValue(first.name())),
                     () -> homes(product).toString());
             Map<String, String> before = homes(product);
             product.startSpeaker(first).awaitReady(Duration.ofSeconds(60));
-            assertFalse(Await.until(SETTLED, () -> !homes(product).equals(before)));
+            assertFalse(Await.until(SETTLE_PERIOD, () -> !homes(product).equals(before)));
             awaitAgreement(product, List.of(3, 3));
         }
     }
 
-    private static boolean goesByHomes(Program speaker) {
+    private static boolean usesHomeNodes(Program speaker) {
         return speaker.process().logTail(1_000).contains("election rule set 4 is now in effect");
     }
 

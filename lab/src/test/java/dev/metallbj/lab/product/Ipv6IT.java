@@ -124,7 +124,7 @@ class Ipv6IT {
         assertEquals(
                 announcer.name(), client.udp(v6, 53, "who").orElse("nobody").split("\\s+")[0]);
         assertEquals(1, groupsJoined(announcer), "the announcer has joined the solicited-node group");
-        assertEquals(0, groupsJoined(other(announcer)), "nobody else has");
+        assertEquals(0, groupsJoined(other(announcer)), "the other node has not joined it");
         double requests = metric(announcer, "metallb_layer2_requests_received{ip=\"" + v6 + "\"}");
         assertTrue(requests > 0);
         assertEquals(requests, metric(announcer, "metallb_layer2_responses_sent{ip=\"" + v6 + "\"}"));
@@ -136,7 +136,7 @@ class Ipv6IT {
     void solicitationsReachOnlyTheGroupMember() {
         try (Wire there = Wire.on(announcer.host().port(), "icmp6 and ip6[40] = 135");
                 Wire elsewhere = Wire.on(other(announcer).host().port(), "icmp6 and ip6[40] = 135")) {
-            client.inject(question(client.mac(), IpAddress.parse("2001:db8:51::251")));
+            client.inject(solicitation(client.mac(), IpAddress.parse("2001:db8:51::251")));
             assertTrue(there.await(this::isFromClient, PATIENCE).isPresent());
             assertEquals(List.of(), elsewhere.frames(this::isFromClient));
         }
@@ -145,20 +145,20 @@ class Ipv6IT {
     @Test
     @Order(3)
     void unicastSolicitationsGetAReply() {
-        IpAddress asker = IpAddress.parse("2001:db8:51::252");
+        IpAddress sender = IpAddress.parse("2001:db8:51::252");
         IpAddress target = IpAddress.parse(v6);
         try (Wire wire = client.capture("icmp6 and ip6[40] = 136")) {
             client.inject(new Ndp(
                             mac(announcer),
                             client.mac(),
-                            asker,
+                            sender,
                             target,
                             Ndp.SOLICITATION,
                             0,
                             target,
                             Optional.of(client.mac()))
                     .encode());
-            Ndp answer = Ndp.of(wire.await(frame -> isTo(frame, asker), PATIENCE)
+            Ndp answer = Ndp.of(wire.await(frame -> isTo(frame, sender), PATIENCE)
                             .orElseThrow()
                             .bytes())
                     .orElseThrow();
@@ -171,10 +171,10 @@ class Ipv6IT {
     @Test
     @Order(3)
     void priorityTaggedFramesCountAsUntagged() {
-        IpAddress asker = IpAddress.parse("2001:db8:51::253");
+        IpAddress sender = IpAddress.parse("2001:db8:51::253");
         try (Wire wire = client.capture("icmp6 and ip6[40] = 136")) {
-            client.inject(tagged(question(client.mac(), asker), 0));
-            assertTrue(wire.await(frame -> isTo(frame, asker), PATIENCE).isPresent());
+            client.inject(tagged(solicitation(client.mac(), sender), 0));
+            assertTrue(wire.await(frame -> isTo(frame, sender), PATIENCE).isPresent());
         }
     }
 
@@ -228,16 +228,16 @@ class Ipv6IT {
 
     @Test
     @Order(6)
-    void noiseDoesNoHarm() {
+    void theSpeakerStillRepliesAfterRandomSolicitations() {
         Random random = new Random(4861);
         for (int i = 0; i < 5_000; i++) {
-            byte[] frame = question(client.mac(), BAD);
+            byte[] frame = solicitation(client.mac(), BAD);
             for (int change = 0; change < 2; change++) {
                 frame[IP + random.nextInt(frame.length - IP)] = (byte) random.nextInt(256);
             }
             client.inject(random.nextBoolean() ? withChecksum(frame) : frame);
         }
-        assertTrue(Await.until(PATIENCE, this::isGoodQuestionAnswered));
+        assertTrue(Await.until(PATIENCE, this::repliesToValidSolicitation));
         assertTrue(product.speaker(announcer).isHealthy());
         assertTrue(product.speaker(announcer).isReady());
     }
@@ -291,9 +291,9 @@ class Ipv6IT {
         assertTrue(Await.until(PATIENCE, () -> groupsJoined(announcer) == 0));
     }
 
-    private void assertDroppedAs(String reason, UnaryOperator<byte[]> spoiled) {
+    private void assertDroppedAs(String reason, UnaryOperator<byte[]> corrupt) {
         double before = dropped(reason);
-        assertUnanswered(spoiled);
+        assertUnanswered(corrupt);
         assertTrue(
                 Await.until(PATIENCE, () -> dropped(reason) > before),
                 () -> "nothing counted as " + reason + ":\n"
@@ -304,25 +304,25 @@ class Ipv6IT {
      * The speaker reads frames in order. Once a later valid solicitation has its reply, the malformed one has been
      * handled.
      */
-    private void assertUnanswered(UnaryOperator<byte[]> spoiled) {
+    private void assertUnanswered(UnaryOperator<byte[]> corrupt) {
         try (Wire wire = client.capture("icmp6 and ip6[40] = 136")) {
-            client.inject(spoiled.apply(question(client.mac(), BAD)));
-            assertTrue(Await.until(PATIENCE, this::isGoodQuestionAnswered), "the good question is not answered");
+            client.inject(corrupt.apply(solicitation(client.mac(), BAD)));
+            assertTrue(Await.until(PATIENCE, this::repliesToValidSolicitation), "no reply to the valid request");
             assertEquals(List.of(), wire.frames(frame -> isTo(frame, BAD)));
         }
     }
 
-    private boolean isGoodQuestionAnswered() {
+    private boolean repliesToValidSolicitation() {
         IpAddress good = IpAddress.parse("2001:db8:51::" + Integer.toHexString(nextGood++));
         try (Wire wire = client.capture("icmp6 and ip6[40] = 136")) {
-            client.inject(question(client.mac(), good));
+            client.inject(solicitation(client.mac(), good));
             return wire.await(frame -> isTo(frame, good), Duration.ofMillis(500))
                     .isPresent();
         }
     }
 
-    private byte[] question(MacAddress mac, IpAddress asker) {
-        return Ndp.question(mac, asker, IpAddress.parse(v6)).encode();
+    private byte[] solicitation(MacAddress mac, IpAddress sender) {
+        return Ndp.question(mac, sender, IpAddress.parse(v6)).encode();
     }
 
     private static byte[] tagged(byte[] plain, int vlan) {
@@ -351,9 +351,9 @@ class Ipv6IT {
         return frame;
     }
 
-    private static boolean isTo(Frame frame, IpAddress asker) {
+    private static boolean isTo(Frame frame, IpAddress sender) {
         return Ndp.of(frame.bytes())
-                .filter(message -> message.destinationIp().equals(asker))
+                .filter(message -> message.destinationIp().equals(sender))
                 .isPresent();
     }
 

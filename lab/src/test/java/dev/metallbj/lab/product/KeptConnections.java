@@ -15,7 +15,7 @@ import javax.net.ssl.SSLSocket;
 
 /** Holds idle or nearly idle connections from one host open until it is closed. Use from one thread. */
 final class KeptConnections implements AutoCloseable {
-    private static final int LIMIT_MILLIS = 10_000;
+    private static final int TIMEOUT_MILLIS = 10_000;
 
     private final Namespace from;
     private final SSLContext trusting;
@@ -55,8 +55,8 @@ final class KeptConnections implements AutoCloseable {
                 Socket socket = new Socket();
                 sockets.add(socket);
                 added.add(socket);
-                socket.setSoTimeout(LIMIT_MILLIS);
-                socket.connect(new InetSocketAddress(address, port), LIMIT_MILLIS);
+                socket.setSoTimeout(TIMEOUT_MILLIS);
+                socket.connect(new InetSocketAddress(address, port), TIMEOUT_MILLIS);
             }
             return added;
         });

@@ -28,7 +28,7 @@ class LargeObjectsIT {
     private static final String OPERATOR = "metallb-system";
     private static final String USERS = "default";
     private static final String LARGE = "large";
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int MANY = 100;
     private static final int SOME = 40;
     /** The API allows 256 KiB of annotations. */
@@ -50,7 +50,7 @@ class LargeObjectsIT {
             create(lab, SOME, i -> service("ports-" + i, Map.of(), Map.of(), PORTS));
             Program controller = lab.startController();
             Program speaker = lab.startSpeaker(lab.nodes().getFirst());
-            List.of(controller, speaker).forEach(program -> program.awaitReady(PATIENCE));
+            List.of(controller, speaker).forEach(component -> component.awaitReady(TIMEOUT));
 
             create(
                     lab,
@@ -65,9 +65,9 @@ class LargeObjectsIT {
             lab.apiServer()
                     .manifests()
                     .apply(ProjectFiles.get("lab/manifests/gitops/default/service.yaml"), USERS, Map.of());
-            assertTrue(Await.until(PATIENCE, () -> isServed(lab)), () -> Product.log(controller));
-            for (Program program : List.of(controller, speaker)) {
-                assertTrue(program.process().isAlive() && program.isReady(), () -> Product.log(program));
+            assertTrue(Await.until(TIMEOUT, () -> isServed(lab)), () -> Product.log(controller));
+            for (Program component : List.of(controller, speaker)) {
+                assertTrue(component.process().isAlive() && component.isReady(), () -> Product.log(component));
             }
         }
     }

@@ -13,7 +13,7 @@ final class LivenessProbes implements AutoCloseable {
     private static final long PAUSE_MILLIS = 100;
 
     private final Namespace namespace;
-    private final Duration limit;
+    private final Duration timeout;
     private final List<Probe> probes = new CopyOnWriteArrayList<>();
     private final Thread thread;
     private volatile boolean isClosed;
@@ -25,15 +25,15 @@ final class LivenessProbes implements AutoCloseable {
      */
     record Probe(String outcome, Duration took) {}
 
-    private LivenessProbes(Namespace namespace, Duration limit) {
+    private LivenessProbes(Namespace namespace, Duration timeout) {
         this.namespace = namespace;
-        this.limit = limit;
+        this.timeout = timeout;
         this.thread = Thread.ofPlatform().daemon().name("probes").start(this::run);
     }
 
-    /** @param limit the probe's {@code timeoutSeconds} */
-    static LivenessProbes start(Namespace namespace, Duration limit) {
-        return new LivenessProbes(namespace, limit);
+    /** @param timeout the probe's {@code timeoutSeconds} */
+    static LivenessProbes start(Namespace namespace, Duration timeout) {
+        return new LivenessProbes(namespace, timeout);
     }
 
     private void run() {
@@ -44,17 +44,17 @@ final class LivenessProbes implements AutoCloseable {
                 probes.add(new Probe(outcome, Duration.ofNanos(System.nanoTime() - begin)));
                 Thread.sleep(PAUSE_MILLIS);
             }
-        } catch (InterruptedException impossible) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
     private String probe() {
         try {
-            Http.Reply reply = Http.get(namespace, "http://127.0.0.1:17472/healthz", limit, Map.of());
+            Http.Reply reply = Http.get(namespace, "http://127.0.0.1:17472/healthz", timeout, Map.of());
             return reply.status() == 200 ? "200" : reply.status() + " " + reply.body();
-        } catch (IOException failed) {
-            return failed.toString();
+        } catch (IOException e) {
+            return e.toString();
         }
     }
 
@@ -65,7 +65,7 @@ final class LivenessProbes implements AutoCloseable {
     /** Returns the probes that a kubelet would count as failed. */
     List<Probe> failed() {
         return probes.stream()
-                .filter(probe -> !probe.outcome.equals("200") || probe.took.compareTo(limit) >= 0)
+                .filter(probe -> !probe.outcome.equals("200") || probe.took.compareTo(timeout) >= 0)
                 .toList();
     }
 
@@ -79,7 +79,7 @@ final class LivenessProbes implements AutoCloseable {
         isClosed = true;
         try {
             thread.join();
-        } catch (InterruptedException hurried) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

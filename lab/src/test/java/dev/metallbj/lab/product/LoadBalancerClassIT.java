@@ -38,20 +38,20 @@ class LoadBalancerClassIT {
 
     /** Asserts that the components are live, which only needs the health port, but not ready. */
     private static void assertWaiting(Product product) {
-        List<Program> programs = Stream.concat(
+        List<Program> components = Stream.concat(
                         Stream.of(product.controller()),
                         product.lab().nodes().stream().map(product::speaker))
                 .toList();
-        for (Program program : programs) {
-            assertTrue(Await.until(PATIENCE, program::isHealthy), () -> Product.log(program));
-            assertFalse(program.isReady(), () -> Product.log(program));
+        for (Program component : components) {
+            assertTrue(Await.until(PATIENCE, component::isHealthy), () -> Product.log(component));
+            assertFalse(component.isReady(), () -> Product.log(component));
         }
     }
 
     private static void checkClass(Product product) {
         product.apply(GATEWAYS, "envoy-gateway/service-other-controller.yaml");
         writeStatusAsAnotherController(product);
-        GenericKubernetesResource before = someoneElses(product);
+        GenericKubernetesResource before = otherControllersService(product);
 
         product.apply(OPERATOR, "envoy-gateway/ipaddresspool.yaml");
         product.apply(OPERATOR, "envoy-gateway/l2advertisement.yaml");
@@ -61,7 +61,7 @@ class LoadBalancerClassIT {
         // ens4 is on the same segment and must not reply.
         product.awaitAnsweredBy(IP, Product.electionWinner(IP, product.lab().nodes()), "ens3");
 
-        assertEquals(before, someoneElses(product));
+        assertEquals(before, otherControllersService(product));
         assertEquals(List.of(), product.events(GATEWAYS, "someone-elses"));
     }
 
@@ -79,7 +79,7 @@ class LoadBalancerClassIT {
                 });
     }
 
-    private static GenericKubernetesResource someoneElses(Product product) {
+    private static GenericKubernetesResource otherControllersService(Product product) {
         return product.lab()
                 .kubernetes()
                 .genericKubernetesResources("v1", "Service")

@@ -79,7 +79,7 @@ class ManifestSetsIT {
     }
 
     @Test
-    void productionAddressesAreGivenOnRequestOnly() {
+    void productionIpsAreAssignedOnlyOnRequest() {
         product.apply(OPERATOR, "gitops/two-pools/ipaddresspools.yaml");
         product.apply(OPERATOR, "gitops/two-pools/l2advertisement.yaml");
         product.apply("default", "gitops/two-pools/service.yaml");
@@ -124,7 +124,7 @@ class ManifestSetsIT {
     }
 
     @Test
-    void aBadPoolLeavesTheLastGoodConfigurationInForce() {
+    void anInvalidPoolLeavesTheLastValidConfigurationInEffect() {
         product.apply(OPERATOR, "gitops/default/ipaddresspool.yaml");
         product.apply("default", "gitops/default/service.yaml");
         product.awaitAddress("default", "my-service", "192.0.2.200");

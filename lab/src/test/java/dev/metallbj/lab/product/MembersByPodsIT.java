@@ -48,7 +48,7 @@ class MembersByPodsIT {
     /** A move takes milliseconds, but the machine is shared. */
     private static final Duration MOVE_LIMIT = Duration.ofSeconds(5);
 
-    private static final Duration START = Duration.ofSeconds(60);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     private final Map<Node, Program> speakers = new HashMap<>();
 
@@ -79,10 +79,10 @@ class MembersByPodsIT {
             startSpeaker(node);
         }
         for (Node node : List.of(owner, successor)) {
-            speaker(node).awaitReady(START);
+            speaker(node).awaitReady(START_TIMEOUT);
             report(node, true);
         }
-        controller.awaitReady(START);
+        controller.awaitReady(START_TIMEOUT);
         apply(SYSTEM, "ipaddresspool.yaml");
         apply(SYSTEM, "l2advertisement.yaml");
         apply("default", "service.yaml");
@@ -92,7 +92,7 @@ class MembersByPodsIT {
     @Test
     @Order(1)
     void aNodeWithoutASpeakerDoesNotWin() {
-        assertTrue(Await.until(PATIENCE, () -> answers().equals(List.of(mac(owner)))), this::complaint);
+        assertTrue(Await.until(PATIENCE, () -> answers().equals(List.of(mac(owner)))), this::failureMessage);
         awaitStatusOf(owner);
     }
 
@@ -101,11 +101,11 @@ class MembersByPodsIT {
     @Order(2)
     void theIpMovesWhenThePodTerminatesAndReturnsWhenItsReplacementIsReady() {
         try (AnswerProbe arp = AnswerProbe.start(lab.client(), IP)) {
-            long told = System.nanoTime();
+            long deletedAt = System.nanoTime();
             pod(owner).delete(); // the Pod remains until the kubelet confirms its exit
             assertTrue(pod(owner).get().isMarkedForDeletion());
             awaitAnsweredBy(successor, arp);
-            assertMove(arp, told);
+            assertMove(arp, deletedAt);
             awaitStatusOf(successor);
             assertEquals(0, speaker(owner).stop());
             pod(owner).withGracePeriod(0).delete();
@@ -114,7 +114,7 @@ class MembersByPodsIT {
             createPod(owner);
             startSpeaker(owner);
             report(owner, false);
-            speaker(owner).awaitReady(START);
+            speaker(owner).awaitReady(START_TIMEOUT);
             long ready = System.nanoTime();
             assertEquals(
                     Set.of(mac(successor)), arp.report().between(gone, ready).answerers());
@@ -135,7 +135,7 @@ class MembersByPodsIT {
             awaitAnsweredBy(successor, arp);
             assertMove(arp, noticed);
             startSpeaker(owner);
-            speaker(owner).awaitReady(START);
+            speaker(owner).awaitReady(START_TIMEOUT);
             long ready = System.nanoTime();
             report(owner, true);
             awaitAnsweredBy(owner, arp);
@@ -156,7 +156,7 @@ class MembersByPodsIT {
         assertTrue(
                 Await.until(MOVE_LIMIT, () -> answers().equals(List.of(mac(node)))),
                 () -> "not " + node + " but "
-                        + arp.report().between(begin, System.nanoTime()).story(begin) + "; " + complaint());
+                        + arp.report().between(begin, System.nanoTime()).story(begin) + "; " + failureMessage());
     }
 
     /** Waits until {@code kubectl get servicel2statuses} would show this node. */
@@ -189,8 +189,8 @@ class MembersByPodsIT {
         return Product.mac(node, "eth0");
     }
 
-    private String complaint() {
-        return IP + " should be answered by another; " + Product.log(speaker(owner)) + "\n"
+    private String failureMessage() {
+        return IP + " is announced by the wrong node; " + Product.log(speaker(owner)) + "\n"
                 + Product.log(speaker(successor));
     }
 

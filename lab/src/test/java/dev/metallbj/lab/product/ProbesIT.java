@@ -85,11 +85,11 @@ class ProbesIT {
                     udp.awaitAnswers(other().name(), begin, 20, PATIENCE),
                     () -> udp.report().toString());
             UdpReport datagrams = udp.settledReport();
-            AnswerReport questions = arp.report();
+            AnswerReport requests = arp.report();
             assertEquals(List.of(owner().name(), other().name()), owners(datagrams), datagrams.toString());
-            assertEquals(Set.of(Product.mac(owner(), "eth0"), Product.mac(other(), "eth0")), questions.answerers());
+            assertEquals(Set.of(Product.mac(owner(), "eth0"), Product.mac(other(), "eth0")), requests.answerers());
             assertTrue(datagrams.sent() > 40, datagrams.toString());
-            assertTrue(questions.sent() - questions.unanswered() > 30, questions.toString());
+            assertTrue(requests.sent() - requests.unanswered() > 30, requests.toString());
         } finally {
             owner().unlabel(EXCLUDE);
         }

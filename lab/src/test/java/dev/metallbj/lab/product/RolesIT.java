@@ -40,8 +40,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Both programs at work with the chart's service accounts and nothing but the chart's roles: nothing they ask for is denied, and nothing is
- * allowed that they do not ask for, by the API server's own audit log.
+ * Runs both components with only the chart's service accounts and roles. The API server's audit log must show no denied
+ * request and no unused RBAC permission.
  */
 @NeedsLab
 class RolesIT {
@@ -52,7 +52,7 @@ class RolesIT {
      * Pod watch has not shown it, for example without gossip. It reads its DaemonSet only before a BGP graceful
      * restart.
      */
-    private static final Set<String> NOT_SEEN = Set.of(
+    private static final Set<String> UNAUDITED_PERMISSIONS = Set.of(
             "create ipaddresspools.metallb.io",
             "create l2advertisements.metallb.io",
             "get pods",
@@ -66,16 +66,16 @@ class RolesIT {
             """;
 
     @TempDir
-    Path folder = Path.of("");
+    Path directory = Path.of("");
 
-    @SuppressWarnings("NullAway.Init") // begun by the test
+    @SuppressWarnings("NullAway.Init") // initialized by the test
     private Lab lab;
 
-    @SuppressWarnings("NullAway.Init") // as above
+    @SuppressWarnings("NullAway.Init") // initialized by the test
     private Program controller;
 
     @Test
-    void nothingIsDeniedAndNothingAllowedInVain() throws Exception {
+    void noRequestIsDeniedAndEveryPermissionIsUsed() throws Exception {
         try (Lab started = Lab.builder().nodes(2).leastPrivilege().start()) {
             lab = started;
             String rendered = install(POOLS);
@@ -88,7 +88,7 @@ class RolesIT {
                     "METALLB_ML_SECRET_NAME",
                     "metallb-memberlist",
                     "METALLB_ML_SECRET_KEY_PATH",
-                    java.nio.file.Files.createDirectory(folder.resolve("unmounted"))
+                    java.nio.file.Files.createDirectory(directory.resolve("unmounted"))
                             .toString());
             List<Program> speakers = lab.nodes().stream()
                     .map(node -> lab.startSpeaker(node, List.of(), gossip, Optional.empty()))
@@ -96,47 +96,47 @@ class RolesIT {
             controller.awaitReady(Duration.ofSeconds(60));
             speakers.forEach(speaker -> speaker.awaitReady(Duration.ofSeconds(60)));
 
-            work();
+            exercisePermissions();
             startStandbyController();
             removeAllPools();
 
-            List<String> complaints = new ArrayList<>();
-            check(rendered, Program.Kind.CONTROLLER, complaints);
-            check(rendered, Program.Kind.SPEAKER, complaints);
-            assertEquals(List.of(), complaints, () -> "\n" + String.join("\n", complaints));
+            List<String> violations = new ArrayList<>();
+            check(rendered, Program.Kind.CONTROLLER, violations);
+            check(rendered, Program.Kind.SPEAKER, violations);
+            assertEquals(List.of(), violations, () -> "\n" + String.join("\n", violations));
         }
     }
 
-    /** What makes each of them use each of its rights. */
-    private void work() {
+    /** Makes each component use each of its permissions. */
+    private void exercisePermissions() {
         createService();
         await("an address", () -> !status().isEmpty());
         lab.endpoints().setReady("default", "web", lab.nodes());
         await("a status", () -> count("ServiceL2Status") == 1);
-        workWithBgp();
-        look("/overview");
-        look("/why?service=default/web");
-        // Twice the same is one Event with a count: a patch.
+        exerciseBgp();
+        statusPage("/overview");
+        statusPage("/why?service=default/web");
+        // A repeated Event is patched to increase its count.
         for (int i = 0; i < 2; i++) {
-            ask("192.0.2.99");
+            requestIp("192.0.2.99");
             await("no address", () -> status().isEmpty());
-            ask("192.0.2.15");
+            requestIp("192.0.2.15");
             await("an address again", () -> !status().isEmpty());
             await("a status again", () -> count("ServiceL2Status") == 1);
         }
-        // By hand, so that a webhook is called; the pool status follows.
+        // Applying a pool directly calls the webhook and updates the pool's status.
         apply("""
                 apiVersion: metallb.io/v1beta1
                 kind: IPAddressPool
                 metadata: {name: third, namespace: metallb-system}
                 spec: {addresses: [198.51.100.0/28]}
                 """);
-        // What is put right.
+        // The components must patch these labels back.
         for (String state :
                 List.of("controller", "speaker-" + lab.nodes().getFirst().name())) {
             merge("ConfigurationState", state, "{\"metadata\": {\"labels\": {\"metallb.io/component-type\": \"x\"}}}");
         }
-        awaitStatusLabelPutRight();
+        awaitStatusLabelRestored();
         install(POOLS.replaceAll("- \\{name: second.*\n", "")
                 .replace(", {name: second, ipAddressPools: [second]}", ""));
         await("the second pool is pruned", () -> count("IPAddressPool") == 2 && count("L2Advertisement") == 1);
@@ -177,9 +177,9 @@ class RolesIT {
                 """);
     }
 
-    /** The speakers may still be behind the changes of the address, and delete the status that is edited here. */
-    private void awaitStatusLabelPutRight() {
-        await("a speaker puts the label right", () -> {
+    /** Repeats the edit, because a speaker that is still processing the IP changes may delete the edited status. */
+    private void awaitStatusLabelRestored() {
+        await("a speaker restores the label", () -> {
             if (!labels().contains("x")) {
                 all(ServiceL2Status.class).forEach(this::mislabel);
             }
@@ -187,7 +187,7 @@ class RolesIT {
                     .anyMatch(request ->
                             request.verb().equals("patch") && request.resource().equals("servicel2statuses"));
         });
-        await("the label is right", () -> count("ServiceL2Status") == 1 && labels().equals(Set.of("web")));
+        await("the label is restored", () -> count("ServiceL2Status") == 1 && labels().equals(Set.of("web")));
     }
 
     private void mislabel(ServiceL2Status status) {
@@ -196,13 +196,13 @@ class RolesIT {
                     "ServiceL2Status",
                     status.getMetadata().getName(),
                     "{\"metadata\": {\"labels\": {\"metallb.io/service-name\": \"x\"}}}");
-        } catch (KubernetesClientException gone) {
-            assertEquals(404, gone.getCode(), gone::toString);
+        } catch (KubernetesClientException e) {
+            assertEquals(404, e.getCode(), e::toString);
         }
     }
 
-    /** Nobody has the router's address: statuses are written whether a session is up or not. */
-    private void workWithBgp() {
+    /** No router has the peer's address. The statuses are written even if the session is down. */
+    private void exerciseBgp() {
         lab.apiServer().manifests().applyText("""
     {apiVersion: v1, kind: Secret, metadata: {name: router}, type: kubernetes.io/basic-auth, stringData: {password: secret}}
     ---
@@ -211,21 +211,21 @@ class RolesIT {
     ---
     {apiVersion: metallb.io/v1beta1, kind: BGPAdvertisement, metadata: {name: all}}
     """, SYSTEM, Map.of());
-        awaitLabelPutRight(ServiceBGPStatus.class, ServiceBGPStatus.SERVICE_NAME_LABEL);
-        awaitLabelPutRight(BGPSessionState.class, BGPSessionState.PEER_LABEL);
-        await("the page shows the session", () -> look("/overview").contains("192.0.2.254"));
+        awaitLabelRestored(ServiceBGPStatus.class, ServiceBGPStatus.SERVICE_NAME_LABEL);
+        awaitLabelRestored(BGPSessionState.class, BGPSessionState.PEER_LABEL);
+        await("the page shows the session", () -> statusPage("/overview").contains("192.0.2.254"));
         lab.kubernetes()
                 .resources(BGPPeer.class)
                 .inNamespace(SYSTEM)
                 .withName("router")
                 .delete();
         await(
-                "no statuses of BGP",
+                "no BGP statuses",
                 () -> all(ServiceBGPStatus.class).isEmpty()
                         && all(BGPSessionState.class).isEmpty());
     }
 
-    private <T extends HasMetadata> void awaitLabelPutRight(Class<T> kind, String label) {
+    private <T extends HasMetadata> void awaitLabelRestored(Class<T> kind, String label) {
         await(
                 "a " + kind.getSimpleName() + " of each node",
                 () -> all(kind).size() == lab.nodes().size());
@@ -235,12 +235,12 @@ class RolesIT {
                         PatchContext.of(PatchType.JSON_MERGE),
                         "{\"metadata\": {\"labels\": {\"" + label + "\": \"x\"}}}");
         await(
-                label + " is put right",
+                label + " is restored",
                 () -> all(kind).stream()
                         .noneMatch(one -> one.getMetadata().getLabels().containsValue("x")));
     }
 
-    /** A list with a limit is answered also while the API server still fills its cache of the kind. */
+    /** Sets a limit, because the API server serves such a list even while its cache is still initializing. */
     private <T extends HasMetadata> List<T> all(Class<T> kind) {
         return lab.kubernetes()
                 .resources(kind)
@@ -249,16 +249,19 @@ class RolesIT {
                 .getItems();
     }
 
-    /** Opens a path of the status page. */
-    private String look(String path) {
+    /** Returns a path of the status page. */
+    private String statusPage(String path) {
         return Product.statusPage(lab, path);
     }
 
-    /** Applies what the chart renders, but has the API server call the webhook where it is: beside it. */
+    /**
+     * Applies the rendered chart, but points the webhook Service at the controller on the API server's loopback
+     * interface.
+     */
     private String install(String values) {
         try {
-            Helm helm = Helm.without(folder);
-            Path file = java.nio.file.Files.writeString(folder.resolve("values.yaml"), values);
+            Helm helm = Helm.without(directory);
+            Path file = java.nio.file.Files.writeString(directory.resolve("values.yaml"), values);
             String rendered = helm.run(
                     "template",
                     "--no-hooks",
@@ -286,55 +289,55 @@ class RolesIT {
         }
     }
 
-    private void check(String rendered, Program.Kind kind, List<String> complaints) {
+    private void check(String rendered, Program.Kind kind, List<String> violations) {
         List<AuditLog.Request> requests = lab.apiServer().audit(lab.user(kind));
-        assertTrue(requests.size() > 20, () -> kind + " asked " + requests.size() + " times only");
+        assertTrue(requests.size() > 20, () -> kind + " sent only " + requests.size() + "  requests");
         requests.stream()
                 .filter(request -> request.code() == 403)
-                .forEach(request -> complaints.add(kind + " was denied: " + request));
+                .forEach(request -> violations.add(kind + " was denied: " + request));
         Set<String> used = new TreeSet<>();
-        requests.forEach(request -> used.add(right(request.group(), request.resource(), request.verb())));
-        for (String right : rights(rendered, "metallb-" + kind.name().toLowerCase(java.util.Locale.ROOT))) {
-            if (!used.contains(right) && !NOT_SEEN.contains(right)) {
-                complaints.add(kind + " may, and did not: " + right);
+        requests.forEach(request -> used.add(permission(request.group(), request.resource(), request.verb())));
+        for (String permission : permissions(rendered, "metallb-" + kind.name().toLowerCase(java.util.Locale.ROOT))) {
+            if (!used.contains(permission) && !UNAUDITED_PERMISSIONS.contains(permission)) {
+                violations.add(kind + "  has an unused permission:" + permission);
             }
         }
     }
 
-    /** What the roles give that are bound to a service account. */
-    private static Set<String> rights(String rendered, String account) {
+    /** Returns the permissions of all roles that are bound to a service account. */
+    private static Set<String> permissions(String rendered, String account) {
         List<JsonNode> objects = Arrays.stream(rendered.split("(?m)^---$"))
                 .filter(one -> one.contains("kind: "))
                 .map(one -> new ObjectMapper().<JsonNode>valueToTree(Serialization.unmarshal(one, Map.class)))
                 .toList();
-        Set<String> rights = new TreeSet<>();
+        Set<String> permissions = new TreeSet<>();
         for (JsonNode binding : objects) {
             if (binding.at("/kind").asText().endsWith("RoleBinding")
                     && binding.at("/subjects").findValuesAsText("name").contains(account)) {
                 objects.stream()
                         .filter(role -> role.at("/kind").equals(binding.at("/roleRef/kind"))
                                 && role.at("/metadata/name").equals(binding.at("/roleRef/name")))
-                        .forEach(role -> role.at("/rules").forEach(rule -> add(rule, rights)));
+                        .forEach(role -> role.at("/rules").forEach(rule -> add(rule, permissions)));
             }
         }
-        return rights;
+        return permissions;
     }
 
-    private static void add(JsonNode rule, Set<String> rights) {
+    private static void add(JsonNode rule, Set<String> permissions) {
         for (JsonNode group : rule.path("apiGroups")) {
             for (JsonNode resource : rule.path("resources")) {
                 for (JsonNode verb : rule.path("verbs")) {
-                    rights.add(right(group.asText(), resource.asText(), verb.asText()));
+                    permissions.add(permission(group.asText(), resource.asText(), verb.asText()));
                 }
             }
         }
     }
 
-    private static String right(String group, String resource, String verb) {
+    private static String permission(String group, String resource, String verb) {
         return verb + " " + resource + (group.isEmpty() ? "" : "." + group);
     }
 
-    private void ask(String address) {
+    private void requestIp(String address) {
         lab.kubernetes()
                 .services()
                 .inNamespace("default")
@@ -360,7 +363,7 @@ class RolesIT {
         return String.join(",", ServiceAddresses.of(lab.kubernetes(), "default", "web"));
     }
 
-    /** The Services that statuses are about, by their labels. */
+    /** Returns the Service names in the labels of all ServiceL2Status objects. */
     private Set<String> labels() {
         Set<String> labels = new TreeSet<>();
         lab.kubernetes()

@@ -126,7 +126,7 @@ class StandInIT {
             Await.until(PATIENCE, () -> product.answerers(ip).equals(Set.of(owner)));
             assertEquals(Set.of(owner), product.answerers(ip), () -> Product.log(product.speaker(owner)));
         }
-        assertTrue(Await.until(PATIENCE, () -> !isStoodInFor()), () -> log("somebody still stands in for " + owner));
+        assertTrue(Await.until(PATIENCE, () -> !isStoodInFor()), () -> log("a speaker still stands in for " + owner));
     }
 
     @AfterEach
@@ -203,14 +203,14 @@ class StandInIT {
 
     @Test
     @Order(3)
-    void aPowerCutOfANodeThatIsStoodInForIsAFailover() {
+    void aPowerFailureDuringAStandInCausesAFailover() {
         product.speaker(owner).kill();
         awaitStandIn();
         long begin = System.nanoTime();
         owner.host().unplug();
         awaitMoved();
         ServiceClients.Results results = clients.since(begin);
-        System.out.println("power cut of a node that is stood in for: " + results);
+        System.out.println("power failure during a stand-in: " + results);
         results.assertSilentAtMost(FAILOVER_LIMIT);
         results.assertOutageBelow(FAILOVER_LIMIT);
     }
@@ -224,7 +224,7 @@ class StandInIT {
         product.speaker(first).kill();
         assertNotEquals(first, awaitStandIn());
         ServiceClients.Results results = clients.since(begin);
-        System.out.println("speaker killed, then who stood in: " + results);
+        System.out.println("speaker killed, then its stand-in: " + results);
         results.assertNothingMoved(owner);
         results.assertSilentAtMost(FAILOVER_LIMIT);
     }
@@ -232,7 +232,7 @@ class StandInIT {
     /** A cordon is a request to empty the node, whether or not its speaker is running. */
     @Test
     @Order(5)
-    void aCordonMovesWhatIsStoodInForAndLosesNothing() {
+    void aCordonDuringAStandInMovesTheIpWithoutLoss() {
         product.speaker(owner).kill();
         awaitStandIn();
         long begin = System.nanoTime();
@@ -257,7 +257,7 @@ class StandInIT {
         product.speaker(owner).kill();
         awaitMoved();
         ServiceClients.Results first = clients.since(begin);
-        System.out.println("speaker killed behind a switch that inspects answers: " + first);
+        System.out.println("speaker killed behind a switch with ARP inspection: " + first);
         first.assertSilentAtMost(FAILOVER_LIMIT.plus(SPOOF_CHECK_TIME));
         first.assertNothingLost();
 
@@ -341,10 +341,10 @@ class StandInIT {
         try (Wire wire = Wire.onBridge(lab.segment(), ARP_AND_NDP)) {
             for (String ip : List.of(V4, V6)) {
                 Await.until(PATIENCE, () -> !product.answers(ip).isEmpty());
-                assertEquals(Set.of(owner), product.answerers(ip), () -> log("who answers for " + ip));
+                assertEquals(Set.of(owner), product.answerers(ip), () -> log("the announcer of " + ip));
             }
             Frame answer =
-                    wire.await(this::isStandInReply, PATIENCE).orElseThrow(() -> new AssertionError(log("nobody")));
+                    wire.await(this::isStandInReply, PATIENCE).orElseThrow(() -> new AssertionError(log("no stand-in reply")));
             return lab.nodeWithMac(answer.source()).orElseThrow();
         }
     }
@@ -376,7 +376,7 @@ class StandInIT {
                             PATIENCE,
                             () -> product.answerers(ip).size() == 1
                                     && !product.answerers(ip).contains(owner)),
-                    () -> log(ip + " is still answered for by " + product.answerers(ip)));
+                    () -> log(ip + " is still announced by " + product.answerers(ip)));
         }
     }
 

@@ -34,14 +34,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Checks what the start scripts and components report in a container where they cannot start, or start slowly. */
 @NeedsLab
 class StartConditionsIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final int A_CORE = 1_000;
-    private static final int CANNOT_START = 2;
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final int ONE_CPU_MILLIS = 1_000;
+    private static final int STARTUP_FAILURE_EXIT_CODE = 2;
     /** The minimum memory limit that both start scripts require. */
     private static final long MIN_MEMORY_BYTES = 64L << 20;
 
     @TempDir
-    Path folder = Path.of("");
+    Path directory = Path.of("");
 
     @AutoClose
     private static Lab lab;
@@ -53,17 +53,17 @@ class StartConditionsIT {
 
     @ParameterizedTest
     @EnumSource
-    void aMemoryLimitThatIsTooSmallIsNamedBeforeTheJvmStarts(Program.Kind kind) {
+    void anInsufficientMemoryLimitIsReportedBeforeTheJvmStarts(Program.Kind kind) {
         needsCgroups();
-        Cgroup small = Cgroup.create(lab.run(), "small-" + name(kind), A_CORE, MIN_MEMORY_BYTES - (1 << 20));
+        Cgroup small = Cgroup.create(lab.run(), "small-" + name(kind), ONE_CPU_MILLIS, MIN_MEMORY_BYTES - (1 << 20));
         Child child = lab.processes()
                 .start(Command.of(
                                 "small-" + name(kind),
                                 List.of(kind.startScript().toString()))
                         .within(small));
 
-        assertEquals(CANNOT_START, child.awaitExit(PATIENCE).orElseThrow());
-        assertSaid(
+        assertEquals(STARTUP_FAILURE_EXIT_CODE, child.awaitExit(TIMEOUT).orElseThrow());
+        assertMemoryError(
                 child,
                 kind,
                 small.memoryLimitFile() + " is " + (MIN_MEMORY_BYTES - (1 << 20)) + ", 63Mi; at least 64Mi are needed");
@@ -73,11 +73,11 @@ class StartConditionsIT {
     /** Simulates the files of cgroup v2, because a kernel cannot use the memory controller in v1 and v2 at once. */
     @Test
     void cgroupV2LimitsOfTheContainerAndThePodCount() throws IOException {
-        Path pod = Files.createDirectories(folder.resolve("hierarchy/kubepods/pod"));
+        Path pod = Files.createDirectories(directory.resolve("hierarchy/kubepods/pod"));
         Files.writeString(Files.createDirectory(pod.resolve("container")).resolve("memory.max"), "max\n");
         Files.writeString(pod.resolve("memory.max"), (32 << 20) + "\n");
         Files.writeString(pod.resolveSibling("memory.max"), "4294967296\n");
-        Path own = Files.writeString(folder.resolve("cgroup"), "0::/kubepods/pod/container\n");
+        Path own = Files.writeString(directory.resolve("cgroup"), "0::/kubepods/pod/container\n");
         String mounts = "mount --bind \"$1\" /sys/fs/cgroup && mount --bind \"$2\" /proc/$$/cgroup && exec \"$3\"";
         Program.Kind kind = Program.Kind.CONTROLLER;
         Child child = lab.processes()
@@ -90,25 +90,25 @@ class StartConditionsIT {
                                 "-c",
                                 mounts,
                                 "mounts",
-                                folder.resolve("hierarchy").toString(),
+                                directory.resolve("hierarchy").toString(),
                                 own.toString(),
                                 kind.startScript().toString())));
 
-        assertEquals(CANNOT_START, child.awaitExit(PATIENCE).orElseThrow(), () -> child.logTail(5));
-        assertSaid(child, kind, "/sys/fs/cgroup/kubepods/pod/memory.max is 33554432, 32Mi; at least 64Mi are needed");
+        assertEquals(STARTUP_FAILURE_EXIT_CODE, child.awaitExit(TIMEOUT).orElseThrow(), () -> child.logTail(5));
+        assertMemoryError(child, kind, "/sys/fs/cgroup/kubepods/pod/memory.max is 33554432, 32Mi; at least 64Mi are needed");
     }
 
     @Test
     void theMinimumMemoryLimitIsSufficient() {
         needsCgroups();
         needsCaches();
-        Cgroup ofController = Cgroup.create(lab.run(), "least-controller", A_CORE, MIN_MEMORY_BYTES);
-        Cgroup ofSpeaker = Cgroup.create(lab.run(), "least-speaker", A_CORE, MIN_MEMORY_BYTES);
+        Cgroup ofController = Cgroup.create(lab.run(), "least-controller", ONE_CPU_MILLIS, MIN_MEMORY_BYTES);
+        Cgroup ofSpeaker = Cgroup.create(lab.run(), "least-speaker", ONE_CPU_MILLIS, MIN_MEMORY_BYTES);
         Program controller = lab.startController(List.of(), Map.of(), Optional.of(ofController));
         Program speaker = lab.startSpeaker(lab.nodes().getFirst(), List.of(), Map.of(), Optional.of(ofSpeaker));
 
-        controller.awaitReady(PATIENCE);
-        speaker.awaitReady(PATIENCE);
+        controller.awaitReady(TIMEOUT);
+        speaker.awaitReady(TIMEOUT);
 
         assertEquals(0, ofController.oomKills());
         assertEquals(0, ofSpeaker.oomKills());
@@ -123,7 +123,7 @@ class StartConditionsIT {
         Program.Kind kind = Program.Kind.CONTROLLER;
         String version = System.getProperty("java.vm.version");
         String foreign = "7".repeat(version.length());
-        Path home = folder.resolve("controller");
+        Path home = directory.resolve("controller");
         Files.createDirectories(home.resolve("aot"));
         for (String same : List.of("bin", "lib")) {
             Files.createSymbolicLink(home.resolve(same), kind.home().resolve(same));
@@ -148,7 +148,7 @@ class StartConditionsIT {
                         .onLine(line -> log.add(LogLine.parse(line))));
         LogLine warning = await(log, "aotCacheIgnored");
         await(log, "leaderAcquired");
-        child.stop(PATIENCE);
+        child.stop(TIMEOUT);
 
         assertEquals("warn", warning.level().toLowerCase(Locale.ROOT));
         assertTrue(
@@ -160,10 +160,10 @@ class StartConditionsIT {
     }
 
     private static LogLine await(BlockingQueue<LogLine> log, String event) throws InterruptedException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             LogLine line = log.poll(end - System.nanoTime(), TimeUnit.NANOSECONDS);
-            assertTrue(line != null, () -> "no " + event + " within " + PATIENCE.toSeconds() + " s");
+            assertTrue(line != null, () -> "no " + event + " within " + TIMEOUT.toSeconds() + " s");
             if (line != null && line.event().equals(event)) {
                 return line;
             }
@@ -183,7 +183,7 @@ class StartConditionsIT {
         assertEquals(2, found, "names of the JVM in the cache's header");
     }
 
-    private static void assertSaid(Child child, Program.Kind kind, String part) {
+    private static void assertMemoryError(Child child, Program.Kind kind, String part) {
         String log = child.logTail(20);
         assertEquals(1, log.strip().lines().count(), log);
         assertTrue(log.startsWith("metallb-" + name(kind) + ": the memory limit is too small: /sys/fs/cgroup/"), log);

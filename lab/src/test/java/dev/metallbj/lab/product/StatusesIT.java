@@ -94,7 +94,7 @@ class StatusesIT {
         String uid = resource.get().getMetadata().getUid();
         resource.delete();
         await(
-                "made anew",
+                "a recreated status",
                 () -> only().filter(one -> !one.getMetadata().getUid().equals(uid) && one.getStatus() != null)
                         .isPresent());
         merge(resource.subresource("status"), "{\"status\":{\"interfaces\":[{\"name\":\"nonsense0\"}]}}");
@@ -144,7 +144,7 @@ class StatusesIT {
 
     @Test
     @Order(3)
-    void theInterfacesOfTheAdvertisementAreNamed() {
+    void theStatusListsTheInterfacesOfTheAdvertisement() {
         String file = "{\"spec\":{\"interfaces\":[\"eth0\",\"eth9\"]}}";
         Resource<?> advertisement = product.lab()
                 .kubernetes()
@@ -199,7 +199,7 @@ class StatusesIT {
 
     @Test
     @Order(6)
-    void oneSpeakerSaysWhyNobodyAnnouncesAndNoStatusIsLeft() throws Exception {
+    void anIpWithoutAnEligibleNodeGetsOneEventAndNoStatus() throws Exception {
         for (Node node : List.of(owner, other)) {
             node.label(EXCLUDE, "");
         }
@@ -290,7 +290,7 @@ class StatusesIT {
     private void await(String what, BooleanSupplier condition) {
         assertTrue(
                 Await.until(PATIENCE, () -> isServed(condition)),
-                () -> what + " did not come, but " + all() + "; " + Product.log(product.speaker(owner)));
+                () -> what + " expected, but found " + all() + "; " + Product.log(product.speaker(owner)));
     }
 
     private String table() throws Exception {
@@ -307,9 +307,9 @@ class StatusesIT {
     private static boolean isServed(BooleanSupplier condition) {
         try {
             return condition.getAsBoolean();
-        } catch (KubernetesClientException notYet) {
-            if (notYet.getCode() != TOO_MANY_REQUESTS) {
-                throw notYet;
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != TOO_MANY_REQUESTS) {
+                throw e;
             }
             return false;
         }

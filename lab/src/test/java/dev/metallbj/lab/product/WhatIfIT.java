@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** What the controller foretells of a node that goes is what the speakers then do. One cluster with a few Services. */
+/** Checks that the speakers move IPs as the controller's what-if report predicts for a drained or failed node. */
 @NeedsLab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -39,7 +39,7 @@ class WhatIfIT {
 
     private List<Node> nodes;
 
-    /** Addresses, by Service. */
+    /** The IP of each Service. */
     private final Map<String, String> addresses = new TreeMap<>();
 
     @BeforeAll
@@ -62,22 +62,22 @@ class WhatIfIT {
         serve("first", "Cluster", "{metallb.io/loadBalancerIPs: 192.0.2.50, metallb.io/allow-shared-ip: dns}");
     }
 
-    /** The controller learns from statuses, which are written some time after an address is answered for. */
+    /** Waits for the statuses that the controller reads, which are written some time after an IP is announced. */
     @BeforeEach
-    void controllerKnowsWhoAnswers() {
+    void awaitCurrentOverview() {
         assertTrue(
                 Await.until(
                         PATIENCE,
-                        () -> ask("/overview")
+                        () -> getJson("/overview")
                                         .path("services")
                                         .valueStream()
-                                        .filter(this::isAsOnTheWire)
+                                        .filter(this::matchesAnnouncer)
                                         .count()
                                 == addresses.size()),
-                () -> ask("/overview").toString());
+                () -> getJson("/overview").toString());
     }
 
-    private boolean isAsOnTheWire(JsonNode service) {
+    private boolean matchesAnnouncer(JsonNode service) {
         return product.answerers(addresses.getOrDefault(service.path("name").asText(), "")).stream()
                 .map(Node::name)
                 .toList()
@@ -99,7 +99,7 @@ class WhatIfIT {
         addresses.put("default/" + name, product.awaitAddress("default", name));
     }
 
-    private JsonNode ask(String path) {
+    private JsonNode getJson(String path) {
         try {
             return new ObjectMapper().readTree(Product.statusPage(product.lab(), path));
         } catch (IOException e) {
@@ -107,34 +107,34 @@ class WhatIfIT {
         }
     }
 
-    /** With the most addresses, so that something moves. */
+    /** Returns the node with the most IPs, so that at least one IP moves. */
     private Node busiest() {
         String name = "";
         int most = 0;
-        for (JsonNode node : ask("/status?format=json").path("nodes")) {
+        for (JsonNode node : getJson("/status?format=json").path("nodes")) {
             if (node.path("addresses").asInt() > most) {
                 most = node.path("addresses").asInt();
                 name = node.path("name").asText();
             }
         }
-        assertTrue(most > 0, "a node answers for something");
+        assertTrue(most > 0, "no node announces an IP");
         return product.lab().node(name);
     }
 
-    private void happens(JsonNode foretold, String when, Node gone) {
-        assertFalse(foretold.path("moves").isEmpty(), foretold::toString);
-        for (JsonNode move : foretold.path("moves")) {
+    private void assertMovesMatch(JsonNode prediction, String when, Node gone) {
+        assertFalse(prediction.path("moves").isEmpty(), prediction::toString);
+        for (JsonNode move : prediction.path("moves")) {
             String ip = addresses.getOrDefault(move.path("service").asText(), "");
             Node next = product.lab().node(move.path(when).asText());
             Await.until(PATIENCE, () -> product.answerers(ip).equals(Set.of(next)));
-            assertEquals(Set.of(next), product.answerers(ip), () -> ip + " of " + gone + ": " + foretold);
+            assertEquals(Set.of(next), product.answerers(ip), () -> ip + " of " + gone + ": " + prediction);
         }
     }
 
     @Test
     @Order(1)
-    void eachNodeAndAddressIsTold() {
-        JsonNode overview = ask("/overview");
+    void theOverviewListsEveryNodeAndIp() {
+        JsonNode overview = getJson("/overview");
         assertTrue(overview.path("whole").asBoolean());
         assertEquals(nodes.size(), overview.path("nodes").size());
         for (JsonNode service : overview.path("services")) {
@@ -142,15 +142,15 @@ class WhatIfIT {
             assertEquals(ip, service.path("addresses").path(0).asText());
         }
         assertEquals(addresses.size(), overview.path("services").size());
-        JsonNode nothing = ask("/overview?after=" + overview.path("revision").asText());
+        JsonNode nothing = getJson("/overview?after=" + overview.path("revision").asText());
         assertFalse(nothing.path("whole").asBoolean());
     }
 
     @Test
     @Order(2)
-    void whereAddressesGoWhenANodeIsDrained() {
+    void ipsMoveAsPredictedWhenANodeIsDrained() {
         Node node = busiest();
-        JsonNode foretold = ask("/what-if?format=json&node=" + node.name());
+        JsonNode prediction = getJson("/what-if?format=json&node=" + node.name());
         node.setUnschedulable(true);
         List<ServiceEndpoint> others = nodes.stream()
                 .filter(other -> !other.equals(node))
@@ -159,16 +159,16 @@ class WhatIfIT {
         for (String service : addresses.keySet()) {
             product.lab().endpoints().set("default", service.substring("default/".length()), others);
         }
-        happens(foretold, "drained", node);
+        assertMovesMatch(prediction, "drained", node);
         node.setUnschedulable(false);
     }
 
     @Test
     @Order(3)
-    void whereAddressesGoWhenANodeDies() {
+    void ipsMoveAsPredictedWhenANodeFails() {
         Node node = busiest();
-        JsonNode foretold = ask("/what-if?format=json&node=" + node.name());
+        JsonNode prediction = getJson("/what-if?format=json&node=" + node.name());
         node.host().unplug();
-        happens(foretold, "dead", node);
+        assertMovesMatch(prediction, "dead", node);
     }
 }

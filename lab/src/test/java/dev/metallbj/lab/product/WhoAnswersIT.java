@@ -38,7 +38,7 @@ class WhoAnswersIT {
     private static final String V6 = "2001:db8:100::6";
     private static final String ELSEWHERE = "203.0.113.5";
 
-    private static final Duration START = Duration.ofSeconds(60);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     private static final String POOLS = """
             apiVersion: metallb.io/v1beta1
@@ -88,7 +88,7 @@ class WhoAnswersIT {
     }
 
     @Test
-    void aNodesOwnAddressIsAnsweredByThisNodeAlone() throws InterruptedException {
+    void aNodeIpIsAnnouncedOnlyByThatNode() throws InterruptedException {
         Node owner = nodes.stream()
                 .filter(node ->
                         !Product.electionWinner(node.addresses().v4(), nodes).equals(node))
@@ -96,7 +96,7 @@ class WhoAnswersIT {
                 .orElseThrow();
         serve("mistake", "SingleStack", owner.addresses().v4());
         product.awaitEvent("default", "mistake", "nodeAssigned: announcing from node \"" + owner.name());
-        assertOnly(owner.addresses().v4(), owner, 2_000);
+        assertOnlyAnnouncer(owner.addresses().v4(), owner, 2_000);
         product.lab()
                 .kubernetes()
                 .services()
@@ -111,10 +111,10 @@ class WhoAnswersIT {
         Node other = others(winner).getFirst();
         Node restarted = others(winner).getLast();
         setAddress(other, V4);
-        assertOnly(V4, winner, 2_000);
+        assertOnlyAnnouncer(V4, winner, 2_000);
         product.speaker(restarted).stop();
-        product.startSpeaker(restarted).awaitReady(START);
-        assertOnly(V4, winner, 2_000);
+        product.startSpeaker(restarted).awaitReady(START_TIMEOUT);
+        assertOnlyAnnouncer(V4, winner, 2_000);
         setAddress(other, other.addresses().v4());
         product.awaitMembers(3);
     }
@@ -135,7 +135,7 @@ class WhoAnswersIT {
     }
 
     @Test
-    void aNodeWithoutIpv6LeavesADualStackServiceToOneThatHasIt() throws InterruptedException {
+    void aNodeWithIpv6IsPreferredForADualStackService() throws InterruptedException {
         Node winner = product.awaitAnnouncer(V4, nodes);
         product.awaitAnsweredBy(V6, winner, "eth0");
         Node next = Product.electionWinner(V4, others(winner));
@@ -144,7 +144,7 @@ class WhoAnswersIT {
         try {
             product.awaitAnsweredBy(V6, next, "eth0");
             product.awaitAnsweredBy(V4, next, "eth0");
-            assertOnly(ELSEWHERE, elsewhere, 500);
+            assertOnlyAnnouncer(ELSEWHERE, elsewhere, 500);
         } finally {
             winner.host().namespace().sysctl("ipv6/conf/eth0/disable_ipv6", "0");
             winner.host().namespace().ip("addr", "replace", winner.addresses().v6() + "/64", "dev", "eth0", "nodad");
@@ -169,17 +169,17 @@ class WhoAnswersIT {
         Node next = Product.electionWinner(V4, others(winner));
         product.speaker(winner).stop();
         winner.setCondition("Ready", "False");
-        product.startSpeaker(winner).awaitReady(START);
+        product.startSpeaker(winner).awaitReady(START_TIMEOUT);
         product.awaitMembers(3);
-        assertOnly(V4, next, 3_000);
+        assertOnlyAnnouncer(V4, next, 3_000);
         winner.setCondition("Ready", "True");
         product.bringHome(V4, winner);
         winner.setCondition("Ready", "False"); // as during a kubelet restart
-        assertOnly(V4, winner, 2_000);
+        assertOnlyAnnouncer(V4, winner, 2_000);
         // Only this node loses the API server, so the other nodes see its condition change and it does not.
         product.lab().segment().cutFromControlPlane(winner.host());
         winner.setCondition("Ready", "Unknown");
-        assertOnly(V4, winner, Integer.getInteger("outage.millis", 3_000));
+        assertOnlyAnnouncer(V4, winner, Integer.getInteger("outage.millis", 3_000));
         product.lab().segment().heal();
         winner.setCondition("Ready", "True");
     }
@@ -196,8 +196,8 @@ class WhoAnswersIT {
         for (Node node : nodes) {
             product.speaker(node).awaitLog(line -> line.event().equals("gossipAddressGone"), PATIENCE);
         }
-        assertOnly(V4, first, 2_000);
-        assertOnly(ELSEWHERE, second, 1_000);
+        assertOnlyAnnouncer(V4, first, 2_000);
+        assertOnlyAnnouncer(ELSEWHERE, second, 1_000);
         for (Node node : nodes) {
             change(node, moved(node), node.addresses().v4());
         }
@@ -224,7 +224,7 @@ class WhoAnswersIT {
         return others;
     }
 
-    private void assertOnly(String ip, Node node, long millis) throws InterruptedException {
+    private void assertOnlyAnnouncer(String ip, Node node, long millis) throws InterruptedException {
         try (AnswerProbe probe = AnswerProbe.start(product.lab().client(), ip)) {
             Thread.sleep(millis);
             AnswerReport report = probe.report();

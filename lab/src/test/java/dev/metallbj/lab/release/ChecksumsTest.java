@@ -12,18 +12,18 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code SHA256SUMS} of a release, to which a file comes later ({@code release/sum.sh}). */
+/** Tests {@code release/sum.sh}, which adds a file to the {@code SHA256SUMS} of a release. */
 class ChecksumsTest {
     private static final String OTHER = "0".repeat(64) + "  install.yaml";
 
     @TempDir
-    Path folder = Path.of("");
+    Path directory = Path.of("");
 
     @Test
-    void aFileIsCountedOnceAsItIsAndTheOthersStay() throws IOException {
-        Path sums = Files.writeString(folder.resolve("SHA256SUMS"), OTHER + "\n");
+    void addingAFileAgainReplacesOnlyItsChecksum() throws IOException {
+        Path sums = Files.writeString(directory.resolve("SHA256SUMS"), OTHER + "\n");
         for (String text : List.of("one", "two")) {
-            Path file = Files.writeString(folder.resolve("ADVISORIES.md"), text);
+            Path file = Files.writeString(directory.resolve("ADVISORIES.md"), text);
             add(file);
             String own = Commands.run("sha256sum", file.toString()).split(" ")[0] + "  ADVISORIES.md";
             assertEquals(List.of(own, OTHER), Files.readAllLines(sums));
@@ -31,9 +31,9 @@ class ChecksumsTest {
     }
 
     @Test
-    void beforeAReleaseThereIsNothingToAddTo() throws IOException {
-        add(Files.writeString(folder.resolve("ADVISORIES.md"), "one"));
-        assertFalse(Files.exists(folder.resolve("SHA256SUMS")));
+    void doesNothingWithoutAChecksumFile() throws IOException {
+        add(Files.writeString(directory.resolve("ADVISORIES.md"), "one"));
+        assertFalse(Files.exists(directory.resolve("SHA256SUMS")));
     }
 
     private static void add(Path file) {

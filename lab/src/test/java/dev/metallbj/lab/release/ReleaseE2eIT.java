@@ -42,16 +42,16 @@ class ReleaseE2eIT {
     private static final String PASSWORD = "only-for-this-test";
     private static final String HASH = "$2y$05$fiGmqz3/A/POremFGNaKDOdMmkGSCEsaT40IJuEUwuAIaKwV.kKvO";
 
-    /** The image for the other processor is made under emulation. */
-    private static final Duration LIMIT = Duration.ofMinutes(15);
+    /** Generous, because the image for the other CPU architecture is built under emulation. */
+    private static final Duration PUBLISH_TIMEOUT = Duration.ofMinutes(15);
 
-    private static final String NEXT = "99.0.0";
+    private static final String NEXT_VERSION = "99.0.0";
 
     @TempDir
-    Path folder = Path.of("");
+    Path directory = Path.of("");
 
     @Test
-    void aClusterInstallsWhatWasPublishedAndGoesToTheNextVersionAndBack() {
+    void aClusterInstallsUpgradesAndRollsBackPublishedVersions() {
         try (Cluster cluster = Cluster.start(2, List.of(), step -> {})) {
             Processes processes = new Processes(cluster.run());
             Registry registry = Registry.start(cluster.segment(), processes, List.of());
@@ -69,8 +69,8 @@ class ReleaseE2eIT {
             assertEquals(Set.of(REGISTRY + "/metallb-java:" + ProjectFiles.version()), images);
 
             publishNext(registry);
-            installation.upgradeFrom(chart, "--plain-http", "--version", NEXT);
-            assertEquals(Set.of(REGISTRY + "/metallb-java:" + NEXT), images(cluster));
+            installation.upgradeFrom(chart, "--plain-http", "--version", NEXT_VERSION);
+            assertEquals(Set.of(REGISTRY + "/metallb-java:" + NEXT_VERSION), images(cluster));
             installation.rollBack();
             assertEquals(images, images(cluster));
             assertEquals(ip, installation.awaitAddress());
@@ -79,7 +79,7 @@ class ReleaseE2eIT {
         }
     }
 
-    /** The images of the programs. */
+    /** Returns the images of the components' Pods. */
     private static Set<String> images(Cluster cluster) {
         return cluster.kubernetes().pods().inNamespace(Installation.NAMESPACE).list().getItems().stream()
                 .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
@@ -89,7 +89,7 @@ class ReleaseE2eIT {
                 .collect(Collectors.toSet());
     }
 
-    /** The same programs once more, as another version. */
+    /** Publishes the same image and chart under another version. */
     private void publishNext(Registry registry) {
         String image = "docker://" + registry.hostAddress() + "/you/metallb-java:";
         Commands.run(
@@ -99,32 +99,32 @@ class ReleaseE2eIT {
                 "--src-tls-verify=false",
                 "--dest-tls-verify=false",
                 image + ProjectFiles.version(),
-                image + NEXT);
+                image + NEXT_VERSION);
         Commands.run(
                 ProjectFiles.get("lab/helm/repository.sh").toString(),
-                folder.toString(),
-                REGISTRY + "/metallb-java:" + NEXT,
-                NEXT);
+                directory.toString(),
+                REGISTRY + "/metallb-java:" + NEXT_VERSION,
+                NEXT_VERSION);
         String helm =
                 Commands.run(ProjectFiles.get("lab/helm/build.sh").toString()).trim();
         Commands.run(
                 helm + "/helm",
                 "push",
-                folder.resolve("metallb-" + NEXT + ".tgz").toString(),
+                directory.resolve("metallb-" + NEXT_VERSION + ".tgz").toString(),
                 "oci://" + registry.hostAddress() + "/you",
                 "--plain-http");
     }
 
     @Test
-    void itTakesThePasswordAndASecondRunChangesNothing() throws IOException {
+    void publishingAuthenticatesAndIsIdempotent() throws IOException {
         try (Run run = Run.begin()) {
             Segment segment = Segment.create(run);
             Processes processes = new Processes(run);
             Registry.start(segment, processes, List.of(USER + ":" + HASH));
 
-            Child refused = run(processes, segment, Map.of("REGISTRY_USER", USER, "REGISTRY_PASSWORD", "wrong"));
-            assertNotEquals(OptionalInt.of(0), refused.exitCode());
-            assertTrue(refused.logTail(5).contains("invalid username/password"), () -> refused.logTail(5));
+            Child rejected = run(processes, segment, Map.of("REGISTRY_USER", USER, "REGISTRY_PASSWORD", "wrong"));
+            assertNotEquals(OptionalInt.of(0), rejected.exitCode());
+            assertTrue(rejected.logTail(5).contains("invalid username/password"), () -> rejected.logTail(5));
 
             Map<String, String> login = Map.of("REGISTRY_USER", USER, "REGISTRY_PASSWORD", PASSWORD);
             publish(processes, segment, login);
@@ -136,9 +136,9 @@ class ReleaseE2eIT {
         }
     }
 
-    /** First among the blobs of one processor's image, then between the two images. */
+    /** Interrupts one run while it uploads the blobs of the first image, and another between the two images. */
     @Test
-    void anInterruptedRunLeavesNoHalfVersionAndTheNextOneDoesTheRest() throws IOException {
+    void anInterruptedRunPublishesNoTagAndTheNextRunCompletes() throws IOException {
         try (Run run = Run.begin()) {
             Segment segment = Segment.create(run);
             Processes processes = new Processes(run);
@@ -146,7 +146,7 @@ class ReleaseE2eIT {
             for (Registry.Part part : List.of(Registry.Part.BLOBS, Registry.Part.MANIFESTS)) {
                 Child child = start(processes, segment, Map.of());
                 assertTrue(
-                        Await.until(LIMIT, () -> !registry.stored(IMAGE, part).isEmpty() || !child.isAlive()));
+                        Await.until(PUBLISH_TIMEOUT, () -> !registry.stored(IMAGE, part).isEmpty() || !child.isAlive()));
                 killAll(child);
                 assertFalse(registry.stored(IMAGE, part).isEmpty(), () -> child.logTail(20));
                 for (String name : List.of(IMAGE, CHART)) {
@@ -156,19 +156,19 @@ class ReleaseE2eIT {
             publish(processes, segment, Map.of());
             for (String name : List.of(IMAGE, CHART)) {
                 assertEquals(List.of(ProjectFiles.version()), registry.stored(name, Registry.Part.TAGS));
-                // Reads each blob for each processor, and compares it with its digest.
+                // The copy reads the blobs of every architecture and verifies their digests.
                 Commands.run(
                         "skopeo",
                         "copy",
                         "--all",
                         "--src-tls-verify=false",
                         "docker://" + registry.hostAddress() + "/" + name + ":" + ProjectFiles.version(),
-                        "dir:" + folder.resolve(name.replace('/', '-')));
+                        "dir:" + directory.resolve(name.replace('/', '-')));
             }
         }
     }
 
-    /** As a machine that is switched off ends it, with all that it has started. */
+    /** Kills the process and all its descendants, as a power failure would. */
     private static void killAll(Child child) {
         child.pause();
         List<ProcessHandle> started = ProcessHandle.of(child.pid()).stream()
@@ -186,11 +186,11 @@ class ReleaseE2eIT {
 
     private static Child run(Processes processes, Segment segment, Map<String, String> environment) {
         Child child = start(processes, segment, environment);
-        child.awaitExit(LIMIT);
+        child.awaitExit(PUBLISH_TIMEOUT);
         return child;
     }
 
-    /** Inside the segment, where the registry has the address that goes into the chart. */
+    /** Runs in the segment's namespace, where the registry has the address that is written into the chart. */
     private static Child start(Processes processes, Segment segment, Map<String, String> environment) {
         return processes.start(Command.of(
                         "publish",

@@ -1,4 +1,4 @@
-/** What {@code make release} publishes, on a registry and a cluster of this machine. */
+/** Tests what {@code make release} publishes, using a local registry and cluster. */
 @NullMarked
 package dev.metallbj.lab.release;
 
