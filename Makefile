@@ -58,9 +58,9 @@ e2e-k3s: docker helm sbom
 		&& docker save --output "target/image/metallb-java-$$version.tar" "localhost/metallb-java:$$version"
 	@$(MVN) verify -Pe2e -DskipUnitTests -Dit.test=K3sE2eIT
 
-test-release: cluster-parts release-images ## Test the arm64 image, publishing, and the upgrade from the oldest release.
+test-release: cluster-parts routers release-images ## Test the arm64 image, publishing, and the upgrade from the oldest release.
 	@lab/previous/build.sh 65ebaca >/dev/null
-	@$(MVN) verify -Prelease-tests -DskipUnitTests
+	@$(MVN) verify -Prelease-tests -DskipUnitTests -Dtraining.skip=false
 
 test-kubernetes: toolchain apiserver helm ## Run the tests that depend on the API server's version. KUBERNETES=1.30.14 selects it.
 	@$(PACKAGES) --optional network

@@ -241,7 +241,7 @@
                   <goal>verify</goal>
                 </goals>
                 <configuration>
-                  <groups>release</groups>
+                  <groups>release | lifecycle</groups>
                   <summaryFile>${project.build.directory}/failsafe-reports/summary-release.xml</summaryFile>
                 </configuration>
               </execution>

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
  */
 @NeedsLab
 @Tag("e2e")
+@Tag("release")
 class StarvedE2eIT {
     /** The duration of {@link PureWork} on the reference core, for which the CPU limits here are chosen. */
     private static final double REFERENCE_MILLIS = 35;

@@ -24,6 +24,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -31,8 +32,12 @@ import org.junit.jupiter.api.TestMethodOrder;
 /**
  * Tests a cluster's lifecycle in order while a client continuously uses the Service: installation with resource limits,
  * an upgrade, speaker restarts, drains, node failures and an uninstall.
+ *
+ * <p>Each test continues from the previous one, so {@code make test-release} runs the whole class, and {@code make e2e}
+ * omits the steps that are tagged {@code release}.
  */
 @NeedsCluster
+@Tag("lifecycle")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterE2eIT {
@@ -130,6 +135,7 @@ class ClusterE2eIT {
 
     @Test
     @Order(4)
+    @Tag("release")
     void rollingTheDaemonSetBreaksNothing() {
         assertNothingLost("rollout restart", disturbances().roll(disturbances().announcer()));
         assertConnectionsSurvive();
@@ -137,6 +143,7 @@ class ClusterE2eIT {
 
     @Test
     @Order(5)
+    @Tag("release")
     void deletingTheAnnouncingSpeakersPodBreaksNothing() {
         assertNothingLost(
                 "delete pod", disturbances().deleteSpeaker(disturbances().announcer()));
@@ -214,6 +221,7 @@ class ClusterE2eIT {
 
     @Test
     @Order(13)
+    @Tag("release")
     void aRebootBreaksOnlyConnectionsThroughTheNode() {
         assertBrief(stopAndRestartNode("reboot", disturbances()::shutDown));
     }
@@ -261,6 +269,7 @@ class ClusterE2eIT {
     /** With {@code helm install ... && kubectl apply -f pools.yaml}, the controller validates the pools later. */
     @Test
     @Order(15)
+    @Tag("release")
     void poolsMayBeAppliedBeforeAnythingRuns() {
         disturbances().uninstall();
         installation().kubectl("delete", "ipaddresspools,l2advertisements", "--all", "-n", Installation.NAMESPACE);

@@ -8,10 +8,12 @@ import dev.metallbj.lab.cluster.product.Disturbances;
 import dev.metallbj.lab.cluster.product.Installation;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the chart on a cluster whose hosts, Pods and Services have only IPv6 addresses. */
 @NeedsCluster
+@Tag("release")
 class WithoutIpv4E2eIT {
     private static final String POOL = """
             apiVersion: metallb.io/v1beta1
