@@ -100,7 +100,8 @@ class InventedMembersIT {
         List<SpeakerPod> pods = List.of(new SpeakerPod("node-1", List.of(address), ""));
         try (GossipMember other = new GossipMember("node-2", own, Encryption.OFF, () -> pods)) {
             assertTrue(
-                    Await.until(TIMEOUT, () -> other.sees("node-1", Status.ALIVE) && liveMembers() == 1), other::toString);
+                    Await.until(TIMEOUT, () -> other.sees("node-1", Status.ALIVE) && liveMembers() == 1),
+                    other::toString);
         }
         assertNotOverloaded(before, 1);
     }

@@ -34,7 +34,7 @@ final class SerfGroup implements AutoCloseable {
     private final Run run = Run.begin();
     private final Processes processes = new Processes(run);
     private final Optional<byte[]> key;
-    private final List<GossipMember> ours = new ArrayList<>();
+    private final List<GossipMember> agents = new ArrayList<>();
     private final List<Serf> serfs = new ArrayList<>();
     private final LoopbackAddresses addresses;
 
@@ -56,7 +56,7 @@ final class SerfGroup implements AutoCloseable {
 
     GossipMember ours(String node, SpeakerPod... pods) {
         GossipMember member = new GossipMember(node, addresses.next(), encryption(), () -> List.of(pods));
-        ours.add(member);
+        agents.add(member);
         return member;
     }
 
@@ -85,19 +85,19 @@ final class SerfGroup implements AutoCloseable {
     }
 
     void soon(String what, BooleanSupplier condition) {
-        assertTrue(Await.until(TIMEOUT, condition), () -> "timed out waiting until:" + what + "\n" + this);
+        assertTrue(Await.until(TIMEOUT, condition), () -> "timed out waiting until: " + what + "\n" + this);
     }
 
     @Override
     public void close() {
-        ours.forEach(GossipMember::close);
+        agents.forEach(GossipMember::close);
         run.close();
     }
 
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();
-        ours.forEach(one -> text.append(one).append('\n'));
+        agents.forEach(one -> text.append(one).append('\n'));
         serfs.forEach(
                 one -> text.append(one).append('\n').append(one.logTail(15)).append('\n'));
         return text.toString();

@@ -43,7 +43,8 @@ class SpeakersGossipTest {
         try (GossipMember one = new GossipMember("node-1", first, Encryption.OFF, meta(1), () -> pods)) {
             try (GossipMember two = new GossipMember("node-2", second, Encryption.OFF, meta(2), () -> pods)) {
                 assertTrue(
-                        Await.until(TIMEOUT, () -> one.sees("node-2", Status.ALIVE) && two.sees("node-1", Status.ALIVE)),
+                        Await.until(
+                                TIMEOUT, () -> one.sees("node-2", Status.ALIVE) && two.sees("node-1", Status.ALIVE)),
                         () -> one + "\n" + two);
                 assertEquals(Optional.of(meta(2)), metaOf("node-2", one));
                 assertEquals(Optional.of(meta(1)), metaOf("node-1", two));

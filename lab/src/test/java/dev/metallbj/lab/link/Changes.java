@@ -40,7 +40,7 @@ final class Changes {
         }
         assertTrue(
                 condition.getAsBoolean(),
-                () -> what + "  was not observed within" + TIMEOUT + "; seen: " + seen.get() + "; kernel state:"
+                () -> what + "  was not observed within " + TIMEOUT + "; seen: " + seen.get() + "; kernel state: "
                         + namespace.ip("-o", "link"));
         long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - since);
         System.out.printf("%-60s %8.1f ms%n", what, micros / 1000.0);

@@ -166,8 +166,7 @@ class BadFramesIT {
             wire.clear();
             product.lab().client().inject(frame);
             product.lab().client().inject(requestFrom(good));
-            assertTrue(
-                    wire.await(reply -> isTo(reply, good), PATIENCE).isPresent(), "no reply to the valid request");
+            assertTrue(wire.await(reply -> isTo(reply, good), PATIENCE).isPresent(), "no reply to the valid request");
             assertEquals(List.of(), wire.frames(reply -> isTo(reply, BAD)));
         }
     }

@@ -96,7 +96,8 @@ class CrowdedPortsIT {
         }
     }
 
-    private static void openConnections(KeptConnections connections, String controller, String speaker) throws IOException {
+    private static void openConnections(KeptConnections connections, String controller, String speaker)
+            throws IOException {
         for (String address : List.of(controller, speaker)) {
             connections.open(100, address, Program.HEALTH_PORT, NOTHING);
             connections.open(100, address, Program.HEALTH_PORT, WHOLE_REQUEST);

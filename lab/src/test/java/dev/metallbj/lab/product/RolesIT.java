@@ -299,7 +299,7 @@ class RolesIT {
         requests.forEach(request -> used.add(permission(request.group(), request.resource(), request.verb())));
         for (String permission : permissions(rendered, "metallb-" + kind.name().toLowerCase(java.util.Locale.ROOT))) {
             if (!used.contains(permission) && !UNAUDITED_PERMISSIONS.contains(permission)) {
-                violations.add(kind + "  has an unused permission:" + permission);
+                violations.add(kind + "  has an unused permission: " + permission);
             }
         }
     }

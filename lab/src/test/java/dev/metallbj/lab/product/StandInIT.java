@@ -343,8 +343,8 @@ class StandInIT {
                 Await.until(PATIENCE, () -> !product.answers(ip).isEmpty());
                 assertEquals(Set.of(owner), product.answerers(ip), () -> log("the announcer of " + ip));
             }
-            Frame answer =
-                    wire.await(this::isStandInReply, PATIENCE).orElseThrow(() -> new AssertionError(log("no stand-in reply")));
+            Frame answer = wire.await(this::isStandInReply, PATIENCE)
+                    .orElseThrow(() -> new AssertionError(log("no stand-in reply")));
             return lab.nodeWithMac(answer.source()).orElseThrow();
         }
     }

@@ -95,7 +95,8 @@ class StartConditionsIT {
                                 kind.startScript().toString())));
 
         assertEquals(STARTUP_FAILURE_EXIT_CODE, child.awaitExit(TIMEOUT).orElseThrow(), () -> child.logTail(5));
-        assertMemoryError(child, kind, "/sys/fs/cgroup/kubepods/pod/memory.max is 33554432, 32Mi; at least 64Mi are needed");
+        assertMemoryError(
+                child, kind, "/sys/fs/cgroup/kubepods/pod/memory.max is 33554432, 32Mi; at least 64Mi are needed");
     }
 
     @Test

@@ -142,7 +142,8 @@ class WhatIfIT {
             assertEquals(ip, service.path("addresses").path(0).asText());
         }
         assertEquals(addresses.size(), overview.path("services").size());
-        JsonNode nothing = getJson("/overview?after=" + overview.path("revision").asText());
+        JsonNode nothing =
+                getJson("/overview?after=" + overview.path("revision").asText());
         assertFalse(nothing.path("whole").asBoolean());
     }
 

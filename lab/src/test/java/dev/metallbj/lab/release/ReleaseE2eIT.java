@@ -145,8 +145,8 @@ class ReleaseE2eIT {
             Registry registry = Registry.start(segment, processes, List.of());
             for (Registry.Part part : List.of(Registry.Part.BLOBS, Registry.Part.MANIFESTS)) {
                 Child child = start(processes, segment, Map.of());
-                assertTrue(
-                        Await.until(PUBLISH_TIMEOUT, () -> !registry.stored(IMAGE, part).isEmpty() || !child.isAlive()));
+                assertTrue(Await.until(
+                        PUBLISH_TIMEOUT, () -> !registry.stored(IMAGE, part).isEmpty() || !child.isAlive()));
                 killAll(child);
                 assertFalse(registry.stored(IMAGE, part).isEmpty(), () -> child.logTail(20));
                 for (String name : List.of(IMAGE, CHART)) {
