@@ -241,6 +241,16 @@ class ServiceFaultsTest {
     }
 
     @Test
+    void aBacklogOfNewServicesIsAProblemOnlyIfItStopsShrinking() {
+        cluster.service("last").addresses = List.of();
+        cluster.waitForGracePeriod();
+        cluster.service("first").on("a");
+        assertEquals(List.of(), cluster.problems());
+        cluster.waitForGracePeriod();
+        assertEquals(List.of("error not-assigned"), cluster.problems());
+    }
+
+    @Test
     void aMissingStatusIsUnknownAtFirstAndThenAnError() {
         cluster.service("s0").home = "b";
         assertEquals(Level.UNKNOWN, cluster.overview("").health().level());

@@ -9,6 +9,7 @@ import dev.metallbj.controller.status.problem.ProblemCode;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
 import dev.metallbj.controller.status.snapshot.ServiceInfo.Shortfall;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -16,16 +17,23 @@ import java.util.Optional;
 final class AllocationCauses {
     private AllocationCauses() {}
 
-    static Optional<Cause> find(CheckContext context, ServiceInfo service) {
-        if (service.shortfall().isPresent() || !service.addresses().isEmpty()) {
+    /** Returns the cause, if any. {@code processed} is the number of Services that the controller has updated. */
+    static Optional<Cause> find(CheckContext context, ServiceInfo service, long processed) {
+        if (isProcessed(service)) {
             return service.shortfall().map(shortfall -> explain(context.snapshot, service, shortfall));
         }
-        if (!context.hasPersisted(service.key())) {
+        // While the number changes, the controller is working through a backlog.
+        boolean isStalled = context.hasPersisted(List.of(ProblemCode.NOT_ASSIGNED, processed));
+        if (!context.hasPersisted(service.key()) || !isStalled) {
             return Optional.empty();
         }
         String logs = context.kubectl(CheckContext.CONTROLLER_LOGS);
         return Optional.of(Cause.error(ProblemCode.NOT_ASSIGNED, "no controller has updated the Service's status")
                 .fix("check the Service's Events and the leader's log: " + logs));
+    }
+
+    static boolean isProcessed(ServiceInfo service) {
+        return service.shortfall().isPresent() || !service.addresses().isEmpty();
     }
 
     private static Cause explain(ClusterSnapshot snapshot, ServiceInfo service, Shortfall shortfall) {

@@ -26,6 +26,7 @@ final class ServiceChecks {
     private final ClusterSnapshot snapshot;
     private final boolean knowsAnnouncements;
     private final Layer2Causes layer2;
+    private final long processed;
     private final Map<String, Instant> lastWriteByNode = new HashMap<>();
 
     /** Thousands of Services may have equal causes, which share one instance. */
@@ -36,6 +37,9 @@ final class ServiceChecks {
         snapshot = context.snapshot;
         knowsAnnouncements = snapshot.onDemand().knows(Topic.ANNOUNCEMENTS);
         layer2 = new Layer2Causes(context);
+        processed = snapshot.services().stream()
+                .filter(AllocationCauses::isProcessed)
+                .count();
         for (List<Announcement> announcements :
                 snapshot.onDemand().announcements().values()) {
             announcements.forEach(
@@ -53,7 +57,7 @@ final class ServiceChecks {
 
     private ServiceStatus check(ServiceInfo service) {
         List<Cause> causes = new ArrayList<>(context.causesFor(service));
-        Optional<Cause> allocation = AllocationCauses.find(context, service);
+        Optional<Cause> allocation = AllocationCauses.find(context, service, processed);
         Optional<Announcement> announcement = Optional.empty();
         List<Route> routes = List.of();
         Optional<Cause> reason = allocation;
