@@ -31,12 +31,11 @@ import dev.metallbj.controller.status.snapshot.OnDemandState;
 import dev.metallbj.controller.status.snapshot.OnDemandState.Announcement;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
 import dev.metallbj.controller.status.snapshot.SpeakerReport;
+import dev.metallbj.controller.status.snapshot.SpeakerReport.NodeProblem;
 import dev.metallbj.controller.status.snapshot.UnmanagedService;
 import dev.metallbj.election.Endpoints;
 import dev.metallbj.election.NodeReach;
 import dev.metallbj.election.NodeView;
-import dev.metallbj.runtime.report.NodeReport.Problem;
-import dev.metallbj.runtime.report.NodeReport.Severity;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -89,7 +88,7 @@ final class TestCluster implements StatusSource {
         boolean ignoreExcludeLabel;
         int ruleSet = 3;
         List<NetworkDigest> networks = List.of();
-        final List<Problem> problems = new ArrayList<>();
+        final List<NodeProblem> problems = new ArrayList<>();
         final Map<String, Instant> deadPeers = new HashMap<>();
 
         private SpeakerReport build(String node) {
@@ -198,9 +197,7 @@ final class TestCluster implements StatusSource {
     }
 
     void reportProblem(String node, boolean isError, String kind, String subject, String text) {
-        report(node)
-                .problems
-                .add(new Problem(isError ? Severity.ERROR : Severity.WARNING, kind, subject, text, "Do that"));
+        report(node).problems.add(new NodeProblem(isError, kind, subject, text, "Do that"));
     }
 
     /** Adds the Service shop/NAME, with the next free IP. */

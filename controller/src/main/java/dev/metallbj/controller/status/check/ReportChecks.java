@@ -10,8 +10,7 @@ import dev.metallbj.controller.status.problem.Phrases;
 import dev.metallbj.controller.status.problem.ProblemCode;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
 import dev.metallbj.controller.status.snapshot.SpeakerReport;
-import dev.metallbj.runtime.report.NodeReport.Problem;
-import dev.metallbj.runtime.report.NodeReport.Severity;
+import dev.metallbj.controller.status.snapshot.SpeakerReport.NodeProblem;
 import dev.metallbj.text.ProblemFormats;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,7 +40,7 @@ final class ReportChecks {
     private final Map<String, List<String>> servicesByIp = new HashMap<>();
 
     /** The reported problems, by kind, subject and reporting node. */
-    private final Map<String, Map<String, TreeMap<String, Problem>>> kinds = new TreeMap<>();
+    private final Map<String, Map<String, TreeMap<String, NodeProblem>>> kinds = new TreeMap<>();
 
     ReportChecks(CheckContext context) {
         this.context = context;
@@ -49,7 +48,7 @@ final class ReportChecks {
 
     void run() {
         context.snapshot.reports().forEach((node, report) -> {
-            for (Problem problem : report.problems()) {
+            for (NodeProblem problem : report.problems()) {
                 if (isCurrent(node, problem) && !isSymptom(problem, node, report)) {
                     kinds.computeIfAbsent(problem.kind(), _ -> new LinkedHashMap<>())
                             .computeIfAbsent(problem.subject(), _ -> new TreeMap<>())
@@ -61,10 +60,10 @@ final class ReportChecks {
             ProblemCode code = ProblemCode.ofReportedKind(kind);
             boolean isMerged = PER_SERVICE.contains(code) && subjects.size() > 1;
             subjects.forEach((subject, byNode) -> {
-                Problem first = byNode.firstEntry().getValue();
+                NodeProblem first = byNode.firstEntry().getValue();
                 String id =
                         isMerged ? kind : kind + "/" + subject + (byNode.size() == 1 ? "/" + byNode.firstKey() : "");
-                Level level = first.severity() == Severity.ERROR ? Level.ERROR : Level.WARNING;
+                Level level = first.isError() ? Level.ERROR : Level.WARNING;
                 ObjectName about = ProblemFormats.parsePeer(subject)
                         .map(ObjectName::peer)
                         .orElseGet(() -> about(code, subject, byNode.keySet()));
@@ -75,7 +74,7 @@ final class ReportChecks {
     }
 
     /** Returns false for the report of a stopped speaker, which may be out of date. */
-    private boolean isCurrent(String node, Problem problem) {
+    private boolean isCurrent(String node, NodeProblem problem) {
         // A speaker that cannot open its port never becomes ready.
         Duration delay = problem.kind().equals("GossipBindFailed") ? Duration.ZERO : STARTUP_TIMEOUT;
         SpeakerInfo speaker = context.snapshot.speakers().get(node);
@@ -86,7 +85,7 @@ final class ReportChecks {
                                 && context.snapshot.hasElapsed(speaker.since(), delay)));
     }
 
-    private boolean isSymptom(Problem problem, String reporter, SpeakerReport report) {
+    private boolean isSymptom(NodeProblem problem, String reporter, SpeakerReport report) {
         if (problem.kind().equals("FramesBlocked")) {
             // The anti-spoofing check is acknowledged over UDP.
             return report.problems().stream().anyMatch(other -> other.kind().equals("GossipUdpBlocked"));
@@ -109,9 +108,10 @@ final class ReportChecks {
         return nodes.size() == 1 ? ObjectName.node(nodes.iterator().next()) : ObjectName.CLUSTER;
     }
 
-    private String text(ProblemCode code, Problem problem, Set<String> nodes) {
+    private String text(ProblemCode code, NodeProblem problem, Set<String> nodes) {
         String subject = problem.subject();
         String where = Phrases.and(nodes);
+        String details = problem.text().isEmpty() ? "" : ": " + problem.text();
         return switch (code) {
             case ADDRESS_CONFLICT ->
                 "IP conflict: " + withServices(subject) + " is also used by "
@@ -127,16 +127,11 @@ final class ReportChecks {
             case GOSSIP_UDP_BLOCKED, GOSSIP_TCP_BLOCKED ->
                 (code == ProblemCode.GOSSIP_UDP_BLOCKED ? "UDP " : "TCP ") + context.nodes.gossipPort()
                         + " is blocked between " + subject + " and " + where;
-            case DUPLICATE_ANSWER ->
-                code.title() + ": " + withServices(subject) + ", seen on " + where + details(problem);
+            case DUPLICATE_ANSWER -> code.title() + ": " + withServices(subject) + ", seen on " + where + details;
             default ->
                 (code == ProblemCode.NODE_PROBLEM ? problem.kind() : code.title()) + " on " + where
-                        + (problem.text().contains(subject) ? "" : " (" + subject + ")") + details(problem);
+                        + (problem.text().contains(subject) ? "" : " (" + subject + ")") + details;
         };
-    }
-
-    private static String details(Problem problem) {
-        return problem.text().isEmpty() ? "" : ": " + problem.text();
     }
 
     /** Appends the Services that have an IP. A speaker reports the IP, but users search for the Service. */

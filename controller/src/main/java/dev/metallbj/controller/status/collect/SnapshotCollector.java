@@ -15,6 +15,7 @@ import dev.metallbj.controller.status.snapshot.OnDemandState;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
 import dev.metallbj.controller.status.snapshot.ServiceInfo.Shortfall;
 import dev.metallbj.controller.status.snapshot.SpeakerReport;
+import dev.metallbj.controller.status.snapshot.SpeakerReport.NodeProblem;
 import dev.metallbj.controller.status.snapshot.UnmanagedService;
 import dev.metallbj.crd.ConfigurationState;
 import dev.metallbj.crd.IPAddressPool;
@@ -144,9 +145,15 @@ public final class SnapshotCollector {
                         .toList(),
                 report.problems().stream()
                         .filter(problem -> problem.severity() != NodeReport.Severity.HINT)
+                        .map(SnapshotCollector::problem)
                         .toList(),
                 report.election().map(SnapshotCollector::settings),
                 report.election().map(ElectionReport::deadPeers).orElse(Map.of()));
+    }
+
+    private static NodeProblem problem(NodeReport.Problem problem) {
+        boolean isError = problem.severity() == NodeReport.Severity.ERROR;
+        return new NodeProblem(isError, problem.kind(), problem.subject(), problem.text(), problem.remedy());
     }
 
     private static SpeakerReport.Settings settings(ElectionReport report) {

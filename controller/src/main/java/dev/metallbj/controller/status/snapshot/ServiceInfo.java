@@ -1,5 +1,7 @@
 package dev.metallbj.controller.status.snapshot;
 
+import static java.util.Optional.empty;
+
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.controller.allocator.ServiceKey;
@@ -45,17 +47,7 @@ public record ServiceInfo(
     public static ServiceInfo of(ServiceKey key, List<String> addresses, String pool) {
         List<String> none = List.of();
         return new ServiceInfo(
-                key,
-                Instant.EPOCH,
-                Map.of(),
-                addresses,
-                pool,
-                none,
-                Optional.empty(),
-                false,
-                false,
-                none,
-                Optional.empty());
+                key, Instant.EPOCH, Map.of(), addresses, pool, none, empty(), false, false, none, empty());
     }
 
     /** Returns {@code namespace/name}. */

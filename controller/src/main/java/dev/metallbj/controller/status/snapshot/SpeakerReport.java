@@ -1,7 +1,6 @@
 package dev.metallbj.controller.status.snapshot;
 
 import dev.metallbj.election.NodeReach;
-import dev.metallbj.runtime.report.NodeReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +11,6 @@ import java.util.Optional;
  *
  * @param version empty for a speaker that does not report its node's status
  * @param configError why the speaker rejects the configuration; empty if it is valid
- * @param problems errors and warnings; the text of one is empty if the report had no room for it
  * @param settings empty for a speaker that does not report its election inputs
  * @param deadPeers the nodes that the speaker's gossip declared dead, and when
  */
@@ -20,7 +18,7 @@ public record SpeakerReport(
         String version,
         String configError,
         List<Link> links,
-        List<NodeReport.Problem> problems,
+        List<NodeProblem> problems,
         Optional<Settings> settings,
         Map<String, Instant> deadPeers) {
     /** Stands for a missing report. */
@@ -28,6 +26,9 @@ public record SpeakerReport(
 
     /** A network interface. The component names are JSON fields. */
     public record Link(String name, String mac, boolean up) {}
+
+    /** An error or warning in a {@code NodeReport}. Its text is empty if the report had no room for it. */
+    public record NodeProblem(boolean isError, String kind, String subject, String text, String remedy) {}
 
     /** The speaker's election inputs. {@code gossipPort} is 0 if gossip is disabled. */
     public record Settings(int ruleSet, boolean ignoreExcludeLabel, int gossipPort, NodeReach reach) {}
