@@ -1,24 +1,24 @@
 package dev.metallbj.controller;
 
 import dev.metallbj.controller.ControllerFlags.WebhookMode;
-import dev.metallbj.controller.home.ImageProcessors;
-import dev.metallbj.controller.home.NodesWithoutImage;
-import dev.metallbj.controller.home.SpeakerWatch;
-import dev.metallbj.controller.lease.Leadership;
-import dev.metallbj.controller.lease.Term;
+import dev.metallbj.controller.bootstrap.conflict.ConflictGuard;
+import dev.metallbj.controller.bootstrap.secret.GossipSecretCreator;
+import dev.metallbj.controller.bootstrap.values.ValuesReconciler;
+import dev.metallbj.controller.leader.Leadership;
+import dev.metallbj.controller.leader.Term;
 import dev.metallbj.controller.operator.BackgroundScheduler;
-import dev.metallbj.controller.pool.ConfigSource;
-import dev.metallbj.controller.pool.OldConfigMap;
-import dev.metallbj.controller.report.PoolReports;
-import dev.metallbj.controller.rival.OtherControllers;
-import dev.metallbj.controller.secret.MemberlistSecret;
+import dev.metallbj.controller.placement.ImageArchitectures;
+import dev.metallbj.controller.placement.SpeakerWatch;
+import dev.metallbj.controller.placement.UnsupportedNodeReporter;
 import dev.metallbj.controller.service.ServiceReconciler;
+import dev.metallbj.controller.service.pool.ConfigSource;
+import dev.metallbj.controller.service.pool.LegacyConfigMap;
+import dev.metallbj.controller.service.poolstatus.PoolReports;
 import dev.metallbj.controller.service.thread.ReconcilerThread;
 import dev.metallbj.controller.service.watch.NodeAddresses;
 import dev.metallbj.controller.status.ProblemMetrics;
 import dev.metallbj.controller.status.collect.ControllerCaches;
 import dev.metallbj.controller.status.collect.SnapshotCollector;
-import dev.metallbj.controller.values.ValuesObjects;
 import dev.metallbj.runtime.access.ClusterAccess;
 import dev.metallbj.runtime.cli.Arguments;
 import dev.metallbj.runtime.cli.CommandLine;
@@ -32,8 +32,8 @@ import dev.metallbj.runtime.http.MetricsHttp;
 import dev.metallbj.runtime.jvm.HeapAfterBurst;
 import dev.metallbj.runtime.jvm.JvmSetup;
 import dev.metallbj.runtime.kubernetes.Clients;
-import dev.metallbj.runtime.kubernetes.EventRecorder;
-import dev.metallbj.runtime.kubernetes.WatchRights;
+import dev.metallbj.runtime.kubernetes.events.EventRecorder;
+import dev.metallbj.runtime.kubernetes.informer.WatchPermissions;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import dev.metallbj.runtime.log.JsonLogging;
 import dev.metallbj.runtime.metrics.ClientMetrics;
@@ -80,17 +80,17 @@ public final class Controller implements AutoCloseable {
     private final HttpPort metricsPort;
     private final EventRecorder events;
     private final ServiceReconciler reconciler;
-    private final WatchRights rights;
+    private final WatchPermissions rights;
     private final SpeakerWatch speakers;
-    private final NodesWithoutImage withoutImage;
+    private final UnsupportedNodeReporter withoutImage;
     private final NodeAddresses nodes;
     private final Leadership leadership;
-    private final OperatorRun operator;
-    private final Optional<MemberlistSecret> memberlistSecret;
-    private final Optional<ValuesObjects> valuesReconciler;
+    private final ServiceOperator operator;
+    private final Optional<GossipSecretCreator> memberlistSecret;
+    private final Optional<ValuesReconciler> valuesReconciler;
     private final Optional<WebhookServer> webhooks;
-    private final Optional<ServicesForWebhooks> webhookOnlyServices;
-    private final Optional<StatusPagePort> statusPage;
+    private final Optional<WebhookServiceCache> webhookOnlyServices;
+    private final Optional<StatusPageServer> statusPage;
 
     /**
      * Creates the parts and opens the ports, without contacting the API server.
@@ -124,7 +124,7 @@ public final class Controller implements AutoCloseable {
         PoolReports reports = new PoolReports(client, thread, namespace);
         ConfigSource<Service> configuration = new ConfigSource<>(namespace, thread, clientMetrics, reports);
         valuesReconciler = newValuesReconciler(arguments, client, namespace);
-        rights = new WatchRights(client);
+        rights = new WatchPermissions(client);
         speakers = new SpeakerWatch(client, namespace);
         reconciler = new ServiceReconciler(
                 arguments.get(CommonFlags.LB_CLASS),
@@ -134,12 +134,12 @@ public final class Controller implements AutoCloseable {
                 thread,
                 configuration,
                 speakers,
-                new OldConfigMap(client, namespace, thread, scheduler),
+                new LegacyConfigMap(client, namespace, thread, scheduler),
                 events,
                 metrics,
                 clientMetrics,
                 reports);
-        withoutImage = new NodesWithoutImage(arguments.get(ControllerFlags.PROCESSORS), events);
+        withoutImage = new UnsupportedNodeReporter(arguments.get(ControllerFlags.PROCESSORS), events);
         nodes = new NodeAddresses(
                 client,
                 change -> {
@@ -147,22 +147,24 @@ public final class Controller implements AutoCloseable {
                     withoutImage.nodeChanged(change);
                 },
                 reconciler::nodes);
-        OtherControllers conflictGuard =
-                new OtherControllers(replicaIdentity(arguments, namespace), events, scheduler, reconciler);
+        ConflictGuard conflictGuard =
+                new ConflictGuard(replicaIdentity(arguments, namespace), events, scheduler, reconciler);
         leadership = new Leadership(
                 client,
-                new Leadership.Names(namespace, LEASE_NAME, leaseIdentity(arguments)),
+                new Leadership.LeaseNames(namespace, LEASE_NAME, leaseIdentity(arguments)),
                 ControllerFlags.leaseSettings(arguments),
                 leaderTasks(conflictGuard),
                 health);
-        operator = new OperatorRun(client, thread, reconciler, new StartObstacle(client, namespace, scheduler));
+        operator =
+                new ServiceOperator(client, thread, reconciler, new StartupDiagnostics(client, namespace, scheduler));
         memberlistSecret = Optional.of(arguments.get(ControllerFlags.ML_SECRET_NAME))
                 .filter(name -> !name.isEmpty())
-                .map(name -> new MemberlistSecret.Names(namespace, name, arguments.get(ControllerFlags.DEPLOYMENT)))
-                .map(names -> new MemberlistSecret(client, events, scheduler, names));
+                .map(name ->
+                        new GossipSecretCreator.SecretNames(namespace, name, arguments.get(ControllerFlags.DEPLOYMENT)))
+                .map(names -> new GossipSecretCreator(client, events, scheduler, names));
         WebhookMode mode = arguments.get(ControllerFlags.WEBHOOK_MODE);
         webhookOnlyServices =
-                mode == WebhookMode.ONLYWEBHOOK ? Optional.of(new ServicesForWebhooks(client)) : Optional.empty();
+                mode == WebhookMode.ONLYWEBHOOK ? Optional.of(new WebhookServiceCache(client)) : Optional.empty();
         webhooks = mode == WebhookMode.DISABLED
                 ? Optional.empty()
                 : Optional.of(WebhookServer.open(arguments, client, namespace, health, this::services, nodes::all));
@@ -170,7 +172,7 @@ public final class Controller implements AutoCloseable {
                 namespace,
                 version(),
                 arguments.get(CommonFlags.LB_CLASS),
-                new ImageProcessors(arguments.get(ControllerFlags.PROCESSORS)),
+                new ImageArchitectures(arguments.get(ControllerFlags.PROCESSORS)),
                 reconciler,
                 nodes,
                 speakers,
@@ -182,7 +184,7 @@ public final class Controller implements AutoCloseable {
         metricsPort = MetricsHttp.start(arguments, metrics, () -> new ClusterAccess(client, MetricsHttp.PATH));
         statusPage = mode == WebhookMode.ONLYWEBHOOK || arguments.get(ControllerFlags.STATUS_PAGE_PORT) == 0
                 ? Optional.empty()
-                : Optional.of(new StatusPagePort(
+                : Optional.of(new StatusPageServer(
                         arguments,
                         client,
                         collector,
@@ -191,13 +193,13 @@ public final class Controller implements AutoCloseable {
                         timers.statusPageLinger()));
     }
 
-    private Optional<ValuesObjects> newValuesReconciler(
+    private Optional<ValuesReconciler> newValuesReconciler(
             Arguments arguments, KubernetesClient client, String namespace) {
         // A webhook-only controller never leads, so it would never become ready.
         boolean applies = arguments.get(ControllerFlags.WEBHOOK_MODE) != WebhookMode.ONLYWEBHOOK;
         return Optional.of(arguments.get(ControllerFlags.OBJECTS_CONFIGMAP))
                 .filter(name -> applies && !name.isEmpty())
-                .map(name -> new ValuesObjects(
+                .map(name -> new ValuesReconciler(
                         client, namespace, name, events, health.condition("values", "not applied yet")));
     }
 
@@ -208,24 +210,24 @@ public final class Controller implements AutoCloseable {
     private Leadership.Listener leaderTasks(Leadership.Listener conflictGuard) {
         return new Leadership.Listener() {
             @Override
-            public void begun(Term term, Optional<String> lastWrite) {
-                valuesReconciler.ifPresent(values -> values.begun(term, lastWrite));
+            public void onTermStarted(Term term, Optional<String> lastWrite) {
+                valuesReconciler.ifPresent(values -> values.onTermStarted(term, lastWrite));
                 withoutImage.begun();
-                conflictGuard.begun(term, lastWrite);
+                conflictGuard.onTermStarted(term, lastWrite);
             }
 
             @Override
-            public void ended(Term term) {
-                valuesReconciler.ifPresent(values -> values.ended(term));
+            public void onTermEnded(Term term) {
+                valuesReconciler.ifPresent(values -> values.onTermEnded(term));
                 withoutImage.ended();
-                conflictGuard.ended(term);
+                conflictGuard.onTermEnded(term);
             }
         };
     }
 
-    private static OtherControllers.Own replicaIdentity(Arguments arguments, String namespace) {
+    private static ConflictGuard.ControllerIdentity replicaIdentity(Arguments arguments, String namespace) {
         String pod = arguments.get(CommonFlags.POD_NAME);
-        return new OtherControllers.Own(
+        return new ConflictGuard.ControllerIdentity(
                 namespace,
                 // MetalLB's manifests may not pass the Pod's name, but the kubelet sets it as the host name.
                 pod.isEmpty() ? System.getenv().getOrDefault("HOSTNAME", "") : pod,
@@ -241,7 +243,7 @@ public final class Controller implements AutoCloseable {
 
     /** Returns the cached Services. */
     private List<Service> services() {
-        return webhookOnlyServices.map(ServicesForWebhooks::all).orElseGet(reconciler::services);
+        return webhookOnlyServices.map(WebhookServiceCache::all).orElseGet(reconciler::services);
     }
 
     /** Runs the controller until the process is terminated. */
@@ -310,15 +312,15 @@ public final class Controller implements AutoCloseable {
         Health.Loop loop = health.loop("reconciler");
         HeapAfterBurst heap = new HeapAfterBurst();
         thread.every(HEARTBEAT_INTERVAL, () -> {
-            loop.turned();
-            heap.look();
+            loop.heartbeat();
+            heap.collectIfBurstEnded();
         });
         operator.start(() -> reconciler.begin(() -> {
             cachesSynced.holds();
             leadership.start();
         }));
-        memberlistSecret.ifPresent(MemberlistSecret::start);
-        valuesReconciler.ifPresent(ValuesObjects::start);
+        memberlistSecret.ifPresent(GossipSecretCreator::start);
+        valuesReconciler.ifPresent(ValuesReconciler::start);
     }
 
     /** Returns the state that the liveness and readiness probes report. */
@@ -328,7 +330,7 @@ public final class Controller implements AutoCloseable {
 
     /** Returns whether this replica is the leader and assigns IPs. */
     public boolean leads() {
-        return reconciler.leads();
+        return reconciler.isLeader();
     }
 
     /** Returns the metrics port, or 0 if it is disabled. */
@@ -342,20 +344,20 @@ public final class Controller implements AutoCloseable {
     }
 
     /** Returns whether the status page's on-demand watches are open. */
-    public boolean isLookedAt() {
-        return statusPage.filter(StatusPagePort::isWatching).isPresent();
+    public boolean isStatusPageWatching() {
+        return statusPage.filter(StatusPageServer::isWatching).isPresent();
     }
 
     /** Steps down, finishes the writes in flight, releases the Lease and stops, all within 2 s. */
     @Override
     public void close() {
         cachesSynced.fails("stopping");
-        statusPage.ifPresent(StatusPagePort::close);
+        statusPage.ifPresent(StatusPageServer::close);
         rights.close();
         nodes.close();
         speakers.close();
-        valuesReconciler.ifPresent(ValuesObjects::close);
-        webhookOnlyServices.ifPresent(ServicesForWebhooks::close);
+        valuesReconciler.ifPresent(ValuesReconciler::close);
+        webhookOnlyServices.ifPresent(WebhookServiceCache::close);
         leadership.stepDown();
         scheduler.close();
         try {

@@ -1,6 +1,6 @@
 package dev.metallbj.controller;
 
-import dev.metallbj.controller.lease.state.LeaseSettings;
+import dev.metallbj.controller.leader.state.LeaseSettings;
 import dev.metallbj.runtime.cli.Arguments;
 import dev.metallbj.runtime.cli.CommandLine;
 import dev.metallbj.runtime.cli.CommonFlags;

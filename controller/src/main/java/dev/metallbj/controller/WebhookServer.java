@@ -2,20 +2,20 @@ package dev.metallbj.controller;
 
 import com.sun.net.httpserver.HttpHandler;
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.controller.certificate.CertificateRotation;
-import dev.metallbj.controller.certificate.Lifetimes;
-import dev.metallbj.controller.certificate.ServiceHost;
-import dev.metallbj.controller.webhook.Conversion;
-import dev.metallbj.controller.webhook.admission.Admission;
+import dev.metallbj.controller.webhook.ConversionWebhook;
+import dev.metallbj.controller.webhook.admission.AdmissionWebhooks;
+import dev.metallbj.controller.webhook.certificate.CertificateReconciler;
+import dev.metallbj.controller.webhook.certificate.Lifetimes;
+import dev.metallbj.controller.webhook.certificate.ServiceHost;
 import dev.metallbj.runtime.cli.Arguments;
 import dev.metallbj.runtime.cli.CommonFlags;
 import dev.metallbj.runtime.cli.StartupException;
 import dev.metallbj.runtime.cli.UsageException;
 import dev.metallbj.runtime.http.Health;
 import dev.metallbj.runtime.http.HttpPort;
-import dev.metallbj.runtime.http.ServerTls;
-import dev.metallbj.runtime.http.TlsSettings;
 import dev.metallbj.runtime.kubernetes.model.Service;
+import dev.metallbj.runtime.tls.ServerTls;
+import dev.metallbj.runtime.tls.TlsSettings;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -29,9 +29,9 @@ import java.util.function.Supplier;
 final class WebhookServer implements AutoCloseable {
 
     private final HttpPort port;
-    private final Optional<CertificateRotation> rotation;
+    private final Optional<CertificateReconciler> rotation;
 
-    private WebhookServer(HttpPort port, Optional<CertificateRotation> rotation) {
+    private WebhookServer(HttpPort port, Optional<CertificateReconciler> rotation) {
         this.port = port;
         this.rotation = rotation;
     }
@@ -55,14 +55,15 @@ final class WebhookServer implements AutoCloseable {
             throws UsageException, StartupException {
         TlsSettings settings = TlsSettings.from(arguments);
         Map<String, HttpHandler> handlers = new HashMap<>(
-                new Admission(client, namespace, arguments.get(CommonFlags.LB_CLASS), services, nodes).handlers());
-        handlers.put(Conversion.PATH, Conversion.handler());
+                new AdmissionWebhooks(client, namespace, arguments.get(CommonFlags.LB_CLASS), services, nodes)
+                        .handlers());
+        handlers.put(ConversionWebhook.PATH, ConversionWebhook.handler());
         if (arguments.get(ControllerFlags.DISABLE_CERT_ROTATION)) {
             // The tool that provides the certificate must also maintain the CA bundles.
             ServerTls tls = ServerTls.of(Path.of(arguments.get(ControllerFlags.CERT_DIR)), settings);
             return new WebhookServer(open(arguments, handlers, tls), Optional.empty());
         }
-        CertificateRotation rotation = new CertificateRotation(
+        CertificateReconciler rotation = new CertificateReconciler(
                 client,
                 new ServiceHost(namespace, arguments.get(ControllerFlags.CERT_SERVICE_NAME)),
                 arguments.get(ControllerFlags.WEBHOOK_SECRET),
@@ -91,7 +92,7 @@ final class WebhookServer implements AutoCloseable {
 
     @Override
     public void close() {
-        rotation.ifPresent(CertificateRotation::close);
+        rotation.ifPresent(CertificateReconciler::close);
         port.close();
     }
 }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.controller.lease.state.LeaseSettings;
+import dev.metallbj.controller.leader.state.LeaseSettings;
 import dev.metallbj.runtime.cli.Arguments;
 import dev.metallbj.runtime.cli.CommonFlags;
 import dev.metallbj.runtime.cli.UsageException;

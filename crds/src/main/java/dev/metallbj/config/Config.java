@@ -19,12 +19,12 @@ public final class Config {
     private record OwnedRange(IpRange range, Pool pool) {}
 
     private final TreeMap<String, Pool> pools = new TreeMap<>();
-    private final List<L2Advertisement> advertisements;
+    private final List<Layer2Advertisement> advertisements;
     // The ranges by first address. Each family has its own map, because IPv4 addresses lie numerically inside ::/0.
     private final Map<IpFamily, TreeMap<IpAddress, OwnedRange>> ranges = new HashMap<>();
-    private final Map<String, List<L2Advertisement>> advertisementsByPool = new HashMap<>();
+    private final Map<String, List<Layer2Advertisement>> advertisementsByPool = new HashMap<>();
 
-    public Config(List<Pool> pools, List<L2Advertisement> advertisements) {
+    public Config(List<Pool> pools, List<Layer2Advertisement> advertisements) {
         this.advertisements = List.copyOf(advertisements);
         for (Pool pool : pools) {
             this.pools.put(pool.name(), pool);
@@ -34,8 +34,8 @@ public final class Config {
             }
         }
         Map<String, Map<String, String>> labels = labels(pools);
-        for (L2Advertisement advertisement : advertisements) {
-            for (String pool : PoolReach.of(advertisement, labels).pools()) {
+        for (Layer2Advertisement advertisement : advertisements) {
+            for (String pool : PoolSelection.of(advertisement, labels).pools()) {
                 advertisementsByPool
                         .computeIfAbsent(pool, _ -> new ArrayList<>())
                         .add(advertisement);
@@ -56,7 +56,7 @@ public final class Config {
         return List.copyOf(pools.values());
     }
 
-    public List<L2Advertisement> advertisements() {
+    public List<Layer2Advertisement> advertisements() {
         return advertisements;
     }
 
@@ -79,7 +79,7 @@ public final class Config {
     }
 
     /** Returns the advertisements that select the pool, in configuration order; none if the pool is unknown. */
-    public List<L2Advertisement> advertisementsOf(String pool) {
+    public List<Layer2Advertisement> advertisementsOf(String pool) {
         return advertisementsByPool.getOrDefault(pool, List.of());
     }
 

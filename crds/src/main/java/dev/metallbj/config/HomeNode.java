@@ -1,5 +1,6 @@
 package dev.metallbj.config;
 
+import dev.metallbj.text.Whitespace;
 import java.util.Optional;
 
 /**
@@ -22,7 +23,7 @@ public record HomeNode(String name, long revision) {
      * @return empty if the value is empty or malformed
      */
     public static Optional<HomeNode> parse(String annotation, long revision) {
-        String text = Blanks.trim(annotation);
+        String text = Whitespace.trim(annotation);
         int at = text.indexOf('@');
         String name = at < 0 ? text : text.substring(0, at);
         if (!LabelSyntax.isSubdomain(name)) {

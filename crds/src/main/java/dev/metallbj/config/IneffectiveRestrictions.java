@@ -33,12 +33,12 @@ public record IneffectiveRestrictions(
      *
      * @param selections the selected pools of all advertisements
      */
-    public static List<IneffectiveRestrictions> find(Collection<PoolReach> selections) {
-        List<PoolReach> unrestricted = selections.stream()
+    public static List<IneffectiveRestrictions> find(Collection<PoolSelection> selections) {
+        List<PoolSelection> unrestricted = selections.stream()
                 .filter(selection -> listRestrictions(selection.advertisement()).isEmpty())
                 .toList();
         List<IneffectiveRestrictions> found = new ArrayList<>();
-        for (PoolReach restricted : selections) {
+        for (PoolSelection restricted : selections) {
             if (!findOverridableRestrictions(restricted.advertisement()).isEmpty()) {
                 unrestricted.forEach(other -> between(restricted, other).ifPresent(found::add));
             }
@@ -51,7 +51,7 @@ public record IneffectiveRestrictions(
      *
      * @return empty if {@code restricted} is unrestricted, {@code unrestricted} is restricted, or they share no pool
      */
-    public static Optional<IneffectiveRestrictions> between(PoolReach restricted, PoolReach unrestricted) {
+    public static Optional<IneffectiveRestrictions> between(PoolSelection restricted, PoolSelection unrestricted) {
         List<String> restrictions = findOverridableRestrictions(restricted.advertisement());
         if (restrictions.isEmpty()
                 || !listRestrictions(unrestricted.advertisement()).isEmpty()) {
@@ -96,7 +96,7 @@ public record IneffectiveRestrictions(
         return (pools.size() == 1 ? "pool " : "pools ") + Truncation.list(pools, MAX_LISTED_POOLS);
     }
 
-    private static List<String> listRestrictions(L2Advertisement advertisement) {
+    private static List<String> listRestrictions(Layer2Advertisement advertisement) {
         List<String> restrictions = new ArrayList<>();
         if (restricts(advertisement.nodeSelectors())) {
             restrictions.add("nodeSelectors");
@@ -112,7 +112,7 @@ public record IneffectiveRestrictions(
 
     // Preferences apply only to the nodes and Services that their advertisement selects, so with preferences those
     // selectors still have an effect.
-    private static List<String> findOverridableRestrictions(L2Advertisement advertisement) {
+    private static List<String> findOverridableRestrictions(Layer2Advertisement advertisement) {
         if (advertisement.preferredNodes().isEmpty()) {
             return listRestrictions(advertisement);
         }

@@ -158,7 +158,7 @@ public record LabelSelector(List<Requirement> requirements) {
     }
 
     /** Returns whether one of the selectors matches. An empty list imposes no restriction, so it matches too. */
-    public static boolean anyOrNone(List<LabelSelector> selectors, Map<String, String> labels) {
+    public static boolean matchesAnyOrEmpty(List<LabelSelector> selectors, Map<String, String> labels) {
         if (selectors.isEmpty()) {
             return true;
         }

@@ -25,7 +25,8 @@ public record ServiceAllocation(
 
     /** Returns whether a Service with this namespace and these labels may use the pool. */
     public boolean matches(String namespace, Map<String, String> namespaceLabels, Map<String, String> serviceLabels) {
-        return matchesNamespace(namespace, namespaceLabels) && LabelSelector.anyOrNone(serviceSelectors, serviceLabels);
+        return matchesNamespace(namespace, namespaceLabels)
+                && LabelSelector.matchesAnyOrEmpty(serviceSelectors, serviceLabels);
     }
 
     private boolean matchesNamespace(String namespace, Map<String, String> labels) {
@@ -33,6 +34,6 @@ public record ServiceAllocation(
             return true;
         }
         return namespaces.contains(namespace)
-                || !namespaceSelectors.isEmpty() && LabelSelector.anyOrNone(namespaceSelectors, labels);
+                || !namespaceSelectors.isEmpty() && LabelSelector.matchesAnyOrEmpty(namespaceSelectors, labels);
     }
 }

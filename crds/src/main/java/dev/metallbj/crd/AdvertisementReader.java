@@ -3,9 +3,9 @@ package dev.metallbj.crd;
 import static dev.metallbj.config.ConfigProblem.Rule.DUPLICATE_POOL_NAME;
 import static java.util.Objects.requireNonNullElse;
 
-import dev.metallbj.config.Blanks;
-import dev.metallbj.config.L2Advertisement.PreferredNodes;
+import dev.metallbj.config.Layer2Advertisement.PreferredNodes;
 import dev.metallbj.crd.L2Advertisement.PreferredNodeSelector;
+import dev.metallbj.text.Whitespace;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -24,10 +24,10 @@ final class AdvertisementReader {
     }
 
     /** Returns the advertisement, which is usable only if validation recorded no problem. */
-    dev.metallbj.config.L2Advertisement read() {
+    dev.metallbj.config.Layer2Advertisement read() {
         L2Advertisement.Spec spec = resource.getSpec();
         checkPoolNames(spec.ipAddressPools());
-        return new dev.metallbj.config.L2Advertisement(
+        return new dev.metallbj.config.Layer2Advertisement(
                 requireNonNullElse(resource.getMetadata().getName(), ""),
                 trimmed(spec.ipAddressPools()),
                 selectors.readList("spec.ipAddressPoolSelectors", spec.ipAddressPoolSelectors()),
@@ -38,7 +38,7 @@ final class AdvertisementReader {
     }
 
     private static List<String> trimmed(List<String> names) {
-        return names.stream().map(Blanks::trim).toList();
+        return names.stream().map(Whitespace::trim).toList();
     }
 
     private void checkPoolNames(List<String> names) {

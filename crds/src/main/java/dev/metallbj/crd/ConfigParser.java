@@ -3,12 +3,12 @@ package dev.metallbj.crd;
 import static dev.metallbj.config.ConfigProblem.Rule.DUPLICATE_POOL;
 import static java.util.Objects.requireNonNullElse;
 
-import dev.metallbj.config.AddressOverlaps;
 import dev.metallbj.config.Config;
 import dev.metallbj.config.ConfigProblem;
 import dev.metallbj.config.IneffectiveRestrictions;
 import dev.metallbj.config.Pool;
-import dev.metallbj.config.PoolReach;
+import dev.metallbj.config.PoolSelection;
+import dev.metallbj.config.address.AddressOverlaps;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -56,7 +56,7 @@ public final class ConfigParser {
 
     private ParsedConfig parseAll(List<IPAddressPool> pools, List<L2Advertisement> advertisements) {
         List<Pool> readPools = readPools(pools);
-        List<dev.metallbj.config.L2Advertisement> readAdvertisements = new ArrayList<>(advertisements.size());
+        List<dev.metallbj.config.Layer2Advertisement> readAdvertisements = new ArrayList<>(advertisements.size());
         for (L2Advertisement advertisement : advertisements) {
             readAdvertisements.add(new AdvertisementReader(advertisement, problemsOf(advertisement)).read());
             warnings.addAll(ConfigWarnings.unknownPools(advertisement, poolNames));
@@ -65,8 +65,8 @@ public final class ConfigParser {
             return new ParsedConfig.Invalid(problems);
         }
         Map<String, Map<String, String>> labels = Config.labels(readPools);
-        List<PoolReach> selections = readAdvertisements.stream()
-                .map(advertisement -> PoolReach.of(advertisement, labels))
+        List<PoolSelection> selections = readAdvertisements.stream()
+                .map(advertisement -> PoolSelection.of(advertisement, labels))
                 .toList();
         for (IneffectiveRestrictions restrictions : IneffectiveRestrictions.find(selections)) {
             warnings.add("L2Advertisement " + restrictions.restricted() + ": " + restrictions.warningForRestricted());

@@ -2,11 +2,11 @@ package dev.metallbj.crd;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.metallbj.config.AddressEntry;
-import dev.metallbj.config.Blanks;
 import dev.metallbj.config.ConfigProblem;
 import dev.metallbj.config.IneffectiveRestrictions;
-import dev.metallbj.config.PoolReach;
+import dev.metallbj.config.PoolSelection;
+import dev.metallbj.config.address.AddressEntry;
+import dev.metallbj.text.Whitespace;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -72,7 +72,7 @@ public final class ConfigWarnings {
         List<String> unknown = new ArrayList<>();
         List<String> names = advertisement.getSpec().ipAddressPools();
         for (int i = 0; i < names.size(); i++) {
-            if (!existing.contains(Blanks.trim(names.get(i)))) {
+            if (!existing.contains(Whitespace.trim(names.get(i)))) {
                 unknown.add(advertisement.describe() + ": spec.ipAddressPools[" + i + "] \"" + names.get(i)
                         + "\" is not an IPAddressPool in this namespace, so nothing is announced for it");
             }
@@ -112,12 +112,12 @@ public final class ConfigWarnings {
         Map<String, Map<String, String>> labels = new HashMap<>();
         pools.forEach(pool -> labels.put(name(pool), labels(pool)));
         List<ConfigProblem> problems = new ArrayList<>();
-        PoolReach own = PoolReach.of(read(advertisement, problems), labels);
+        PoolSelection own = PoolSelection.of(read(advertisement, problems), labels);
         for (L2Advertisement other : others) {
             problems.clear();
-            dev.metallbj.config.L2Advertisement read = read(other, problems);
+            dev.metallbj.config.Layer2Advertisement read = read(other, problems);
             if (problems.isEmpty()) {
-                PoolReach selection = PoolReach.of(read, labels);
+                PoolSelection selection = PoolSelection.of(read, labels);
                 IneffectiveRestrictions.between(own, selection)
                         .ifPresent(restrictions -> warnings.add(object + ": " + restrictions.warningForRestricted()));
                 IneffectiveRestrictions.between(selection, own)
@@ -126,7 +126,8 @@ public final class ConfigWarnings {
         }
     }
 
-    private static dev.metallbj.config.L2Advertisement read(L2Advertisement resource, List<ConfigProblem> problems) {
+    private static dev.metallbj.config.Layer2Advertisement read(
+            L2Advertisement resource, List<ConfigProblem> problems) {
         return new AdvertisementReader(resource, new ProblemList(resource.describe(), problems)).read();
     }
 

@@ -18,7 +18,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The L2Advertisement custom resource (behaviour 1.2 and 5). {@link dev.metallbj.config.L2Advertisement} is its
+ * The L2Advertisement custom resource (behaviour 1.2 and 5). {@link dev.metallbj.config.Layer2Advertisement} is its
  * validated form.
  */
 @JsonClassDescription("Announces the IPs of pools with ARP and NDP, and selects the nodes, interfaces and Services to"

@@ -6,13 +6,13 @@ import static dev.metallbj.config.ConfigProblem.Rule.NO_NAME;
 import static dev.metallbj.config.ConfigProblem.Rule.OTHER;
 import static java.util.Objects.requireNonNullElse;
 
-import dev.metallbj.config.AddressEntry;
-import dev.metallbj.config.AddressOverlaps;
-import dev.metallbj.config.Blanks;
 import dev.metallbj.config.InvalidTextException;
 import dev.metallbj.config.IpRange;
 import dev.metallbj.config.Pool;
 import dev.metallbj.config.ServiceAllocation;
+import dev.metallbj.config.address.AddressEntry;
+import dev.metallbj.config.address.AddressOverlaps;
+import dev.metallbj.text.Whitespace;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -96,7 +96,7 @@ final class PoolReader {
         Set<String> seen = new HashSet<>();
         Set<String> read = new HashSet<>();
         for (int i = 0; i < names.size(); i++) {
-            read.add(Blanks.trim(names.get(i)));
+            read.add(Whitespace.trim(names.get(i)));
             if (!seen.add(names.get(i))) {
                 problems.add(
                         DUPLICATE_NAMESPACE,

@@ -1,8 +1,8 @@
 package dev.metallbj.election;
 
-import dev.metallbj.config.L2Advertisement;
-import dev.metallbj.election.NodeReach.Fit;
-import dev.metallbj.election.NodeReach.Kind;
+import dev.metallbj.config.Layer2Advertisement;
+import dev.metallbj.election.NodeReachability.AddressKind;
+import dev.metallbj.election.NodeReachability.Fit;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,14 +29,14 @@ final class Candidates {
     private static final Score LAST = new Score(true, true, 0, true, Integer.MIN_VALUE);
 
     private final NodeSnapshot snapshot;
-    private final List<L2Advertisement> advertisements;
-    private final List<Kind> addresses;
+    private final List<Layer2Advertisement> advertisements;
+    private final List<AddressKind> addresses;
     private final Map<String, Score> scores = new HashMap<>();
     private final boolean allScoresEqual;
     private final Score best;
 
     /** @param addresses the kinds of the Services' IPs, in order; empty if the rule set ignores them */
-    Candidates(NodeSnapshot snapshot, List<L2Advertisement> advertisements, List<Kind> addresses) {
+    Candidates(NodeSnapshot snapshot, List<Layer2Advertisement> advertisements, List<AddressKind> addresses) {
         this.snapshot = snapshot;
         this.advertisements = List.copyOf(advertisements);
         this.addresses = addresses;
@@ -62,13 +62,13 @@ final class Candidates {
      *
      * @param kinds the kinds of the Service's IPs
      */
-    boolean holdFor(List<L2Advertisement> others, List<Kind> kinds) {
+    boolean appliesTo(List<Layer2Advertisement> others, List<AddressKind> kinds) {
         if (others.size() != advertisements.size() || !kinds.equals(addresses)) {
             return false;
         }
         for (int i = 0; i < others.size(); i++) {
-            L2Advertisement one = advertisements.get(i);
-            L2Advertisement other = others.get(i);
+            Layer2Advertisement one = advertisements.get(i);
+            Layer2Advertisement other = others.get(i);
             if (!(one.nodeSelectors().equals(other.nodeSelectors())
                     && one.interfaces().equals(other.interfaces())
                     && one.preferredNodes().equals(other.preferredNodes()))) {
@@ -100,10 +100,10 @@ final class Candidates {
         }
     }
 
-    private Score score(NodeView node, Optional<NodeReach> reach) {
+    private Score score(NodeView node, Optional<NodeReachability> reach) {
         RuleSet rules = snapshot.rules();
         int preference = 0;
-        for (L2Advertisement advertisement : advertisements) {
+        for (Layer2Advertisement advertisement : advertisements) {
             if (rules.preferredNodes() && advertisement.selectsNode(node.labels())) {
                 preference += advertisement.preference(node.labels());
             }
@@ -115,7 +115,7 @@ final class Candidates {
         Interfaces allowed = interfacesOf(node, advertisements);
         boolean isOutsideSubnet = true;
         int sum = 0;
-        for (Kind address : addresses) {
+        for (AddressKind address : addresses) {
             Fit fit = reach.get().fit(address, allowed);
             isOutsideSubnet &= fit != Fit.IN_NETWORK;
             sum += fit.weight();
@@ -123,8 +123,8 @@ final class Candidates {
         return new Score(isOutsideSubnet, reach.get().isStarting(), sum, isCordoned, preference);
     }
 
-    static boolean isSelected(NodeView node, List<L2Advertisement> advertisements) {
-        for (L2Advertisement advertisement : advertisements) {
+    static boolean isSelected(NodeView node, List<Layer2Advertisement> advertisements) {
+        for (Layer2Advertisement advertisement : advertisements) {
             if (advertisement.selectsNode(node.labels())) {
                 return true;
             }
@@ -133,9 +133,9 @@ final class Candidates {
     }
 
     /** Returns the interfaces allowed by the advertisements that select the node. */
-    static Interfaces interfacesOf(NodeView node, List<L2Advertisement> advertisements) {
+    static Interfaces interfacesOf(NodeView node, List<Layer2Advertisement> advertisements) {
         Set<String> names = new HashSet<>();
-        for (L2Advertisement advertisement : advertisements) {
+        for (Layer2Advertisement advertisement : advertisements) {
             if (advertisement.selectsNode(node.labels())) {
                 if (advertisement.interfaces().isEmpty()) {
                     return Interfaces.ALL;

@@ -40,8 +40,8 @@ public sealed interface Decision {
      * @param excluded for {@link Reason#NO_CANDIDATE}, every node under the first rule that excludes it, sorted by rule
      *     and name; otherwise empty
      */
-    record Nobody(Reason reason, List<Excluded> excluded) implements Decision {
-        public Nobody {
+    record Unannounced(Reason reason, List<Excluded> excluded) implements Decision {
+        public Unannounced {
             excluded = List.copyOf(excluded);
         }
     }

@@ -1,11 +1,11 @@
 package dev.metallbj.election;
 
 import dev.metallbj.config.Config;
-import dev.metallbj.config.L2Advertisement;
+import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.election.Decision.Announce;
 import dev.metallbj.election.Decision.Excluded;
-import dev.metallbj.election.Decision.Nobody;
 import dev.metallbj.election.Decision.Reason;
+import dev.metallbj.election.Decision.Unannounced;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -22,7 +22,7 @@ public final class Election {
     private final ServiceView service;
     private final Placement placement;
     private final NodeSnapshot snapshot;
-    private final List<L2Advertisement> advertisements;
+    private final List<Layer2Advertisement> advertisements;
     private final Exclusion.Scope exclusions;
 
     private Election(ServiceView service, Placement placement, NodeSnapshot snapshot) {
@@ -39,7 +39,7 @@ public final class Election {
         Optional<Placement> placement = Placement.of(config, service.ips());
         return placement.isPresent()
                 ? decide(service, placement.get(), snapshot, order)
-                : new Nobody(Reason.IP_NOT_ALLOWED, List.of());
+                : new Unannounced(Reason.IP_NOT_ALLOWED, List.of());
     }
 
     /**
@@ -66,7 +66,8 @@ public final class Election {
 
     /** Returns the interfaces on which the node may announce the Service, whether or not it is a candidate. */
     public static Interfaces interfaces(String node, ServiceView service, Placement placement, NodeSnapshot snapshot) {
-        List<L2Advertisement> advertisements = selectForService(placement.advertisements(), service, snapshot.rules());
+        List<Layer2Advertisement> advertisements =
+                selectForService(placement.advertisements(), service, snapshot.rules());
         return snapshot.node(node)
                 .map(view -> Candidates.interfacesOf(view, advertisements))
                 .orElse(Interfaces.NONE);
@@ -78,35 +79,35 @@ public final class Election {
      *
      * @param advertisements those that apply to the Service
      */
-    public static List<String> bestCandidates(List<L2Advertisement> advertisements, NodeSnapshot snapshot) {
+    public static List<String> bestCandidates(List<Layer2Advertisement> advertisements, NodeSnapshot snapshot) {
         Candidates candidates = snapshot.candidates(advertisements, List.of());
         return candidates.leading(List.copyOf(candidates.names()));
     }
 
     private Decision decide(NodeOrder order) {
         if (!service.endpoints().anyServing()) {
-            return new Nobody(Reason.NO_ENDPOINTS, List.of());
+            return new Unannounced(Reason.NO_ENDPOINTS, List.of());
         }
         if (advertisements.isEmpty()) {
-            return new Nobody(Reason.NO_MATCHING_ADVERTISEMENT, List.of());
+            return new Unannounced(Reason.NO_MATCHING_ADVERTISEMENT, List.of());
         }
         if (isForbiddenBySharedIp()) {
-            return new Nobody(Reason.SHARED_IP_WITH_SERVICE_SELECTOR, List.of());
+            return new Unannounced(Reason.SHARED_IP_WITH_SERVICE_SELECTOR, List.of());
         }
         List<String> ranking = rank(order);
         return ranking.isEmpty()
-                ? new Nobody(Reason.NO_CANDIDATE, excluded())
+                ? new Unannounced(Reason.NO_CANDIDATE, excluded())
                 : new Announce(
                         ranking, interfacesOf(snapshot.node(ranking.getFirst()).orElseThrow()), placement.pool());
     }
 
-    private static List<L2Advertisement> selectForService(
-            List<L2Advertisement> all, ServiceView service, RuleSet rules) {
+    private static List<Layer2Advertisement> selectForService(
+            List<Layer2Advertisement> all, ServiceView service, RuleSet rules) {
         if (!rules.serviceSelectors()) {
             return all;
         }
-        List<L2Advertisement> matching = new ArrayList<>(all.size());
-        for (L2Advertisement advertisement : all) {
+        List<Layer2Advertisement> matching = new ArrayList<>(all.size());
+        for (Layer2Advertisement advertisement : all) {
             if (advertisement.selectsService(service.labels())) {
                 matching.add(advertisement);
             }
@@ -119,7 +120,7 @@ public final class Election {
         if (!snapshot.rules().sharedIpRule() || !service.sharesIp()) {
             return false;
         }
-        for (L2Advertisement advertisement : advertisements) {
+        for (Layer2Advertisement advertisement : advertisements) {
             if (!advertisement.serviceSelectors().isEmpty()) {
                 return true;
             }
@@ -145,14 +146,15 @@ public final class Election {
     private List<String> rank(NodeOrder order) {
         Candidates candidates = snapshot.candidates(advertisements, service.ips());
         Precedence precedence = new Precedence(service, snapshot);
-        if (order.isWhole()) {
+        if (order.isComplete()) {
             return precedence.rank(eligible(order.first(), candidates), candidates);
         }
         List<String> stored = eligible(precedence.withHome(order.first()), candidates);
         List<String> leading = precedence.leading(candidates.leading(stored));
         return leading.size() > 1
                 ? leading
-                : precedence.rank(NodeOrder.hashed(order.ip(), eligible(candidates.names(), candidates)), candidates);
+                : precedence.rank(
+                        NodeOrder.sortByHash(order.ip(), eligible(candidates.names(), candidates)), candidates);
     }
 
     /** Applies the rules that depend on the individual Service. {@link Candidates} has applied the shared ones. */

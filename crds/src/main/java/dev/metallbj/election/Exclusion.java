@@ -1,6 +1,6 @@
 package dev.metallbj.election;
 
-import dev.metallbj.config.L2Advertisement;
+import dev.metallbj.config.Layer2Advertisement;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -41,7 +41,7 @@ public enum Exclusion {
      */
     record Scope(
             NodeSnapshot nodes,
-            List<L2Advertisement> advertisements,
+            List<Layer2Advertisement> advertisements,
             Predicate<String> canServe,
             Optional<String> owner) {
         /** Returns whether {@link #NO_LOCAL_ENDPOINT} excludes the node. */

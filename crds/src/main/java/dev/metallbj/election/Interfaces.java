@@ -20,7 +20,7 @@ public sealed interface Interfaces {
     boolean contains(String name);
 
     /** Returns whether an interface can be in both sets. {@link #ALL} and {@link #NONE} do not intersect. */
-    boolean meets(Interfaces other);
+    boolean intersects(Interfaces other);
 
     /** Returns the union, as needed for an IP that two Services share. */
     Interfaces union(Interfaces other);
@@ -33,7 +33,7 @@ public sealed interface Interfaces {
         }
 
         @Override
-        public boolean meets(Interfaces other) {
+        public boolean intersects(Interfaces other) {
             return !(other instanceof Named named) || !named.names.isEmpty();
         }
 
@@ -55,7 +55,7 @@ public sealed interface Interfaces {
         }
 
         @Override
-        public boolean meets(Interfaces other) {
+        public boolean intersects(Interfaces other) {
             for (String name : names) {
                 if (other.contains(name)) {
                     return true;

@@ -18,13 +18,13 @@ import java.util.TreeMap;
  * The cluster's nodes sorted by {@code sha256(node + "#" + ip)} for one IP (behaviour 5.5).
  *
  * <p>Hashing is the expensive part of an election, and depends only on the names and the IP. Callers therefore keep one
- * instance per IP and update it with {@link #over}, so that a changed node costs nothing and a new one a few hashes.
- * Only the first {@link #KEPT} names are stored, so that thousands of Services with a thousand nodes fit in memory;
+ * instance per IP and update it with {@link #withNodes}, so that a changed node costs nothing and a new one a few hashes.
+ * Only the first {@link #MAX_STORED_NAMES} names are stored, so that thousands of Services with a thousand nodes fit in memory;
  * usually only the first two are needed.
  */
 public final class NodeOrder {
     /** The maximum number of stored names. */
-    static final int KEPT = 128;
+    static final int MAX_STORED_NAMES = 128;
 
     private final IpAddress ip;
     private final Set<String> all;
@@ -42,8 +42,8 @@ public final class NodeOrder {
     }
 
     private static NodeOrder of(IpAddress ip, Set<String> nodes) {
-        List<String> ordered = hashed(ip, nodes);
-        return new NodeOrder(ip, nodes, ordered.subList(0, Math.min(KEPT, ordered.size())));
+        List<String> ordered = sortByHash(ip, nodes);
+        return new NodeOrder(ip, nodes, ordered.subList(0, Math.min(MAX_STORED_NAMES, ordered.size())));
     }
 
     /** Returns the first node in the order for the IP, without sorting the others. Empty if there are no nodes. */
@@ -59,7 +59,7 @@ public final class NodeOrder {
     }
 
     /** Returns the names sorted for the IP, at the cost of one hash each. */
-    static List<String> hashed(IpAddress ip, Collection<String> nodes) {
+    static List<String> sortByHash(IpAddress ip, Collection<String> nodes) {
         NodeHash hash = new NodeHash(ip);
         TreeMap<byte[], String> byHash = new TreeMap<>(Arrays::compareUnsigned);
         for (String node : nodes) {
@@ -69,7 +69,7 @@ public final class NodeOrder {
     }
 
     /** Returns the order of these nodes. It is this object if they are unchanged; each new node costs a few hashes. */
-    public NodeOrder over(Set<String> target) {
+    public NodeOrder withNodes(Set<String> target) {
         if (target.equals(all)) {
             return this;
         }
@@ -86,12 +86,12 @@ public final class NodeOrder {
                 added.add(node);
             }
         }
-        boolean wasWhole = isWhole();
-        if (added.size() > kept.size() / 4 || !wasWhole && kept.size() < KEPT / 2) {
+        boolean wasWhole = isComplete();
+        if (added.size() > kept.size() / 4 || !wasWhole && kept.size() < MAX_STORED_NAMES / 2) {
             return of(ip, nodes);
         }
         insert(kept, added, wasWhole);
-        return new NodeOrder(ip, nodes, kept.subList(0, Math.min(KEPT, kept.size())));
+        return new NodeOrder(ip, nodes, kept.subList(0, Math.min(MAX_STORED_NAMES, kept.size())));
     }
 
     /** Returns the IP that the nodes are ordered for. */
@@ -101,12 +101,12 @@ public final class NodeOrder {
 
     /** Returns all names, lowest hash first. If not all are stored, they are hashed again. */
     public List<String> nodes() {
-        return isWhole() ? first : hashed(ip, all);
+        return isComplete() ? first : sortByHash(ip, all);
     }
 
     /** Returns the same order with all names stored. */
-    public NodeOrder whole() {
-        return isWhole() ? this : new NodeOrder(ip, all, nodes());
+    public NodeOrder complete() {
+        return isComplete() ? this : new NodeOrder(ip, all, nodes());
     }
 
     /** Returns the stored start of {@link #nodes}: all names, or at least a few dozen. */
@@ -115,7 +115,7 @@ public final class NodeOrder {
     }
 
     /** Returns whether {@link #first} contains all nodes. */
-    boolean isWhole() {
+    boolean isComplete() {
         return first.size() == all.size();
     }
 

@@ -2,9 +2,9 @@ package dev.metallbj.election;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
-import dev.metallbj.config.L2Advertisement;
+import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.NetworkDigest;
-import dev.metallbj.election.NodeReach.Kind;
+import dev.metallbj.election.NodeReachability.AddressKind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -33,7 +33,7 @@ public final class NodeSnapshot {
     private record Nodes(Map<String, NodeView> byName, Set<String> names, Map<IpAddress, String> owners) {}
 
     /** The speakers' metadata by node name. Nodes that have published none are missing. */
-    private record Metadata(Map<String, Interfaces> up, Map<String, NodeReach> reach, NodeNetworks networks) {
+    private record Metadata(Map<String, Interfaces> up, Map<String, NodeReachability> reach, NodeNetworks networks) {
         static final Metadata NOTHING = new Metadata(Map.of(), Map.of(), NodeNetworks.NONE);
     }
 
@@ -109,7 +109,7 @@ public final class NodeSnapshot {
      *
      * @param reach the reports by node name; all are ignored while any candidate is missing
      */
-    public NodeSnapshot withReach(Map<String, NodeReach> reach) {
+    public NodeSnapshot withReach(Map<String, NodeReachability> reach) {
         Metadata more = new Metadata(metadata.up, Map.copyOf(reach), new NodeNetworks(reach.values()));
         return new NodeSnapshot(nodes, members, ignoreExcludeLabel, rules, more, servicesFirst);
     }
@@ -167,18 +167,18 @@ public final class NodeSnapshot {
         return Optional.empty();
     }
 
-    Optional<NodeReach> reach(String node) {
+    Optional<NodeReachability> reach(String node) {
         return Optional.ofNullable(metadata.reach.get(node));
     }
 
     /** Returns the candidates for Services with these advertisements and IPs. */
-    Candidates candidates(List<L2Advertisement> advertisements, List<IpAddress> addresses) {
-        List<Kind> kinds = rules.bestReachFirst()
+    Candidates candidates(List<Layer2Advertisement> advertisements, List<IpAddress> addresses) {
+        List<AddressKind> kinds = rules.bestReachFirst()
                 ? addresses.stream().map(metadata.networks::of).toList()
                 : List.of();
         List<Candidates> present = candidatesCache;
         for (Candidates one : present) {
-            if (one.holdFor(advertisements, kinds)) {
+            if (one.appliesTo(advertisements, kinds)) {
                 return one;
             }
         }
@@ -191,7 +191,7 @@ public final class NodeSnapshot {
 
     /** Returns whether the node can announce on one of these interfaces, as far as is known. */
     boolean isAnyUp(String node, Interfaces allowed) {
-        return metadata.up.getOrDefault(node, Interfaces.ALL).meets(allowed);
+        return metadata.up.getOrDefault(node, Interfaces.ALL).intersects(allowed);
     }
 
     boolean isExcluded(NodeView node) {
@@ -206,9 +206,9 @@ public final class NodeSnapshot {
         private final List<Integer> lengthsV4;
         private final List<Integer> lengthsV6;
 
-        NodeNetworks(Collection<NodeReach> nodes) {
-            for (NodeReach node : nodes) {
-                for (NodeReach.Place place : node.places()) {
+        NodeNetworks(Collection<NodeReachability> nodes) {
+            for (NodeReachability node : nodes) {
+                for (NodeReachability.ReachableInterface place : node.interfaces()) {
                     all.addAll(place.networks());
                 }
             }
@@ -227,7 +227,7 @@ public final class NodeSnapshot {
         }
 
         /** Returns the properties of the IP that matter in the election. */
-        Kind of(IpAddress address) {
+        AddressKind of(IpAddress address) {
             List<NetworkDigest> networks = new ArrayList<>(1);
             for (int length : address.isV4() ? lengthsV4 : lengthsV6) {
                 NetworkDigest network = NetworkDigest.containing(address, length);
@@ -235,7 +235,7 @@ public final class NodeSnapshot {
                     networks.add(network);
                 }
             }
-            return new Kind(address.family(), networks);
+            return new AddressKind(address.family(), networks);
         }
     }
 }

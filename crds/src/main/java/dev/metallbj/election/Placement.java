@@ -2,7 +2,7 @@ package dev.metallbj.election;
 
 import dev.metallbj.config.Config;
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.config.L2Advertisement;
+import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.Pool;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param pool the pool's name
  * @param advertisements those that select the pool, without duplicates
  */
-public record Placement(String pool, List<L2Advertisement> advertisements) {
+public record Placement(String pool, List<Layer2Advertisement> advertisements) {
     public Placement {
         advertisements = List.copyOf(advertisements);
     }

@@ -1,7 +1,7 @@
 package dev.metallbj.election;
 
-import dev.metallbj.election.RuleNegotiation.Original;
-import dev.metallbj.election.RuleNegotiation.Ours;
+import dev.metallbj.election.RuleNegotiation.JavaSpeaker;
+import dev.metallbj.election.RuleNegotiation.MetalLbSpeaker;
 import dev.metallbj.election.RuleNegotiation.Peer;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -38,10 +38,10 @@ final class RuleLevel {
     private RuleLevel() {}
 
     /** Returns the highest level that a speaker supports. */
-    static int knownBy(Peer peer) {
+    static int supportedBy(Peer peer) {
         return switch (peer) {
-            case Ours ours -> ours.newest();
-            case Original original -> ofVersion(original.version());
+            case JavaSpeaker ours -> ours.newest();
+            case MetalLbSpeaker original -> ofVersion(original.version());
         };
     }
 

@@ -16,11 +16,11 @@ public final class RuleNegotiation {
     /** The number of {@link RuleSet#newest}. */
     public static final int NEWEST = RuleLevel.NEWEST;
 
-    /** The value of {@link InForce#askAgain} when only a membership change can change the result. */
+    /** The value of {@link NegotiatedRules#recheckAt} when only a membership change can change the result. */
     public static final long NEVER = Long.MAX_VALUE;
 
     /** The fixed result without gossip, when a speaker cannot know the other speakers' versions. */
-    public static final InForce OFF = new InForce(RuleSet.CLASSIC, 0, NEVER);
+    public static final NegotiatedRules OFF = new NegotiatedRules(RuleSet.CLASSIC, 0, NEVER);
 
     static final long HOLD_NANOS = 10_000_000_000L;
 
@@ -33,23 +33,23 @@ public final class RuleNegotiation {
      * @param newest the highest rule set that it supports, at least 1
      * @param inUse the rule set that it uses; 0 is classic
      */
-    public record Ours(int newest, int inUse) implements Peer {}
+    public record JavaSpeaker(int newest, int inUse) implements Peer {}
 
     /**
      * A MetalLB speaker.
      *
      * @param version its Pod's version, for example {@code v0.16.1}. An empty or unparsable one counts as 0.16.1
      */
-    public record Original(String version) implements Peer {}
+    public record MetalLbSpeaker(String version) implements Peer {}
 
     /**
      * The result of the negotiation.
      *
      * @param number the rule set number to gossip; 0 is classic
-     * @param askAgain when the result may change without a membership change, in monotonic nanoseconds, or
+     * @param recheckAt when the result may change without a membership change, in monotonic nanoseconds, or
      *     {@link #NEVER}
      */
-    public record InForce(RuleSet rules, int number, long askAgain) {}
+    public record NegotiatedRules(RuleSet rules, int number, long recheckAt) {}
 
     private final int newest;
 
@@ -77,7 +77,7 @@ public final class RuleNegotiation {
      * @param joinedAt when this speaker last joined, or found that it is alone
      * @param live the other live speakers by node; empty before the first contact
      */
-    public InForce decide(long now, long joinedAt, Map<String, Peer> live) {
+    public NegotiatedRules decide(long now, long joinedAt, Map<String, Peer> live) {
         updateNeededLevels(now, live);
         int level = newest;
         for (int one : needed) {
@@ -92,13 +92,13 @@ public final class RuleNegotiation {
             level = RuleLevel.atMost(joining.highest(joinedAt, live), level);
             askAgain = Math.min(askAgain, joinedAt + HOLD_NANOS);
         }
-        return new InForce(RuleLevel.rules(level), RuleLevel.number(level), askAgain);
+        return new NegotiatedRules(RuleLevel.rules(level), RuleLevel.number(level), askAgain);
     }
 
     private void updateNeededLevels(long now, Map<String, Peer> live) {
         Set<Integer> present = new HashSet<>();
         for (Peer peer : live.values()) {
-            int level = RuleLevel.knownBy(peer);
+            int level = RuleLevel.supportedBy(peer);
             if (level < newest) {
                 present.add(level);
             }
@@ -130,7 +130,7 @@ public final class RuleNegotiation {
             int lowest = Integer.MAX_VALUE;
             int followed = 0;
             for (Map.Entry<String, Peer> one : live.entrySet()) {
-                int inUse = one.getValue() instanceof Ours ours ? ours.inUse() : 0;
+                int inUse = one.getValue() instanceof JavaSpeaker ours ? ours.inUse() : 0;
                 lowest = Math.min(lowest, inUse);
                 recordRuleSet(one.getKey(), inUse);
                 if (movedUp.contains(one.getKey())) {

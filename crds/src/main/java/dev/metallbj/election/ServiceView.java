@@ -42,7 +42,7 @@ public record ServiceView(
     }
 
     /** Returns a copy for which every node can serve traffic. */
-    public ServiceView fromAnywhere() {
+    public ServiceView withClusterPolicy() {
         return trafficPolicy == TrafficPolicy.CLUSTER
                 ? this
                 : new ServiceView(namespace, name, labels, TrafficPolicy.CLUSTER, sharesIp, ips, endpoints, home);

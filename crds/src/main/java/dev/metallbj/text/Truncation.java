@@ -30,7 +30,7 @@ public final class Truncation {
 
     /** Escapes invisible characters and truncates the result. {@code maxLength} includes the ellipsis. */
     public static String escapeAndTruncate(String text, int maxLength) {
-        return fit(Unseen.escaped(text), maxLength);
+        return fit(ControlCharacters.escape(text), maxLength);
     }
 
     /** Truncates the text so that it has at most {@code maxLength} characters, including the ellipsis. */

@@ -162,7 +162,7 @@ class ConfigWarningsTest {
         assertEquals(
                 List.of("everything", "of-77"),
                 valid.config().advertisementsOf("pool-77").stream()
-                        .map(dev.metallbj.config.L2Advertisement::name)
+                        .map(dev.metallbj.config.Layer2Advertisement::name)
                         .toList());
     }
 

@@ -74,7 +74,7 @@ class ManifestRoundTripTest {
         Config config = config("home-minimal.yaml");
         assertEquals(255, config.pools().getFirst().size());
         assertTrue(config.pools().getFirst().autoAssign());
-        dev.metallbj.config.L2Advertisement advertisement =
+        dev.metallbj.config.Layer2Advertisement advertisement =
                 config.advertisementsOf("primary").getFirst();
         assertTrue(advertisement.interfaces().isEmpty());
         assertTrue(advertisement.selectsNode(Map.of()) && advertisement.selectsService(Map.of()));
@@ -82,7 +82,7 @@ class ManifestRoundTripTest {
 
     @Test
     void aWildcardSelectsEveryNodeThatHasTheLabel() {
-        dev.metallbj.config.L2Advertisement advertisement =
+        dev.metallbj.config.Layer2Advertisement advertisement =
                 config("home-full.yaml").advertisementsOf("primary").getFirst();
         assertTrue(advertisement.selectsNode(Map.of("kubernetes.io/hostname", "n1")));
         assertFalse(advertisement.selectsNode(Map.of()));
@@ -102,7 +102,7 @@ class ManifestRoundTripTest {
         assertTrue(pool.serviceAllocation().orElseThrow().matches("shop", Map.of(), Map.of("app", "web")));
         assertFalse(pool.serviceAllocation().orElseThrow().matches("shop", Map.of(), Map.of("app", "db")));
         assertFalse(pool.serviceAllocation().orElseThrow().matches("x", Map.of("team", "b"), Map.of("app", "api")));
-        List<dev.metallbj.config.L2Advertisement> advertisements = config.advertisementsOf("team");
+        List<dev.metallbj.config.Layer2Advertisement> advertisements = config.advertisementsOf("team");
         assertEquals(
                 1, advertisements.size(), "an advertisement that selects the pool by name and by label counts once");
         assertEquals(101, advertisements.getFirst().preference(Map.of("zone", "a")));

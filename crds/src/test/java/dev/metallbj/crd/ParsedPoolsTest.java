@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.Config;
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.config.L2Advertisement;
+import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.Pool;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +71,7 @@ class ParsedPoolsTest {
 
     @Test
     void weightsOfMatchingPreferencesAddUp() {
-        L2Advertisement advertisement =
+        Layer2Advertisement advertisement =
                 parse(advertisement("edge", """
                 nodeSelectors: [{matchLabels: {rack: a}}, {matchLabels: {rack: b}}], preferredNodeSelectors: [
                   {weight: 15, preference: {matchLabels: {rack: a}}},
@@ -84,7 +84,7 @@ class ParsedPoolsTest {
 
     @Test
     void aSelectorIsPrintedInKubernetesNotation() {
-        L2Advertisement advertisement = parse(advertisement(
+        Layer2Advertisement advertisement = parse(advertisement(
                         "edge",
                         "serviceSelectors: [{matchExpressions: [{key: app, operator: In, values: [web, dns]}]}]"))
                 .advertisements()
@@ -93,8 +93,8 @@ class ParsedPoolsTest {
                 "app in (dns,web)", advertisement.serviceSelectors().getFirst().toString());
     }
 
-    private static List<String> names(List<L2Advertisement> advertisements) {
-        return advertisements.stream().map(L2Advertisement::name).toList();
+    private static List<String> names(List<Layer2Advertisement> advertisements) {
+        return advertisements.stream().map(Layer2Advertisement::name).toList();
     }
 
     private static Config parse(String documents) {

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.metallbj.config.AddressEntry;
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.Config;
 import dev.metallbj.config.ConfigProblem;
@@ -21,6 +20,7 @@ import dev.metallbj.config.IpRange;
 import dev.metallbj.config.LabelSelector;
 import dev.metallbj.config.Pool;
 import dev.metallbj.config.ServiceAllocation;
+import dev.metallbj.config.address.AddressEntry;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -279,10 +279,11 @@ class PoolsVectorsTest {
     }
 
     /** Converts the advertisements to the format of the vectors: the selected nodes and their weights. */
-    private static List<JsonNode> resolve(List<dev.metallbj.config.L2Advertisement> advertisements, JsonNode nodes) {
+    private static List<JsonNode> resolve(
+            List<dev.metallbj.config.Layer2Advertisement> advertisements, JsonNode nodes) {
         List<JsonNode> resolved = new ArrayList<>();
         Set<List<Object>> effects = new HashSet<>();
-        for (dev.metallbj.config.L2Advertisement advertisement : advertisements) {
+        for (dev.metallbj.config.Layer2Advertisement advertisement : advertisements) {
             Set<String> selected = new TreeSet<>();
             Map<String, Integer> preferred = new TreeMap<>();
             for (JsonNode node : nodes) {

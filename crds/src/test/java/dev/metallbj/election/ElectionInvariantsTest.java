@@ -6,16 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
-import dev.metallbj.config.L2Advertisement;
-import dev.metallbj.config.L2Advertisement.PreferredNodes;
 import dev.metallbj.config.LabelSelector;
 import dev.metallbj.config.LabelSelector.Operator;
 import dev.metallbj.config.LabelSelector.Requirement;
+import dev.metallbj.config.Layer2Advertisement;
+import dev.metallbj.config.Layer2Advertisement.PreferredNodes;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.election.Decision.Announce;
 import dev.metallbj.election.Decision.Excluded;
-import dev.metallbj.election.Decision.Nobody;
 import dev.metallbj.election.Decision.Reason;
+import dev.metallbj.election.Decision.Unannounced;
 import dev.metallbj.election.ServiceView.TrafficPolicy;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,7 +41,7 @@ final class ElectionInvariantsTest {
             Set<String> live,
             Map<String, Interfaces> up,
             RuleSet rules,
-            List<L2Advertisement> advertisements,
+            List<Layer2Advertisement> advertisements,
             ServiceView service) {
         Decision decide() {
             return decide(order());
@@ -53,7 +53,7 @@ final class ElectionInvariantsTest {
         }
 
         Decision decide(NodeOrder order) {
-            Map<String, NodeReach> reach = new HashMap<>();
+            Map<String, NodeReachability> reach = new HashMap<>();
             nodes.forEach(node -> reach.put(node.name(), reach(node.name())));
             NodeSnapshot snapshot = new NodeSnapshot(nodes, Members.of(live), false, rules)
                     .withInterfacesUp(up)
@@ -83,17 +83,17 @@ final class ElectionInvariantsTest {
         }
 
         /** Derives the report from the node's name, so that it does not depend on other inputs. */
-        NodeReach reach(String node) {
+        NodeReachability reach(String node) {
             Random random = new Random(node.hashCode());
-            List<NodeReach.Place> places = new ArrayList<>();
+            List<NodeReachability.ReachableInterface> places = new ArrayList<>();
             for (int i = 0; i < 3; i++) {
                 Set<IpFamily> families = random.nextInt(4) == 0 ? Set.of(IpFamily.IPV6) : Set.of(IpFamily.IPV4);
                 List<NetworkDigest> networks = random.nextInt(3) > 0
                         ? List.of()
                         : List.of(NetworkDigest.containing(service.rankingIp(), 24 - 8 * random.nextInt(2)));
-                places.add(new NodeReach.Place("eth" + i, families, networks));
+                places.add(new NodeReachability.ReachableInterface("eth" + i, families, networks));
             }
-            return new NodeReach(random.nextInt(4) == 0, random.nextInt(8) > 0, places);
+            return new NodeReachability(random.nextInt(4) == 0, random.nextInt(8) > 0, places);
         }
 
         boolean isHome(String node) {
@@ -128,13 +128,14 @@ final class ElectionInvariantsTest {
                     .filter(one -> one.selectsService(service.labels()) && one.selectsNode(node.labels()))
                     .forEach(one -> allowed.addAll(
                             one.interfaces().isEmpty() ? List.of("eth0", "eth1", "eth2") : one.interfaces()));
-            NodeReach reach = reach(name);
+            NodeReachability reach = reach(name);
             boolean isAnyInNetwork = nodes.stream()
-                    .flatMap(one -> reach(one.name()).places().stream())
+                    .flatMap(one -> reach(one.name()).interfaces().stream())
                     .anyMatch(place -> !place.networks().isEmpty());
-            boolean canReply = !reach.isWhole();
-            boolean isInside = !reach.isWhole() && isAnyInNetwork;
-            for (NodeReach.Place place : reach.isWhole() ? reach.places() : List.<NodeReach.Place>of()) {
+            boolean canReply = !reach.isComplete();
+            boolean isInside = !reach.isComplete() && isAnyInNetwork;
+            for (NodeReachability.ReachableInterface place :
+                    reach.isComplete() ? reach.interfaces() : List.<NodeReachability.ReachableInterface>of()) {
                 if (allowed.contains(place.interfaceName()) && place.families().contains(IpFamily.IPV4)) {
                     canReply = true;
                     isInside |= !place.networks().isEmpty();
@@ -172,7 +173,7 @@ final class ElectionInvariantsTest {
     void theWinnerDoesNotDependOnInputOrder() {
         forEachCluster((cluster, random) -> {
             List<NodeView> nodes = new ArrayList<>(cluster.nodes());
-            List<L2Advertisement> advertisements = new ArrayList<>(cluster.advertisements());
+            List<Layer2Advertisement> advertisements = new ArrayList<>(cluster.advertisements());
             Collections.shuffle(nodes, random);
             Collections.shuffle(advertisements, random);
             Cluster shuffled = new Cluster(
@@ -273,7 +274,7 @@ final class ElectionInvariantsTest {
     @Test
     void withoutCandidatesEveryNodeIsListedOnce() {
         forEachCluster((cluster, random) -> {
-            if (!(cluster.decide() instanceof Nobody unannounced) || unannounced.reason() != Reason.NO_CANDIDATE) {
+            if (!(cluster.decide() instanceof Unannounced unannounced) || unannounced.reason() != Reason.NO_CANDIDATE) {
                 return false;
             }
             List<String> named = new ArrayList<>();
@@ -292,13 +293,13 @@ final class ElectionInvariantsTest {
         int announced = 0;
         for (int seed = 0; seed < CLUSTERS / 10; seed++) {
             Random random = new Random(seed);
-            Cluster cluster = cluster(random, NodeOrder.KEPT + 1 + random.nextInt(400));
+            Cluster cluster = cluster(random, NodeOrder.MAX_STORED_NAMES + 1 + random.nextInt(400));
             if (seed % 3 == 0) {
                 List<String> names = cluster.order().nodes();
                 cluster = cluster.withEndpointsOn(Set.copyOf(names.subList(names.size() - 3, names.size())));
             }
             List<String> some = ranking(cluster.decide());
-            List<String> all = ranking(cluster.decide(cluster.order().whole()));
+            List<String> all = ranking(cluster.decide(cluster.order().complete()));
             assertEquals(all.subList(0, some.size()), some);
             assertTrue(some.size() >= Math.min(2, all.size()), some + " of " + all);
             announced += some.isEmpty() ? 0 : 1;
@@ -334,7 +335,7 @@ final class ElectionInvariantsTest {
         for (int i = 0; i < size; i++) {
             nodes.add(node("node-" + i, random));
         }
-        List<L2Advertisement> advertisements = new ArrayList<>();
+        List<Layer2Advertisement> advertisements = new ArrayList<>();
         for (int i = random.nextInt(4); i > 0; i--) {
             advertisements.add(advertisement("adv" + i, random));
         }
@@ -393,8 +394,8 @@ final class ElectionInvariantsTest {
                                 new HomeNode("node-" + random.nextInt(nodes.size()), 5 + 10 * random.nextInt(5))));
     }
 
-    private static L2Advertisement advertisement(String name, Random random) {
-        return new L2Advertisement(
+    private static Layer2Advertisement advertisement(String name, Random random) {
+        return new Layer2Advertisement(
                 name,
                 List.of(),
                 List.of(),

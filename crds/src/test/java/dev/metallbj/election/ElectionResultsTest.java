@@ -7,8 +7,8 @@ import dev.metallbj.config.Config;
 import dev.metallbj.config.InvalidTextException;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpRange;
-import dev.metallbj.config.L2Advertisement;
 import dev.metallbj.config.LabelSelector;
+import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.Pool;
 import dev.metallbj.election.Decision.Reason;
 import dev.metallbj.election.EndpointView.Condition;
@@ -27,7 +27,7 @@ final class ElectionResultsTest {
     private static final List<String> NODES = List.of("alpha", "bravo", "charlie", "delta", "echo");
     private static final Config CONFIG = new Config(
             List.of(pool("lan", "203.0.113.40", "2001:db8::a:0:0:1"), pool("other", "2001:db8::2")),
-            List.of(new L2Advertisement("all", List.of(), List.of(), List.of(), List.of(), List.of(), List.of())));
+            List.of(new Layer2Advertisement("all", List.of(), List.of(), List.of(), List.of(), List.of(), List.of())));
 
     /** To reproduce a ranking, sort the nodes by the output of {@code printf 'NODE#IP' | sha256sum}. */
     @ParameterizedTest
@@ -47,12 +47,12 @@ final class ElectionResultsTest {
     @ParameterizedTest
     @ValueSource(strings = {"203.0.113.41", "203.0.113.40 2001:db8::3", "203.0.113.40 2001:db8::2"})
     void allIpsMustBeInOnePool(String ips) {
-        assertEquals(new Decision.Nobody(Reason.IP_NOT_ALLOWED, List.of()), decide(ips));
+        assertEquals(new Decision.Unannounced(Reason.IP_NOT_ALLOWED, List.of()), decide(ips));
     }
 
     @Test
     void preferencesOfEqualAdvertisementsAddUp() throws InvalidTextException {
-        List<L2Advertisement> advertisements = List.of(
+        List<Layer2Advertisement> advertisements = List.of(
                 preferring("one", "alpha", 30), preferring("two", "alpha", 30), preferring("three", "bravo", 50));
         Decision decision = decide(new Config(CONFIG.pools(), advertisements), "203.0.113.40");
         assertEquals(
@@ -73,16 +73,16 @@ final class ElectionResultsTest {
         assertEquals(new Endpoints(true, Set.of("alpha"), Set.of()), Endpoints.of(List.of(terminating)));
     }
 
-    private static L2Advertisement preferring(String name, String node, int weight) throws InvalidTextException {
+    private static Layer2Advertisement preferring(String name, String node, int weight) throws InvalidTextException {
         LabelSelector selector = new LabelSelector(List.of(LabelSelector.Requirement.ofLabel("host", node)));
-        return new L2Advertisement(
+        return new Layer2Advertisement(
                 name,
                 List.of(),
                 List.of(),
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of(new L2Advertisement.PreferredNodes(weight, selector)));
+                List.of(new Layer2Advertisement.PreferredNodes(weight, selector)));
     }
 
     private static Decision decide(String ips) {

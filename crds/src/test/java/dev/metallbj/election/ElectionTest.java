@@ -6,16 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
-import dev.metallbj.config.L2Advertisement;
-import dev.metallbj.config.L2Advertisement.PreferredNodes;
 import dev.metallbj.config.LabelSelector;
 import dev.metallbj.config.LabelSelector.Operator;
 import dev.metallbj.config.LabelSelector.Requirement;
+import dev.metallbj.config.Layer2Advertisement;
+import dev.metallbj.config.Layer2Advertisement.PreferredNodes;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.election.Decision.Announce;
 import dev.metallbj.election.Decision.Excluded;
-import dev.metallbj.election.Decision.Nobody;
 import dev.metallbj.election.Decision.Reason;
+import dev.metallbj.election.Decision.Unannounced;
 import dev.metallbj.election.EndpointView.Condition;
 import dev.metallbj.election.ServiceView.TrafficPolicy;
 import java.util.ArrayList;
@@ -38,13 +38,13 @@ final class ElectionTest {
     private static final Set<IpFamily> IPV4 = Set.of(IpFamily.IPV4);
     private static final Set<IpFamily> BOTH = Set.of(IpFamily.IPV4, IpFamily.IPV6);
 
-    private static final L2Advertisement EVERYWHERE = advertisement().build();
+    private static final Layer2Advertisement EVERYWHERE = advertisement().build();
 
     private Members members = Members.EVERY_NODE;
     private boolean ignoreExcludeLabel;
     private RuleSet rules = RuleSet.CLASSIC;
     private Map<String, Interfaces> interfacesUp = Map.of();
-    private Map<String, NodeReach> reach = Map.of();
+    private Map<String, NodeReachability> reach = Map.of();
     private Set<Integer> servicesFirst = Set.of();
     private final List<NodeView> nodes = new ArrayList<>(List.of(node("a"), node("b"), node("c")));
     private ServiceView service = service(TrafficPolicy.CLUSTER, false, SOMEWHERE);
@@ -91,7 +91,7 @@ final class ElectionTest {
     @Test
     void aSharedAddressAndServiceSelectorsExcludeEachOther() {
         service = service(TrafficPolicy.CLUSTER, true, SOMEWHERE);
-        L2Advertisement forWeb = advertisement().forServices("app", "web").build();
+        Layer2Advertisement forWeb = advertisement().forServices("app", "web").build();
         assertUnannounced(Reason.SHARED_IP_WITH_SERVICE_SELECTOR, EVERYWHERE, forWeb);
         assertEquals(
                 FIRST,
@@ -103,7 +103,8 @@ final class ElectionTest {
 
     @Test
     void serviceSelectorsDidNotExistBefore016() {
-        L2Advertisement forOthers = advertisement().forServices("app", "other").build();
+        Layer2Advertisement forOthers =
+                advertisement().forServices("app", "other").build();
         rules = RuleSet.CLASSIC_0_15;
         assertEquals(FIRST, announce(forOthers).winner());
     }
@@ -136,7 +137,7 @@ final class ElectionTest {
     @Test
     void selectorsAndLocalEndpointsRemoveNodes() {
         service = service(TrafficPolicy.LOCAL, false, new Endpoints(true, Set.of(FIRST, SECOND)));
-        L2Advertisement notFirst = advertisement().on(SECOND).and(THIRD).build();
+        Layer2Advertisement notFirst = advertisement().on(SECOND).and(THIRD).build();
         assertEquals(List.of(SECOND), announce(notFirst).ranking());
         service = service(TrafficPolicy.LOCAL, false, new Endpoints(true, Set.of(FIRST)));
         List<String> others = List.of(SECOND, THIRD).stream().sorted().toList();
@@ -158,17 +159,17 @@ final class ElectionTest {
         rules = RuleSet.SET_1;
         change(new NodeView(FIRST, node(FIRST).labels(), false, true));
         assertEquals(List.of(SECOND, THIRD, FIRST), announce(EVERYWHERE).ranking());
-        L2Advertisement preferFirst = advertisement().prefer(100, FIRST).build();
+        Layer2Advertisement preferFirst = advertisement().prefer(100, FIRST).build();
         assertEquals(List.of(SECOND, THIRD, FIRST), announce(preferFirst).ranking());
-        L2Advertisement onlyFirst = advertisement().on(FIRST).build();
+        Layer2Advertisement onlyFirst = advertisement().on(FIRST).build();
         assertEquals(List.of(FIRST), announce(onlyFirst).ranking());
     }
 
     @Test
     void preferenceRanksBeforeTheHash() {
-        L2Advertisement preferThird = advertisement().prefer(1, THIRD).build();
+        Layer2Advertisement preferThird = advertisement().prefer(1, THIRD).build();
         assertEquals(List.of(THIRD, FIRST, SECOND), announce(preferThird).ranking());
-        L2Advertisement preferSecondTwice =
+        Layer2Advertisement preferSecondTwice =
                 advertisement().prefer(50, SECOND).prefer(50, SECOND).build();
         assertEquals(
                 List.of(SECOND, THIRD, FIRST),
@@ -180,16 +181,18 @@ final class ElectionTest {
 
     @Test
     void aPreferenceCountsOnlyOnNodesThatItsAdvertisementSelects() {
-        L2Advertisement firstOnly = advertisement().on(FIRST).prefer(100, THIRD).build();
+        Layer2Advertisement firstOnly =
+                advertisement().on(FIRST).prefer(100, THIRD).build();
         assertEquals(ORDER.nodes(), announce(EVERYWHERE, firstOnly).ranking());
     }
 
     @Test
     void interfacesAreThoseOfTheWinnersAdvertisements() {
-        L2Advertisement eth0 = advertisement().interfaces("eth0").build();
-        L2Advertisement onFirst =
+        Layer2Advertisement eth0 = advertisement().interfaces("eth0").build();
+        Layer2Advertisement onFirst =
                 advertisement().on(FIRST).interfaces("eth1", "eth0").build();
-        L2Advertisement onSecond = advertisement().on(SECOND).interfaces("eth2").build();
+        Layer2Advertisement onSecond =
+                advertisement().on(SECOND).interfaces("eth2").build();
         assertEquals(
                 Interfaces.named(Set.of("eth0", "eth1")),
                 announce(eth0, onFirst, onSecond).interfaces());
@@ -198,8 +201,9 @@ final class ElectionTest {
 
     @Test
     void underSetOneANodeWithoutAnAllowedInterfaceIsNoCandidate() {
-        L2Advertisement eth0 = advertisement().interfaces("eth0").build();
-        L2Advertisement onFirst = advertisement().on(FIRST).interfaces("eth1").build();
+        Layer2Advertisement eth0 = advertisement().interfaces("eth0").build();
+        Layer2Advertisement onFirst =
+                advertisement().on(FIRST).interfaces("eth1").build();
         interfacesUp = Map.of(FIRST, Interfaces.named(Set.of("eth1")), SECOND, Interfaces.named(Set.of("eth1")));
         assertEquals(ORDER.nodes(), announce(eth0).ranking(), "classic rules ignore interface state");
         rules = RuleSet.SET_1;
@@ -253,7 +257,7 @@ final class ElectionTest {
         assertEquals(ORDER.nodes(), announce(EVERYWHERE).ranking());
         rules = RuleSet.SET_2;
         assertEquals(List.of(SECOND, THIRD, FIRST), announce(EVERYWHERE).ranking());
-        L2Advertisement eth0 = advertisement().interfaces("eth0").build();
+        Layer2Advertisement eth0 = advertisement().interfaces("eth0").build();
         assertEquals(List.of(THIRD, FIRST, SECOND), announce(eth0).ranking(), "only where it may be announced");
         assertEquals(
                 List.of(SECOND, THIRD, FIRST),
@@ -284,8 +288,8 @@ final class ElectionTest {
     @Test
     void underSetTwoAStartingNodeRanksLastUnlessOnlyItIsInTheSubnet() {
         rules = RuleSet.SET_2;
-        NodeReach there = on("eth0", BOTH, "192.0.2.0/24");
-        NodeReach starting = new NodeReach(true, true, there.places());
+        NodeReachability there = on("eth0", BOTH, "192.0.2.0/24");
+        NodeReachability starting = new NodeReachability(true, true, there.interfaces());
         reach = Map.of(FIRST, starting, SECOND, there, THIRD, there);
         assertEquals(List.of(SECOND, THIRD, FIRST), announce(EVERYWHERE).ranking());
         reach = Map.of(FIRST, starting, SECOND, on("eth0", BOTH), THIRD, on("eth0", BOTH));
@@ -346,33 +350,34 @@ final class ElectionTest {
         assertEquals(List.of(SECOND, THIRD), announce(EVERYWHERE).ranking());
     }
 
-    private static NodeReach on(String interfaceName, Set<IpFamily> families, String... networks) {
+    private static NodeReachability on(String interfaceName, Set<IpFamily> families, String... networks) {
         List<NetworkDigest> digests = Arrays.stream(networks)
                 .map(text -> text.split("/"))
                 .map(parts -> NetworkDigest.containing(IpAddress.parse(parts[0]), Integer.parseInt(parts[1])))
                 .toList();
-        return new NodeReach(false, true, List.of(new NodeReach.Place(interfaceName, families, digests)));
+        return new NodeReachability(
+                false, true, List.of(new NodeReachability.ReachableInterface(interfaceName, families, digests)));
     }
 
-    private Announce announce(L2Advertisement... advertisements) {
+    private Announce announce(Layer2Advertisement... advertisements) {
         return switch (decide(advertisements)) {
             case Announce announce -> announce;
-            case Nobody unannounced -> throw new AssertionError(unannounced);
+            case Unannounced unannounced -> throw new AssertionError(unannounced);
         };
     }
 
-    private Nobody unannounced(L2Advertisement... advertisements) {
+    private Unannounced unannounced(Layer2Advertisement... advertisements) {
         return switch (decide(advertisements)) {
-            case Nobody unannounced -> unannounced;
+            case Unannounced unannounced -> unannounced;
             case Announce announce -> throw new AssertionError(announce);
         };
     }
 
-    private void assertUnannounced(Reason reason, L2Advertisement... advertisements) {
-        assertEquals(new Nobody(reason, List.of()), decide(advertisements));
+    private void assertUnannounced(Reason reason, Layer2Advertisement... advertisements) {
+        assertEquals(new Unannounced(reason, List.of()), decide(advertisements));
     }
 
-    private Decision decide(L2Advertisement... advertisements) {
+    private Decision decide(Layer2Advertisement... advertisements) {
         return Election.decide(service, new Placement("pool", List.of(advertisements)), snapshot(), ORDER);
     }
 
@@ -435,8 +440,8 @@ final class ElectionTest {
             return this;
         }
 
-        L2Advertisement build() {
-            return new L2Advertisement(
+        Layer2Advertisement build() {
+            return new Layer2Advertisement(
                     "adv", List.of(), List.of(), nodeSelectors, interfaces, serviceSelectors, preferredNodes);
         }
 

@@ -52,7 +52,7 @@ final class NodeOrderTest {
     @Test
     void unchangedNodesReturnTheSameInstance() {
         NodeOrder order = NodeOrder.of(IP, List.of("a", "b", "c"));
-        assertSame(order, order.over(Set.of("c", "a", "b")));
+        assertSame(order, order.withNodes(Set.of("c", "a", "b")));
     }
 
     @Test
@@ -67,7 +67,7 @@ final class NodeOrderTest {
                     nodes.add(node);
                 }
             }
-            order = order.over(nodes);
+            order = order.withNodes(nodes);
             assertEquals(NodeOrder.of(IP, nodes).nodes(), order.nodes());
             assertEquals(new TreeSet<>(nodes), new TreeSet<>(order.nodes()));
         }
@@ -93,15 +93,15 @@ final class NodeOrderTest {
                     nodes.remove(node);
                 }
             }
-            order = order.over(nodes);
+            order = order.withNodes(nodes);
             List<String> all = NodeOrder.of(IP, nodes).nodes();
             assertEquals(nodes.size(), all.size());
             assertEquals(all, order.nodes());
-            assertEquals(all, order.whole().first());
+            assertEquals(all, order.complete().first());
             assertEquals(all.subList(0, order.first().size()), order.first());
-            assertTrue(order.first().size() <= NodeOrder.KEPT);
-            assertTrue(order.isWhole() || order.first().size() >= NodeOrder.KEPT / 2);
-            cut += order.isWhole() ? 0 : 1;
+            assertTrue(order.first().size() <= NodeOrder.MAX_STORED_NAMES);
+            assertTrue(order.isComplete() || order.first().size() >= NodeOrder.MAX_STORED_NAMES / 2);
+            cut += order.isComplete() ? 0 : 1;
         }
         assertTrue(cut > 100 && cut < 600, "cut " + cut + " times");
     }

@@ -3,9 +3,9 @@ package dev.metallbj.election;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.election.RuleNegotiation.InForce;
-import dev.metallbj.election.RuleNegotiation.Original;
-import dev.metallbj.election.RuleNegotiation.Ours;
+import dev.metallbj.election.RuleNegotiation.JavaSpeaker;
+import dev.metallbj.election.RuleNegotiation.MetalLbSpeaker;
+import dev.metallbj.election.RuleNegotiation.NegotiatedRules;
 import dev.metallbj.election.RuleNegotiation.Peer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ final class RuleNegotiationHistoryTest {
         private final int newest;
         private final long joinedAt;
         private final RuleNegotiation rules;
-        private InForce inForce;
+        private NegotiatedRules inForce;
 
         Speaker(int newest, long joinedAt) {
             this.newest = newest;
@@ -43,7 +43,7 @@ final class RuleNegotiationHistoryTest {
     /** All live speakers. */
     private static final class Population {
         private final Map<String, Speaker> ours = new TreeMap<>();
-        private final Map<String, Original> metalLbSpeakers = new TreeMap<>();
+        private final Map<String, MetalLbSpeaker> metalLbSpeakers = new TreeMap<>();
         private long now;
         private int rounds;
 
@@ -55,7 +55,7 @@ final class RuleNegotiationHistoryTest {
                 moved = false;
                 for (String name : ours.keySet()) {
                     Speaker speaker = ours.get(name);
-                    InForce before = speaker.inForce;
+                    NegotiatedRules before = speaker.inForce;
                     speaker.inForce = speaker.rules.decide(now, speaker.joinedAt, othersThan(name));
                     moved |= !before.equals(speaker.inForce);
                 }
@@ -64,7 +64,8 @@ final class RuleNegotiationHistoryTest {
 
         Map<String, Peer> othersThan(String name) {
             Map<String, Peer> others = new HashMap<>(metalLbSpeakers);
-            ours.forEach((node, speaker) -> others.put(node, new Ours(speaker.newest, speaker.inForce.number())));
+            ours.forEach(
+                    (node, speaker) -> others.put(node, new JavaSpeaker(speaker.newest, speaker.inForce.number())));
             others.remove(name);
             return others;
         }
@@ -79,7 +80,7 @@ final class RuleNegotiationHistoryTest {
         /** Returns the earliest time at which a speaker needs to decide again. */
         long nextDeadline() {
             return ours.values().stream()
-                    .mapToLong(one -> one.inForce.askAgain())
+                    .mapToLong(one -> one.inForce.recheckAt())
                     .min()
                     .orElse(RuleNegotiation.NEVER);
         }
@@ -168,7 +169,7 @@ final class RuleNegotiationHistoryTest {
             population.settle();
         }
         if (random.nextInt(3) == 0) {
-            population.metalLbSpeakers.put(node, new Original(VERSIONS.get(random.nextInt(VERSIONS.size()))));
+            population.metalLbSpeakers.put(node, new MetalLbSpeaker(VERSIONS.get(random.nextInt(VERSIONS.size()))));
         } else {
             population.ours.put(node, new Speaker(1 + random.nextInt(3), population.now));
         }

@@ -2,9 +2,9 @@ package dev.metallbj.election;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.metallbj.election.RuleNegotiation.InForce;
-import dev.metallbj.election.RuleNegotiation.Original;
-import dev.metallbj.election.RuleNegotiation.Ours;
+import dev.metallbj.election.RuleNegotiation.JavaSpeaker;
+import dev.metallbj.election.RuleNegotiation.MetalLbSpeaker;
+import dev.metallbj.election.RuleNegotiation.NegotiatedRules;
 import dev.metallbj.election.RuleNegotiation.Peer;
 import java.util.List;
 import java.util.Map;
@@ -18,27 +18,28 @@ final class RuleNegotiationTest {
     private static final long NOW = 0;
 
     private static final Map<String, Peer> ALONE = Map.of();
-    private static final Peer SAME = new Ours(4, 4);
+    private static final Peer SAME = new JavaSpeaker(4, 4);
 
     private final RuleNegotiation rules = new RuleNegotiation(4);
 
     @Test
     void aSpeakerSupportsTheLastRuleSetByDefault() {
         RuleSet last = List.of(RuleSet.values()).getLast();
-        InForce alone = new RuleNegotiation().decide(NOW, NOW, ALONE);
+        NegotiatedRules alone = new RuleNegotiation().decide(NOW, NOW, ALONE);
 
-        assertEquals(new InForce(last, RuleNegotiation.NEWEST, RuleNegotiation.NEVER), alone);
+        assertEquals(new NegotiatedRules(last, RuleNegotiation.NEWEST, RuleNegotiation.NEVER), alone);
         assertEquals("SET_" + RuleNegotiation.NEWEST, last.name());
     }
 
     @Test
     void equalSpeakersUseTheirNewestSet() {
-        assertEquals(new InForce(RuleSet.SET_4, 4, RuleNegotiation.NEVER), at(NOW, Map.of("b", SAME, "c", SAME)));
+        assertEquals(
+                new NegotiatedRules(RuleSet.SET_4, 4, RuleNegotiation.NEVER), at(NOW, Map.of("b", SAME, "c", SAME)));
     }
 
     @Test
     void aSingleSpeakerUsesItsNewestSetImmediately() {
-        assertEquals(new InForce(RuleSet.SET_4, 4, RuleNegotiation.NEVER), rules.decide(NOW, NOW, ALONE));
+        assertEquals(new NegotiatedRules(RuleSet.SET_4, 4, RuleNegotiation.NEVER), rules.decide(NOW, NOW, ALONE));
     }
 
     @Test
@@ -48,99 +49,106 @@ final class RuleNegotiationTest {
 
     @Test
     void withoutGossipClassicRulesHold() {
-        assertEquals(new InForce(RuleSet.CLASSIC, 0, RuleNegotiation.NEVER), RuleNegotiation.OFF);
+        assertEquals(new NegotiatedRules(RuleSet.CLASSIC, 0, RuleNegotiation.NEVER), RuleNegotiation.OFF);
     }
 
     @Test
     void theOldestMetalLbSpeakerDeterminesTheSet() {
-        Peer current = new Original("v0.16.1");
+        Peer current = new MetalLbSpeaker("v0.16.1");
         assertEquals(
                 RuleSet.CLASSIC_0_16, at(NOW, Map.of("b", SAME, "c", current)).rules());
         assertEquals(
                 RuleSet.CLASSIC_0_15,
-                at(NOW, Map.of("b", current, "c", new Original("v0.15.3"))).rules());
+                at(NOW, Map.of("b", current, "c", new MetalLbSpeaker("v0.15.3")))
+                        .rules());
         assertEquals(
                 RuleSet.CLASSIC,
                 new RuleNegotiation()
-                        .decide(NOW, JOINED, Map.of("b", new Original("v0.17.0")))
+                        .decide(NOW, JOINED, Map.of("b", new MetalLbSpeaker("v0.17.0")))
                         .rules());
         assertEquals(0, at(NOW, Map.of("b", current)).number());
     }
 
     @Test
     void aLowerSetIsEnteredAtOnceAndLeftTenSecondsAfterItsLastMember() {
-        Map<String, Peer> mixed = Map.of("b", SAME, "c", new Original(""), "d", new Original(""));
+        Map<String, Peer> mixed = Map.of("b", SAME, "c", new MetalLbSpeaker(""), "d", new MetalLbSpeaker(""));
         assertEquals(RuleSet.SET_4, at(NOW, Map.of("b", SAME)).rules());
-        assertEquals(new InForce(RuleSet.CLASSIC_0_16, 0, RuleNegotiation.NEVER), at(NOW + 1, mixed));
+        assertEquals(new NegotiatedRules(RuleSet.CLASSIC_0_16, 0, RuleNegotiation.NEVER), at(NOW + 1, mixed));
         assertEquals(
                 RuleSet.CLASSIC_0_16,
-                at(2 * SECOND, Map.of("d", new Original(""))).rules());
-        InForce held = at(3 * SECOND, Map.of("b", SAME));
-        assertEquals(new InForce(RuleSet.CLASSIC_0_16, 0, 13 * SECOND), held);
+                at(2 * SECOND, Map.of("d", new MetalLbSpeaker(""))).rules());
+        NegotiatedRules held = at(3 * SECOND, Map.of("b", SAME));
+        assertEquals(new NegotiatedRules(RuleSet.CLASSIC_0_16, 0, 13 * SECOND), held);
         assertEquals(held, at(13 * SECOND - 1, Map.of("b", SAME)));
-        assertEquals(new InForce(RuleSet.SET_4, 4, RuleNegotiation.NEVER), at(13 * SECOND, Map.of("b", SAME)));
+        assertEquals(new NegotiatedRules(RuleSet.SET_4, 4, RuleNegotiation.NEVER), at(13 * SECOND, Map.of("b", SAME)));
     }
 
     @Test
     void aReturningSpeakerRestartsTheHoldPeriod() {
-        Map<String, Peer> mixed = Map.of("c", new Original("0.15"));
+        Map<String, Peer> mixed = Map.of("c", new MetalLbSpeaker("0.15"));
         at(NOW, mixed);
-        assertEquals(10 * SECOND, at(NOW, ALONE).askAgain());
+        assertEquals(10 * SECOND, at(NOW, ALONE).recheckAt());
         at(9 * SECOND, mixed);
-        assertEquals(new InForce(RuleSet.CLASSIC_0_15, 0, RuleNegotiation.NEVER), at(15 * SECOND, mixed));
-        assertEquals(new InForce(RuleSet.CLASSIC_0_15, 0, 26 * SECOND), at(16 * SECOND, ALONE));
+        assertEquals(new NegotiatedRules(RuleSet.CLASSIC_0_15, 0, RuleNegotiation.NEVER), at(15 * SECOND, mixed));
+        assertEquals(new NegotiatedRules(RuleSet.CLASSIC_0_15, 0, 26 * SECOND), at(16 * SECOND, ALONE));
     }
 
     @Test
     void levelsAreLeftOneByOne() {
-        at(NOW, Map.of("b", new Original("0.15"), "c", new Original("0.16")));
-        at(SECOND, Map.of("c", new Original("0.16")));
+        at(NOW, Map.of("b", new MetalLbSpeaker("0.15"), "c", new MetalLbSpeaker("0.16")));
+        at(SECOND, Map.of("c", new MetalLbSpeaker("0.16")));
         assertEquals(
-                new InForce(RuleSet.CLASSIC_0_15, 0, 11 * SECOND), at(5 * SECOND, Map.of("c", new Original("0.16"))));
-        assertEquals(new InForce(RuleSet.CLASSIC_0_15, 0, 11 * SECOND), at(6 * SECOND, ALONE));
-        assertEquals(new InForce(RuleSet.CLASSIC_0_16, 0, 16 * SECOND), at(11 * SECOND, ALONE));
-        assertEquals(new InForce(RuleSet.SET_4, 4, RuleNegotiation.NEVER), at(16 * SECOND, ALONE));
+                new NegotiatedRules(RuleSet.CLASSIC_0_15, 0, 11 * SECOND),
+                at(5 * SECOND, Map.of("c", new MetalLbSpeaker("0.16"))));
+        assertEquals(new NegotiatedRules(RuleSet.CLASSIC_0_15, 0, 11 * SECOND), at(6 * SECOND, ALONE));
+        assertEquals(new NegotiatedRules(RuleSet.CLASSIC_0_16, 0, 16 * SECOND), at(11 * SECOND, ALONE));
+        assertEquals(new NegotiatedRules(RuleSet.SET_4, 4, RuleNegotiation.NEVER), at(16 * SECOND, ALONE));
     }
 
     /** A rolling update from version 0.1.0. */
     @Test
     void setOneAppliesWhileASpeakerSupportsOnlySetOne() {
-        Peer old = new Ours(1, 1);
-        assertEquals(new InForce(RuleSet.SET_1, 1, RuleNegotiation.NEVER), at(NOW, Map.of("b", old, "c", SAME)));
-        assertEquals(new InForce(RuleSet.SET_1, 1, 11 * SECOND), at(SECOND, Map.of("c", SAME)));
-        assertEquals(new InForce(RuleSet.SET_4, 4, RuleNegotiation.NEVER), at(11 * SECOND, Map.of("c", SAME)));
+        Peer old = new JavaSpeaker(1, 1);
+        assertEquals(
+                new NegotiatedRules(RuleSet.SET_1, 1, RuleNegotiation.NEVER), at(NOW, Map.of("b", old, "c", SAME)));
+        assertEquals(new NegotiatedRules(RuleSet.SET_1, 1, 11 * SECOND), at(SECOND, Map.of("c", SAME)));
+        assertEquals(new NegotiatedRules(RuleSet.SET_4, 4, RuleNegotiation.NEVER), at(11 * SECOND, Map.of("c", SAME)));
         RuleNegotiation ofTheOld = new RuleNegotiation(1);
         assertEquals(
-                new InForce(RuleSet.SET_1, 1, RuleNegotiation.NEVER),
+                new NegotiatedRules(RuleSet.SET_1, 1, RuleNegotiation.NEVER),
                 ofTheOld.decide(NOW, JOINED, Map.of("b", SAME, "c", SAME)));
     }
 
     @Test
     void mixturesWithLaterVersionsTakeTheLowest() {
         assertEquals(
-                2, at(NOW, Map.of("b", new Ours(4, 1), "c", new Ours(2, 1))).number());
+                2,
+                at(NOW, Map.of("b", new JavaSpeaker(4, 1), "c", new JavaSpeaker(2, 1)))
+                        .number());
         RuleNegotiation third = new RuleNegotiation(3);
-        assertEquals(3, third.decide(NOW, JOINED, Map.of("b", new Ours(5, 3))).number());
+        assertEquals(
+                3, third.decide(NOW, JOINED, Map.of("b", new JavaSpeaker(5, 3))).number());
         assertEquals(
                 2,
-                third.decide(NOW, JOINED, Map.of("b", new Ours(5, 3), "c", new Ours(2, 2)))
+                third.decide(NOW, JOINED, Map.of("b", new JavaSpeaker(5, 3), "c", new JavaSpeaker(2, 2)))
                         .number());
     }
 
     @Test
     void aNewcomerUsesNothingHigherThanTheOthers() {
-        Map<String, Peer> holding = Map.of("b", new Ours(4, 0), "c", SAME);
-        assertEquals(new InForce(RuleSet.CLASSIC_0_16, 0, 10 * SECOND), rules.decide(NOW, NOW, holding));
+        Map<String, Peer> holding = Map.of("b", new JavaSpeaker(4, 0), "c", SAME);
+        assertEquals(new NegotiatedRules(RuleSet.CLASSIC_0_16, 0, 10 * SECOND), rules.decide(NOW, NOW, holding));
         assertEquals(0, rules.decide(10 * SECOND - 1, NOW, holding).number());
-        assertEquals(new InForce(RuleSet.SET_4, 4, RuleNegotiation.NEVER), rules.decide(10 * SECOND, NOW, holding));
+        assertEquals(
+                new NegotiatedRules(RuleSet.SET_4, 4, RuleNegotiation.NEVER), rules.decide(10 * SECOND, NOW, holding));
         assertEquals(0, rules.decide(20 * SECOND, 20 * SECOND, holding).number(), "joined again");
     }
 
     @Test
     void aNewSpeakerFollowsAPeerThatMovesUp() {
-        Map<String, Peer> newcomer = Map.of("b", new Ours(4, 0), "c", new Ours(4, 0));
+        Map<String, Peer> newcomer = Map.of("b", new JavaSpeaker(4, 0), "c", new JavaSpeaker(4, 0));
         assertEquals(0, rules.decide(NOW, NOW, newcomer).number());
-        Map<String, Peer> risen = Map.of("b", SAME, "c", new Ours(4, 0));
+        Map<String, Peer> risen = Map.of("b", SAME, "c", new JavaSpeaker(4, 0));
         assertEquals(4, rules.decide(SECOND, NOW, risen).number());
         assertEquals(4, rules.decide(2 * SECOND, NOW, risen).number());
         assertEquals(0, rules.decide(3 * SECOND, NOW, newcomer).number(), "down again");
@@ -148,22 +156,22 @@ final class RuleNegotiationTest {
 
     @Test
     void aRejoinedPeerDoesNotCountAsMovingUp() {
-        rules.decide(NOW, NOW, Map.of("b", new Ours(4, 0), "c", new Ours(4, 0)));
-        rules.decide(SECOND, NOW, Map.of("c", new Ours(4, 0)));
+        rules.decide(NOW, NOW, Map.of("b", new JavaSpeaker(4, 0), "c", new JavaSpeaker(4, 0)));
+        rules.decide(SECOND, NOW, Map.of("c", new JavaSpeaker(4, 0)));
         assertEquals(
                 0,
-                rules.decide(2 * SECOND, NOW, Map.of("b", SAME, "c", new Ours(4, 0)))
+                rules.decide(2 * SECOND, NOW, Map.of("b", SAME, "c", new JavaSpeaker(4, 0)))
                         .number());
     }
 
     @Test
     void aNewSpeakerUsesTheMetalLbVersionThatItSees() {
         // The other speakers remember an older MetalLB speaker that this one never saw, so it uses what it sees.
-        Map<String, Peer> mixed = Map.of("b", new Ours(4, 0), "c", new Original("0.17.0"));
+        Map<String, Peer> mixed = Map.of("b", new JavaSpeaker(4, 0), "c", new MetalLbSpeaker("0.17.0"));
         assertEquals(RuleSet.CLASSIC, rules.decide(NOW, NOW, mixed).rules());
     }
 
-    private InForce at(long now, Map<String, Peer> live) {
+    private NegotiatedRules at(long now, Map<String, Peer> live) {
         return rules.decide(now, JOINED, live);
     }
 }

@@ -1,8 +1,8 @@
 package dev.metallbj.lab;
 
-import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.memberlist.wire.Encryption;
-import dev.metallbj.speaker.memberlist.config.GroupKey;
+import dev.metallbj.speaker.membership.config.GossipKeyDerivation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -50,11 +50,12 @@ public final class GossipSetup {
 
     /** Returns the encryption settings with the speakers' key. */
     public Encryption encryption() {
-        return Encryption.with(GroupKey.of(key.getBytes(StandardCharsets.UTF_8)).orElseThrow());
+        return Encryption.with(
+                GossipKeyDerivation.of(key.getBytes(StandardCharsets.UTF_8)).orElseThrow());
     }
 
     /** Returns the gossip environment of a node's speaker, which is empty if gossip is disabled. */
-    public Map<String, String> environment(Node node) {
+    public Map<String, String> environment(LabNode node) {
         if (!enabled) {
             return Map.of();
         }

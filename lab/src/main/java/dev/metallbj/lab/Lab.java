@@ -1,16 +1,16 @@
 package dev.metallbj.lab;
 
-import dev.metallbj.lab.apiserver.ApiServer;
+import dev.metallbj.lab.apiserver.LocalApiServer;
 import dev.metallbj.lab.apiserver.SharedApiServer;
+import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.network.Host;
-import dev.metallbj.lab.network.Segment;
+import dev.metallbj.lab.network.NetworkSegment;
 import dev.metallbj.lab.node.DataPath;
 import dev.metallbj.lab.node.EndpointSlices;
-import dev.metallbj.lab.node.Node;
-import dev.metallbj.lab.probe.Client;
+import dev.metallbj.lab.node.LabNode;
+import dev.metallbj.lab.probe.ClientHost;
 import dev.metallbj.lab.process.Cgroup;
 import dev.metallbj.lab.process.Processes;
-import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Run;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
@@ -37,27 +37,27 @@ import java.util.function.Predicate;
 public final class Lab implements AutoCloseable {
     private final Run run;
     private final Processes processes;
-    private final Segment segment;
-    private final ApiServer apiServer;
+    private final NetworkSegment segment;
+    private final LocalApiServer apiServer;
     private final Optional<SharedApiServer> shared;
     private final String namespace;
     private final boolean leastPrivilege;
     private final GossipSetup gossip;
-    private final List<Node> nodes = new ArrayList<>();
-    private final Client client;
+    private final List<LabNode> nodes = new ArrayList<>();
+    private final ClientHost client;
     private final Path dist;
 
     private Lab(Builder builder, Run run, Optional<SharedApiServer> shared) {
         this.run = run;
         this.dist = builder.dist;
         this.namespace = builder.namespace;
-        this.gossip = new GossipSetup(builder.gossip, run.folder());
+        this.gossip = new GossipSetup(builder.gossip, run.directory());
         this.processes = new Processes(run);
         builder.progress.accept("creating the network segment");
         this.shared = shared;
-        this.segment = shared.map(server -> Segment.recreate(run, server.namespace()))
-                .orElseGet(() -> builder.hasV4 ? Segment.create(run) : Segment.createWithoutV4(run));
-        this.client = new Client(segment.addClient("client", 0), run);
+        this.segment = shared.map(server -> NetworkSegment.recreate(run, server.namespace()))
+                .orElseGet(() -> builder.hasV4 ? NetworkSegment.create(run) : NetworkSegment.createWithoutV4(run));
+        this.client = new ClientHost(segment.addClient("client", 0), run);
         List<Host> hosts = new ArrayList<>();
         for (int i = 0; i < builder.nodes; i++) {
             hosts.add(segment.addNode(nodeName(i), i, builder.interfaces));
@@ -72,13 +72,13 @@ public final class Lab implements AutoCloseable {
     }
 
     /** Returns the user that a component authenticates as. */
-    public String user(Program.Kind kind) {
-        String name = kind == Program.Kind.CONTROLLER ? "controller" : "speaker";
+    public String user(ComponentProcess.Kind kind) {
+        String name = kind == ComponentProcess.Kind.CONTROLLER ? "controller" : "speaker";
         return leastPrivilege ? "system:serviceaccount:" + namespace + ":metallb-" + name : name;
     }
 
-    private ApiServer.Builder withUsers(ApiServer.Builder builder) {
-        for (Program.Kind kind : Program.Kind.values()) {
+    private LocalApiServer.Builder withUsers(LocalApiServer.Builder builder) {
+        for (ComponentProcess.Kind kind : ComponentProcess.Kind.values()) {
             if (leastPrivilege) {
                 builder.user(user(kind), "system:serviceaccounts", "system:serviceaccounts:" + namespace);
             } else {
@@ -92,7 +92,7 @@ public final class Lab implements AutoCloseable {
         builder.crds.forEach(apiServer.manifests()::installCrds);
         apiServer.manifests().createNamespace(namespace);
         for (Host host : hosts) {
-            Node node = new Node(host, apiServer.client());
+            LabNode node = new LabNode(host, apiServer.client());
             node.register(builder.nodeLabels);
             nodes.add(node);
         }
@@ -136,7 +136,7 @@ public final class Lab implements AutoCloseable {
         private boolean gossip = true;
         private boolean hasV4 = true;
         private Consumer<String> progress = step -> {};
-        private final ApiServer.Builder apiServer = ApiServer.builder();
+        private final LocalApiServer.Builder apiServer = LocalApiServer.builder();
         private boolean leastPrivilege;
         private boolean sharesApiServer;
         private Path dist = ProjectFiles.dist();
@@ -205,7 +205,7 @@ public final class Lab implements AutoCloseable {
             return audited();
         }
 
-        /** Records the components' API requests for {@link ApiServer#audit}. */
+        /** Records the components' API requests for {@link LocalApiServer#audit}. */
         public Builder audited() {
             requireDedicatedApiServer("audited");
             apiServer.audited();
@@ -216,7 +216,7 @@ public final class Lab implements AutoCloseable {
         public Builder withoutV4() {
             requireDedicatedApiServer("withoutV4");
             hasV4 = false;
-            apiServer.clusterIps(ApiServer.CLUSTER_IPS_V6);
+            apiServer.clusterIps(LocalApiServer.CLUSTER_IPS_V6);
             return this;
         }
 
@@ -271,11 +271,11 @@ public final class Lab implements AutoCloseable {
     }
 
     /** Returns the layer 2 network, which tests can partition. */
-    public Segment segment() {
+    public NetworkSegment segment() {
         return segment;
     }
 
-    public ApiServer apiServer() {
+    public LocalApiServer apiServer() {
         return apiServer;
     }
 
@@ -294,11 +294,11 @@ public final class Lab implements AutoCloseable {
     }
 
     /** Returns the nodes, sorted by name. */
-    public List<Node> nodes() {
+    public List<LabNode> nodes() {
         return List.copyOf(nodes);
     }
 
-    public Node node(String name) {
+    public LabNode node(String name) {
         return nodes.stream()
                 .filter(node -> node.name().equals(name))
                 .findFirst()
@@ -306,14 +306,14 @@ public final class Lab implements AutoCloseable {
     }
 
     /** Finds the node that has a MAC address. */
-    public Optional<Node> nodeWithMac(MacAddress mac) {
+    public Optional<LabNode> nodeWithMac(MacAddress mac) {
         return nodes.stream()
                 .filter(node -> node.host().portWithMac(mac.toString()).isPresent())
                 .findFirst();
     }
 
     /** Returns the host that connects to Services. */
-    public Client client() {
+    public ClientHost client() {
         return client;
     }
 
@@ -323,8 +323,8 @@ public final class Lab implements AutoCloseable {
      * @param name unique on the segment
      * @param index its position in the address plan, from 1
      */
-    public Client addClient(String name, int index) {
-        return new Client(segment.addClient(name, index), run);
+    public ClientHost addClient(String name, int index) {
+        return new ClientHost(segment.addClient(name, index), run);
     }
 
     /** Returns a writer for the endpoints of Services. */
@@ -335,40 +335,47 @@ public final class Lab implements AutoCloseable {
     /**
      * Starts the controller in the API server's network namespace, without waiting. Webhooks are disabled by default.
      */
-    public Program startController(String... flags) {
+    public ComponentProcess startController(String... flags) {
         return startController(List.of(flags), Map.of(), Optional.empty());
     }
 
     /** Like {@link #startController(String...)}, with environment variables and limits. Flags override the defaults. */
-    public Program startController(List<String> flags, Map<String, String> environment, Optional<Cgroup> limits) {
-        Map<String, String> all = componentEnvironment(user(Program.Kind.CONTROLLER), "controller");
+    public ComponentProcess startController(
+            List<String> flags, Map<String, String> environment, Optional<Cgroup> limits) {
+        Map<String, String> all = componentEnvironment(user(ComponentProcess.Kind.CONTROLLER), "controller");
         all.putAll(environment);
         List<String> allFlags = new ArrayList<>(List.of("--webhook-mode=disabled"));
         allFlags.addAll(flags);
-        return Program.start(
+        return ComponentProcess.start(
                 processes,
-                new Program.Start(Program.Kind.CONTROLLER, "controller", segment.namespace(), allFlags, all, limits),
+                new ComponentProcess.StartOptions(
+                        ComponentProcess.Kind.CONTROLLER, "controller", segment.namespace(), allFlags, all, limits),
                 dist);
     }
 
     /** Creates the speaker's Pod object for a node and starts the speaker, without waiting. */
-    public Program startSpeaker(Node node, String... flags) {
+    public ComponentProcess startSpeaker(LabNode node, String... flags) {
         return startSpeaker(node, List.of(flags), Map.of(), Optional.empty());
     }
 
     /** Like {@link #startSpeaker(Node, String...)}, with environment variables and resource limits. */
-    public Program startSpeaker(
-            Node node, List<String> flags, Map<String, String> environment, Optional<Cgroup> limits) {
+    public ComponentProcess startSpeaker(
+            LabNode node, List<String> flags, Map<String, String> environment, Optional<Cgroup> limits) {
         node.deleteSpeakerPod(namespace);
         node.addSpeakerPod(namespace);
-        Map<String, String> all = componentEnvironment(user(Program.Kind.SPEAKER), node.speakerPod());
+        Map<String, String> all = componentEnvironment(user(ComponentProcess.Kind.SPEAKER), node.speakerPod());
         all.put("METALLB_NODE_NAME", node.name());
         all.putAll(gossip.environment(node));
         all.putAll(environment);
-        return Program.start(
+        return ComponentProcess.start(
                 processes,
-                new Program.Start(
-                        Program.Kind.SPEAKER, node.speakerPod(), node.host().namespace(), flags, all, limits),
+                new ComponentProcess.StartOptions(
+                        ComponentProcess.Kind.SPEAKER,
+                        node.speakerPod(),
+                        node.host().namespace(),
+                        flags,
+                        all,
+                        limits),
                 dist);
     }
 

@@ -35,10 +35,10 @@ class ArchitectureTest {
         "dev.metallbj.memberlist.wire..",
         "dev.metallbj.memberlist.state..",
         "dev.metallbj.controller.allocator..",
-        "dev.metallbj.controller.home.choice..",
+        "dev.metallbj.controller.placement.choice..",
         "dev.metallbj.controller.service.plan..",
         "dev.metallbj.controller.service.state..",
-        "dev.metallbj.controller.lease.state..",
+        "dev.metallbj.controller.leader.state..",
         "dev.metallbj.controller.status.check..",
         "dev.metallbj.controller.status.model..",
         "dev.metallbj.controller.status.problem..",
@@ -50,13 +50,13 @@ class ArchitectureTest {
         "dev.metallbj.speaker.bgp.routes..",
         "dev.metallbj.speaker.bgp.state..",
         "dev.metallbj.speaker.bgp.wire..",
-        "dev.metallbj.speaker.link.rtnetlink..",
-        "dev.metallbj.speaker.datapath.judgement..",
-        "dev.metallbj.speaker.gossip..",
+        "dev.metallbj.speaker.netlink.wire..",
+        "dev.metallbj.speaker.datapath.analysis..",
+        "dev.metallbj.speaker.membership..",
         "dev.metallbj.speaker.layer2.ownership..",
         "dev.metallbj.speaker.layer2.probe..",
         "dev.metallbj.speaker.layer2.standin..",
-        "dev.metallbj.speaker.memberlist.meta..",
+        "dev.metallbj.speaker.membership.meta..",
     };
 
     /** The pure packages, and the one pure class among the Kubernetes helpers. */
@@ -163,15 +163,15 @@ class ArchitectureTest {
             .resideInAnyPackage(
                     "dev.metallbj.controller.allocator..",
                     "dev.metallbj.controller.service..",
-                    "dev.metallbj.controller.home..",
-                    "dev.metallbj.controller.lease..",
+                    "dev.metallbj.controller.placement..",
+                    "dev.metallbj.controller.leader..",
                     "dev.metallbj.controller.operator..")
             .should()
             .dependOnClassesThat(resideInAnyPackage(
                     "dev.metallbj.controller.webhook..",
-                    "dev.metallbj.controller.rival..",
-                    "dev.metallbj.controller.secret..",
-                    "dev.metallbj.controller.values..",
+                    "dev.metallbj.controller.bootstrap.conflict..",
+                    "dev.metallbj.controller.bootstrap.secret..",
+                    "dev.metallbj.controller.bootstrap.values..",
                     "dev.metallbj.controller.status.."));
 
     @ArchTest
@@ -194,7 +194,7 @@ class ArchitectureTest {
             .that()
             .resideInAPackage("dev.metallbj.speaker..")
             .and()
-            .resideOutsideOfPackage("dev.metallbj.speaker.memberlist..")
+            .resideOutsideOfPackage("dev.metallbj.speaker.membership.agent..")
             .should()
             .dependOnClassesThat(resideInAnyPackage("dev.metallbj.memberlist.."));
 

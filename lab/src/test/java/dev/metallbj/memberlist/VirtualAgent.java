@@ -89,7 +89,7 @@ public final class VirtualAgent {
         }
 
         @Override
-        public Ports open(AgentSettings settings, Meter meter, LoopClock clock, StreamEvents events) {
+        public Ports open(AgentSettings settings, Meter meter, LoopClock clock, StreamListener events) {
             streams = new VirtualStreams(VirtualAgent.this, settings.endpoint(), meter, clock, events);
             return new Ports(new Udp(settings), streams);
         }
@@ -128,7 +128,7 @@ public final class VirtualAgent {
         }
 
         @Override
-        public void silence() {
+        public void stopReading() {
             packets.clear();
         }
 

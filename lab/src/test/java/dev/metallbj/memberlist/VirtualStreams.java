@@ -19,7 +19,7 @@ final class VirtualStreams extends StreamTable<Stream> {
     private final Endpoint local;
     private boolean silent;
 
-    VirtualStreams(VirtualAgent agent, Endpoint local, Meter meter, LoopClock clock, StreamEvents events) {
+    VirtualStreams(VirtualAgent agent, Endpoint local, Meter meter, LoopClock clock, StreamListener events) {
         super(meter, clock, events);
         this.agent = agent;
         this.network = agent.network;
@@ -41,7 +41,8 @@ final class VirtualStreams extends StreamTable<Stream> {
                     stream,
                     SYN_TIMEOUT,
                     () -> server.ifPresentOrElse(
-                            accepted -> connected(stream, accepted), () -> fail(stream, StreamEvents.Failure.REFUSED)));
+                            accepted -> connected(stream, accepted),
+                            () -> fail(stream, StreamListener.Failure.REFUSED)));
         });
     }
 
@@ -49,10 +50,10 @@ final class VirtualStreams extends StreamTable<Stream> {
         stream.connected = true;
         stream.activeAt = clock.now();
         stream.deadline = stream.answerBy;
-        Message request = events.connected(stream);
+        Message request = events.onConnected(stream);
         transmit(stream, true, DATA_TIMEOUT, () -> {
             if (!serverAt(stream.peer).equals(Optional.of(server))) {
-                reply(stream, DATA_TIMEOUT, () -> fail(stream, StreamEvents.Failure.BROKEN));
+                reply(stream, DATA_TIMEOUT, () -> fail(stream, StreamListener.Failure.BROKEN));
             } else if (!server.silent) {
                 server.agent.enqueue(() -> respond(stream, server.serve(local, request)));
             }
@@ -60,15 +61,15 @@ final class VirtualStreams extends StreamTable<Stream> {
     }
 
     private Optional<Message> serve(Endpoint client, Message request) {
-        return events.asked(new Stream(client, new Stream.Task.Serve(), clock.now(), Long.MAX_VALUE), request);
+        return events.onRequest(new Stream(client, new Stream.Task.Serve(), clock.now(), Long.MAX_VALUE), request);
     }
 
     private void respond(Stream stream, Optional<Message> response) {
         reply(stream, DATA_TIMEOUT, () -> {
             close(stream);
             response.ifPresentOrElse(
-                    message -> events.answered(stream, message),
-                    () -> events.failed(stream, StreamEvents.Failure.BROKEN));
+                    message -> events.onResponse(stream, message),
+                    () -> events.onFailure(stream, StreamListener.Failure.BROKEN));
         });
     }
 
@@ -102,7 +103,7 @@ final class VirtualStreams extends StreamTable<Stream> {
     }
 
     @Override
-    void silence() {
+    void stopAccepting() {
         closeStreams();
         silent = true;
     }
@@ -114,6 +115,6 @@ final class VirtualStreams extends StreamTable<Stream> {
 
     @Override
     public void close() {
-        silence();
+        stopAccepting();
     }
 }

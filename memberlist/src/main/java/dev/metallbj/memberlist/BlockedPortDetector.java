@@ -1,6 +1,6 @@
 package dev.metallbj.memberlist;
 
-import dev.metallbj.memberlist.StreamEvents.Failure;
+import dev.metallbj.memberlist.StreamListener.Failure;
 import dev.metallbj.memberlist.state.Endpoint;
 import dev.metallbj.memberlist.state.Output.Way;
 import java.time.Duration;
@@ -16,7 +16,7 @@ final class BlockedPortDetector {
     /** Long enough for a process to start or a host to boot. */
     private static final long TCP_GRACE_PERIOD = Duration.ofSeconds(30).toNanos();
 
-    /** Can be short, because a late UDP ack from an overloaded member restarts it; see {@link #udpAcked}. */
+    /** Can be short, because a late UDP ack from an overloaded member restarts it; see {@link #recordUdpAck}. */
     private static final long UDP_GRACE_PERIOD = Duration.ofSeconds(8).toNanos();
 
     private static final int MIN_INDIRECT_ACKS = 5;
@@ -27,54 +27,54 @@ final class BlockedPortDetector {
     /** Two failures of a live member that are further apart than this may be unrelated. */
     private static final long MAX_FAILURE_GAP = Duration.ofMinutes(10).toNanos();
 
-    private final ProblemLog problems;
+    private final ProblemReporter problems;
     private final Map<Endpoint, Long> silentSince = new HashMap<>();
     private final Map<String, IndirectAcks> indirectAcks = new HashMap<>();
 
     /** Counts consecutive acks that arrived over TCP or through another member. */
     private record IndirectAcks(Endpoint peer, long since, int count) {}
 
-    BlockedPortDetector(ProblemLog problems) {
+    BlockedPortDetector(ProblemReporter problems) {
         this.problems = problems;
     }
 
     /** Sets the peers to monitor, and forgets all others. */
-    void peersAre(Map<String, Endpoint> peers) {
+    void setPeers(Map<String, Endpoint> peers) {
         silentSince.keySet().retainAll(Set.copyOf(peers.values()));
         indirectAcks.keySet().retainAll(peers.keySet());
-        problems.onlyAbout(Problem.UDP_BLOCKED, peers.keySet());
-        problems.onlyAbout(Problem.TCP_BLOCKED, peers.keySet());
+        problems.retainSubjects(Problem.UDP_BLOCKED, peers.keySet());
+        problems.retainSubjects(Problem.TCP_BLOCKED, peers.keySet());
     }
 
     /** Records that a listed peer has become a member. */
-    void joined(Endpoint peer) {
+    void recordJoin(Endpoint peer) {
         silentSince.remove(peer);
         indirectAcks.values().removeIf(acks -> acks.peer.equals(peer));
     }
 
     /** Records a UDP ack. Even if TCP was faster and the probe is over, the ack proves that UDP works both ways. */
-    void udpAcked(Endpoint peer) {
+    void recordUdpAck(Endpoint peer) {
         if (indirectAcks.isEmpty()) {
             return;
         }
         indirectAcks.entrySet().removeIf(entry -> {
             boolean isFromPeer = entry.getValue().peer.equals(peer);
             if (isFromPeer) {
-                problems.over(Problem.UDP_BLOCKED, entry.getKey());
+                problems.resolve(Problem.UDP_BLOCKED, entry.getKey());
             }
             return isFromPeer;
         });
     }
 
     /** Records a successful push/pull sync. */
-    void reached(String node, Endpoint peer) {
+    void recordSyncSuccess(String node, Endpoint peer) {
         silentSince.remove(peer);
-        problems.over(Problem.TCP_BLOCKED, node);
-        problems.over(Problem.PEER_SILENT, node);
+        problems.resolve(Problem.TCP_BLOCKED, node);
+        problems.resolve(Problem.PEER_SILENT, node);
     }
 
     /** What this member knows about a peer. */
-    enum Acquaintance {
+    enum PeerHistory {
         /** The peer has never been a member. */
         NONE,
         /** The peer is no longer a member, although it should be running. */
@@ -84,13 +84,13 @@ final class BlockedPortDetector {
     }
 
     /** Records a failed push/pull sync with a listed peer. */
-    void failed(String node, Endpoint peer, Acquaintance known, Failure failure, long now) {
+    void recordSyncFailure(String node, Endpoint peer, PeerHistory known, Failure failure, long now) {
         Long since = silentSince.putIfAbsent(peer, now);
         if (since == null
-                || now - since < (known == Acquaintance.MISSED ? MISSING_PEER_GRACE_PERIOD : TCP_GRACE_PERIOD)) {
+                || now - since < (known == PeerHistory.MISSED ? MISSING_PEER_GRACE_PERIOD : TCP_GRACE_PERIOD)) {
             return;
         }
-        if (known == Acquaintance.LIVE) {
+        if (known == PeerHistory.LIVE) {
             if (now - since >= MAX_FAILURE_GAP) {
                 silentSince.put(peer, now);
                 return;
@@ -105,7 +105,7 @@ final class BlockedPortDetector {
                             + peer);
             return;
         }
-        problems.over(Problem.TCP_BLOCKED, node);
+        problems.resolve(Problem.TCP_BLOCKED, node);
         problems.report(
                 Problem.PEER_SILENT,
                 node,
@@ -135,10 +135,10 @@ final class BlockedPortDetector {
     }
 
     /** Records that a member acked a probe. */
-    void answered(String node, Endpoint peer, Way way, long now) {
+    void recordAck(String node, Endpoint peer, Way way, long now) {
         if (way == Way.DIRECT) {
             indirectAcks.remove(node);
-            problems.over(Problem.UDP_BLOCKED, node);
+            problems.resolve(Problem.UDP_BLOCKED, node);
             return;
         }
         IndirectAcks before = indirectAcks.getOrDefault(node, new IndirectAcks(peer, now, 0));

@@ -21,7 +21,7 @@ final class DatagramPort implements PacketPort {
     private final DatagramChannel channel;
     private final SelectionKey key;
     private final DatagramEncoder encoder;
-    private final Nonces nonces;
+    private final NonceGenerator nonces;
     private final Meter meter;
     private final byte[] bytes = new byte[MAX_PACKET_BYTES];
 
@@ -29,7 +29,7 @@ final class DatagramPort implements PacketPort {
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(MAX_PACKET_BYTES);
 
     private DatagramPort(
-            DatagramChannel channel, SelectionKey key, DatagramEncoder encoder, Nonces nonces, Meter meter) {
+            DatagramChannel channel, SelectionKey key, DatagramEncoder encoder, NonceGenerator nonces, Meter meter) {
         this.channel = channel;
         this.key = key;
         this.encoder = encoder;
@@ -38,10 +38,11 @@ final class DatagramPort implements PacketPort {
     }
 
     /** @throws IOException if the address is not on this machine or the port is taken */
-    static DatagramPort open(AgentSettings settings, Selector selector, Nonces nonces, Meter meter) throws IOException {
-        DatagramChannel channel = DatagramChannel.open(Addresses.family(settings.bindAddress()));
+    static DatagramPort open(AgentSettings settings, Selector selector, NonceGenerator nonces, Meter meter)
+            throws IOException {
+        DatagramChannel channel = DatagramChannel.open(SocketAddresses.family(settings.bindAddress()));
         try {
-            channel.bind(Addresses.socketAddress(settings.endpoint()));
+            channel.bind(SocketAddresses.socketAddress(settings.endpoint()));
             // A large buffer keeps the packets that arrive during a pause. The kernel may cap the size.
             channel.setOption(StandardSocketOptions.SO_RCVBUF, RECEIVE_BUFFER_BYTES);
             channel.configureBlocking(false);
@@ -64,7 +65,7 @@ final class DatagramPort implements PacketPort {
     }
 
     @Override
-    public void silence() {
+    public void stopReading() {
         key.interestOps(0);
     }
 
@@ -83,7 +84,7 @@ final class DatagramPort implements PacketPort {
         int length = buffer.position();
         buffer.get(0, bytes, 0, length);
         meter.received(Transport.UDP, length);
-        receiver.packet(Addresses.endpoint(from), bytes, length);
+        receiver.packet(SocketAddresses.endpoint(from), bytes, length);
         return true;
     }
 
@@ -92,7 +93,7 @@ final class DatagramPort implements PacketPort {
         byte[] packet = encoder.encode(parts, crc, nonces.next());
         try {
             buffer.clear().put(packet).flip();
-            if (channel.send(buffer, Addresses.socketAddress(to)) == packet.length) {
+            if (channel.send(buffer, SocketAddresses.socketAddress(to)) == packet.length) {
                 meter.sent(Transport.UDP, packet.length);
                 return;
             }

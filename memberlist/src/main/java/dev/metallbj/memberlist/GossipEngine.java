@@ -44,15 +44,15 @@ final class GossipEngine {
     private final AgentSettings settings;
     private final Delegate delegate;
     private final Meter meter;
-    private final Requests requests;
+    private final AgentRequests requests;
     private final AgentHost host;
     private final LoopClock clock;
     private final JoinTracker joinTracker = new JoinTracker();
-    private final Confirmation confirmation = new Confirmation();
+    private final ViewConfirmation confirmation = new ViewConfirmation();
     private final ReceptionTracker receptionTracker = new ReceptionTracker();
-    private final Roster roster;
+    private final PublishedPeers roster;
     private final Predicate<String> isLive;
-    private final ProblemLog problems;
+    private final ProblemReporter problems;
     private final CountDownLatch leaveComplete = new CountDownLatch(1);
 
     // Created once, because allocating them in each iteration would be a large part of the idle CPU cost.
@@ -64,7 +64,7 @@ final class GossipEngine {
     private Set<String> nodes = Set.of();
     private Set<String> successions = Set.of();
     private Bytes meta = Bytes.EMPTY;
-    private @Nullable OpenMembership membership;
+    private @Nullable MembershipDriver membership;
     private long bindAt;
     private int bindFailures;
     private long notBefore;
@@ -77,16 +77,16 @@ final class GossipEngine {
     private volatile View view;
     private volatile long dueAt = NEVER;
 
-    GossipEngine(AgentSettings settings, Delegate delegate, Requests requests, AgentHost host) {
+    GossipEngine(AgentSettings settings, Delegate delegate, AgentRequests requests, AgentHost host) {
         this.host = host;
         this.clock = LoopClock.startingNow(host::nanoTime);
         this.settings = settings;
         this.delegate = delegate;
         this.meter = delegate.meter();
         this.requests = requests;
-        this.roster = new Roster(settings.node(), clock);
+        this.roster = new PublishedPeers(settings.node(), clock);
         this.isLive = roster::isLive;
-        this.problems = new ProblemLog(meter, delegate::problem, delegate::problems);
+        this.problems = new ProblemReporter(meter, delegate::problem, delegate::problems);
         this.view = view(Map.of());
     }
 
@@ -100,7 +100,7 @@ final class GossipEngine {
         return dueAt;
     }
 
-    boolean awaitQuiet(long millis) throws InterruptedException {
+    boolean awaitLeft(long millis) throws InterruptedException {
         return leaveComplete.await(millis, TimeUnit.MILLISECONDS);
     }
 
@@ -119,7 +119,7 @@ final class GossipEngine {
     long prepare() {
         try {
             delegate.heartbeat();
-            problems.conclude(clock.now());
+            problems.publishChanges(clock.now());
         } catch (RuntimeException e) {
             backOff(e);
         }
@@ -135,10 +135,10 @@ final class GossipEngine {
 
     /** Reads the packets that have arrived. */
     void readPackets() {
-        OpenMembership current = membership;
+        MembershipDriver current = membership;
         if (current != null) {
             try {
-                current.receive(Bounds.READING);
+                current.receive(ResourceLimits.MAX_READ_TIME);
             } catch (RuntimeException e) {
                 logError(e);
             }
@@ -152,7 +152,7 @@ final class GossipEngine {
             delegate.heartbeat();
             // One stream may carry the state of a whole group. Under a CPU quota, several in a row would look like a
             // pause, so a ping that arrived meanwhile must not wait for the next stream.
-            ifOpen(current -> current.receive(Bounds.READING_BETWEEN));
+            ifOpen(current -> current.receive(ResourceLimits.MAX_READ_TIME_BETWEEN_STREAMS));
         });
     }
 
@@ -180,9 +180,9 @@ final class GossipEngine {
         if (!anyReady && !anyRequest && clock.now() < due) {
             return; // woken only for the liveness callback
         }
-        OpenMembership current = membership;
-        if (current != null && current.hasNews()) {
-            runGuarded(current::handOff);
+        MembershipDriver current = membership;
+        if (current != null && current.hasQueuedUpdates()) {
+            runGuarded(current::applyQueuedUpdates);
         }
         if (anyRequest) {
             runGuarded(requestTaker);
@@ -196,7 +196,7 @@ final class GossipEngine {
 
     private long nextWork() {
         long at = Math.min(nextCleanupAt, confirmation.wakeAt());
-        OpenMembership current = membership;
+        MembershipDriver current = membership;
         if (current != null) {
             at = Math.min(at, Math.min(current.wakeAt(), joinTracker.wakeAt()));
         } else if (requests.isOpen() && !requests.isLeaving()) {
@@ -216,9 +216,9 @@ final class GossipEngine {
     private void fireTimers(long dueSince, long now) {
         try {
             confirmation.expire(now);
-            OpenMembership current = membership;
+            MembershipDriver current = membership;
             if (current != null) {
-                current.timers(dueSince, now);
+                current.fireTimers(dueSince, now);
             } else if (requests.isOpen() && !requests.isLeaving() && now >= bindAt) {
                 openPort(now);
             }
@@ -229,8 +229,8 @@ final class GossipEngine {
 
     private void openPort(long now) {
         try {
-            OpenMembership opened = new OpenMembership(
-                    new OpenMembership.Surroundings(
+            MembershipDriver opened = new MembershipDriver(
+                    new MembershipDriver.Context(
                             settings,
                             clock,
                             delegate,
@@ -243,12 +243,12 @@ final class GossipEngine {
                     meta,
                     host);
             membership = opened;
-            problems.over(Problem.BIND_FAILED, settings.endpoint());
+            problems.resolve(Problem.BIND_FAILED, settings.endpoint());
             LOG.atInfo().addKeyValue("address", settings.endpoint().toString()).log("memberlist port is open");
-            opened.nodesAre(nodes);
-            opened.successionsAre(successions);
+            opened.setNodes(nodes);
+            opened.setWatchedMembers(successions);
             if (peersKnown) {
-                opened.peersAre(peers);
+                opened.setPeers(peers);
             }
         } catch (IOException e) {
             bindAt = now + nextBindBackoff();
@@ -272,11 +272,11 @@ final class GossipEngine {
     private void takeRequests() {
         requests.takeMeta().ifPresent(newMeta -> {
             meta = newMeta;
-            ifOpen(current -> current.describe(newMeta));
+            ifOpen(current -> current.setMetadata(newMeta));
         });
-        requests.takeSuccessions().ifPresent(nodes -> {
+        requests.takeWatchedMembers().ifPresent(nodes -> {
             successions = nodes;
-            ifOpen(current -> current.successionsAre(nodes));
+            ifOpen(current -> current.setWatchedMembers(nodes));
         });
         requests.takeMessages().forEach(message -> ifOpen(current -> current.step(message)));
         if (requests.takeNodesChanged()) {
@@ -288,13 +288,13 @@ final class GossipEngine {
         if (requests.isRejoining()) {
             joinTracker.restart(clock.now());
             receptionTracker.begin();
-            ifOpen(OpenMembership::startOver);
+            ifOpen(MembershipDriver::resetStreams);
             publish();
             requests.rejoined();
         }
         requests.takeConfirm().ifPresent(since -> confirm(clock.fromNanoTime(since)));
         if (requests.isLeaving()) {
-            ifOpen(OpenMembership::leave);
+            ifOpen(MembershipDriver::leave);
         }
     }
 
@@ -306,11 +306,11 @@ final class GossipEngine {
         if (membership == null) {
             confirmation.begin(Set.of(), clock.now());
         }
-        ifOpen(OpenMembership::confirm);
+        ifOpen(MembershipDriver::confirm);
     }
 
-    private void ifOpen(Consumer<OpenMembership> action) {
-        OpenMembership current = membership;
+    private void ifOpen(Consumer<MembershipDriver> action) {
+        MembershipDriver current = membership;
         if (current != null) {
             action.accept(current);
         }
@@ -320,7 +320,7 @@ final class GossipEngine {
         Set<String> current = Set.copyOf(delegate.nodes());
         if (!current.equals(nodes)) {
             nodes = current;
-            ifOpen(open -> open.nodesAre(current));
+            ifOpen(open -> open.setNodes(current));
         }
     }
 
@@ -334,8 +334,8 @@ final class GossipEngine {
         });
         peers = listed;
         peersKnown = true;
-        joinTracker.peersAre(others, clock.now());
-        ifOpen(current -> current.peersAre(listed));
+        joinTracker.setPeers(others, clock.now());
+        ifOpen(current -> current.setPeers(listed));
     }
 
     private void publish() {
@@ -348,7 +348,7 @@ final class GossipEngine {
                 && before.since() == clock.toNanoTime(joinTracker.since())
                 && before.confirmedAt() == clock.toNanoTime(confirmation.confirmedAt());
         if (!roster.anyAlive()) {
-            receptionTracker.alone(now);
+            receptionTracker.recordIsolation(now);
         }
         boolean receptionPublished = receptionTracker.revision() == receptionRevision;
         if (phaseChanged || !phasePublished || !receptionPublished || peersChanged) {
@@ -356,14 +356,14 @@ final class GossipEngine {
             view = view(peersChanged ? roster.peers() : before.peers());
             delegate.changed();
         }
-        OpenMembership current = membership;
+        MembershipDriver current = membership;
         if (requests.isLeaving() && (current == null || current.hasLeft())) {
             leaveComplete.countDown();
         }
     }
 
     private boolean updateRoster(long now) {
-        OpenMembership current = membership;
+        MembershipDriver current = membership;
         boolean forget = now >= nextCleanupAt;
         nextCleanupAt = forget ? now + CLEANUP_INTERVAL : nextCleanupAt;
         if (current == null || !forget && current.state().revision() == seenRevision) {
@@ -372,7 +372,7 @@ final class GossipEngine {
         seenRevision = current.state().revision();
         roster.update(current.state().members(), now);
         meter.members(roster.counts());
-        return !Roster.sayTheSame(roster.peers(), view.peers());
+        return !PublishedPeers.areEquivalent(roster.peers(), view.peers());
     }
 
     private View view(Map<String, Member> known) {
@@ -393,7 +393,7 @@ final class GossipEngine {
     }
 
     private void closePort() {
-        OpenMembership current = membership;
+        MembershipDriver current = membership;
         membership = null;
         if (current != null) {
             try {

@@ -25,7 +25,7 @@ final class GossipLoop implements AgentHost {
     private final Selector selector;
     private volatile @Nullable Thread thread;
     private @Nullable DatagramPort udp;
-    private @Nullable Streams streams;
+    private @Nullable SocketStreamTable streams;
 
     GossipLoop() {
         try {
@@ -46,11 +46,11 @@ final class GossipLoop implements AgentHost {
     }
 
     @Override
-    public Ports open(AgentSettings settings, Meter meter, LoopClock clock, StreamEvents events) throws IOException {
-        Nonces nonces = new Nonces();
+    public Ports open(AgentSettings settings, Meter meter, LoopClock clock, StreamListener events) throws IOException {
+        NonceGenerator nonces = new NonceGenerator();
         DatagramPort packets = DatagramPort.open(settings, selector, nonces, meter);
         try {
-            streams = Streams.open(settings, selector, nonces, meter, clock, events);
+            streams = SocketStreamTable.open(settings, selector, nonces, meter, clock, events);
         } catch (IOException | RuntimeException e) {
             packets.close();
             throw e;
@@ -111,7 +111,7 @@ final class GossipLoop implements AgentHost {
     }
 
     private void dispatch(GossipEngine engine, SelectionKey key) {
-        Streams open = streams;
+        SocketStreamTable open = streams;
         if (udp != null && udp.owns(key)) {
             engine.readPackets();
         } else if (open != null) {

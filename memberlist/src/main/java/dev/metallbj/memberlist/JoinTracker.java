@@ -51,7 +51,7 @@ final class JoinTracker {
     }
 
     /** Sets the endpoints of the listed peers, by name. */
-    void peersAre(Map<String, Endpoint> addresses, long now) {
+    void setPeers(Map<String, Endpoint> addresses, long now) {
         peersKnown = true;
         peers = addresses;
         firstAttemptAt.keySet().retainAll(addresses.keySet());
@@ -63,7 +63,7 @@ final class JoinTracker {
     }
 
     /** Returns the peers to contact now. All are contacted repeatedly while this member is starting. */
-    Collection<Endpoint> ask(long now) {
+    Collection<Endpoint> takeDuePeers(long now) {
         if (phase != Phase.STARTING || now < nextAttemptAt) {
             return List.of();
         }
@@ -78,23 +78,23 @@ final class JoinTracker {
     }
 
     /** Records that an outbound sync has succeeded or failed, so that there is no need to wait for it. */
-    void failedOrDone(Endpoint peer) {
+    void recordAttemptFinished(Endpoint peer) {
         finishedPeers.add(peer);
     }
 
     /** Records a successful inbound or outbound sync. */
-    void met(long now) {
+    void recordSyncSuccess(long now) {
         firstSyncAt = Math.min(firstSyncAt, now);
     }
 
     /** Records that a node became a member. That is not enough during startup, because it may be second-hand. */
-    void turnedUp(long now) {
+    void recordMemberJoined(long now) {
         if (phase == Phase.ALONE) {
-            met(now);
+            recordSyncSuccess(now);
         }
     }
 
-    /** Returns when {@link #update} or {@link #ask} must next be called. */
+    /** Returns when {@link #update} or {@link #takeDuePeers} must next be called. */
     long wakeAt() {
         if (phase != Phase.STARTING) {
             return NEVER;

@@ -15,7 +15,7 @@ import java.util.Set;
 public final class MemberlistAgent implements AutoCloseable {
     private static final long CLOSE_MILLIS = 1_000;
 
-    private final Requests requests = new Requests();
+    private final AgentRequests requests = new AgentRequests();
     private final AgentHost host;
     private final GossipEngine engine;
 
@@ -93,7 +93,7 @@ public final class MemberlistAgent implements AutoCloseable {
      */
     public void setMetadata(Bytes meta) {
         Self.checkMeta(meta);
-        requests.describe(meta);
+        requests.setMetadata(meta);
         host.wake();
     }
 
@@ -109,7 +109,7 @@ public final class MemberlistAgent implements AutoCloseable {
      * @param content a few hundred bytes at most
      */
     public void sendMessage(String node, Bytes content) {
-        requests.tell(node, content);
+        requests.sendMessage(node, content);
         host.wake();
     }
 
@@ -163,7 +163,7 @@ public final class MemberlistAgent implements AutoCloseable {
      * @return false on timeout
      */
     public boolean awaitLeft(long millis) throws InterruptedException {
-        return engine.awaitQuiet(millis);
+        return engine.awaitLeft(millis);
     }
 
     /** Ends the thread and closes the port without notifying the group. Waits up to a second for the thread. */

@@ -15,7 +15,7 @@ interface PacketPort extends Closeable {
     int overhead();
 
     /** Stops reading, but keeps the port open. */
-    void silence();
+    void stopReading();
 
     /** Reads one packet and returns whether there was one. After a socket error, the next step tries again. */
     boolean receive(Receiver receiver);

@@ -56,7 +56,7 @@ final class ReceptionTracker {
      * Records that no peer is alive, so peers may have declared this member dead. Reports that have only just arrived
      * belong to its return, and are kept.
      */
-    void alone(long now) {
+    void recordIsolation(long now) {
         if (now >= windowEnd) {
             begin();
         }
@@ -68,13 +68,13 @@ final class ReceptionTracker {
      * @param entry the peer's entry for this member, if it has one
      * @param self this member before the merge
      */
-    void listed(Optional<NodeState> entry, Member self, long now) {
+    void recordEntry(Optional<NodeState> entry, Member self, long now) {
         recordEvidence(
                 entry.map(state -> classify(state, self)).orElse(Evidence.UNKNOWN), entry.map(NodeState::meta), now);
     }
 
     /** Records a dead message about this member. After a restart, only a sync reveals the previous metadata. */
-    void buried(Member self, long now) {
+    void recordDeadMessage(Member self, long now) {
         recordEvidence(Evidence.GONE, isFirstJoin ? Optional.empty() : Optional.of(self.meta()), now);
     }
 

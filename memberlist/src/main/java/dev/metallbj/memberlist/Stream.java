@@ -11,10 +11,10 @@ class Stream {
         record Serve() implements Task {}
 
         /** Pings a member. */
-        record AskAlive(Message.Ping ping) implements Task {}
+        record TcpPing(Message.Ping ping) implements Task {}
 
         /** Performs a push/pull sync. */
-        record Exchange(boolean join) implements Task {}
+        record PushPullSync(boolean join) implements Task {}
     }
 
     /** The remote end of the connection. */

@@ -10,36 +10,36 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Creates the requests and responses on streams, and interprets those of peers. Used by the gossip thread. */
-final class StreamHandler implements StreamEvents {
+final class StreamHandler implements StreamListener {
     private static final Logger LOG = LoggerFactory.getLogger(MemberlistAgent.class);
 
-    private final OpenMembership membership;
+    private final MembershipDriver membership;
 
-    StreamHandler(OpenMembership membership) {
+    StreamHandler(MembershipDriver membership) {
         this.membership = membership;
     }
 
     @Override
-    public Message connected(Stream stream) {
+    public Message onConnected(Stream stream) {
         return switch (stream.task) {
-            case Stream.Task.AskAlive(Message.Ping ping) -> {
+            case Stream.Task.TcpPing(Message.Ping ping) -> {
                 membership.step(new Input.StreamConnected(ping.sequence()));
                 yield ping;
             }
-            case Stream.Task.Exchange(boolean join) -> membership.state().localState(join);
+            case Stream.Task.PushPullSync(boolean join) -> membership.state().localState(join);
             case Stream.Task.Serve() -> throw new IllegalStateException("an inbound stream cannot send a request");
         };
     }
 
     @Override
-    public void answered(Stream stream, Message answer) {
+    public void onResponse(Stream stream, Message answer) {
         switch (stream.task) {
-            case Stream.Task.AskAlive(Message.Ping ping) -> {
+            case Stream.Task.TcpPing(Message.Ping ping) -> {
                 if (answer instanceof Message.Ack(long sequence, Bytes payload) && sequence == ping.sequence()) {
                     membership.step(new Input.StreamAcked(sequence));
                 }
             }
-            case Stream.Task.Exchange exchange -> handleSyncResponse(stream, answer);
+            case Stream.Task.PushPullSync exchange -> handleSyncResponse(stream, answer);
             case Stream.Task.Serve() -> {}
         }
     }
@@ -48,41 +48,41 @@ final class StreamHandler implements StreamEvents {
         switch (answer) {
             case Message.PushPull remote -> merge(stream, remote);
             case Message.Failure(String text) -> {
-                membership.refusedBy(stream.peer, "remote error: " + printable(text));
-                membership.notMet(stream, Failure.BROKEN);
+                membership.reportRejectedSync(stream.peer, "remote error: " + printable(text));
+                membership.recordSyncFailure(stream, Failure.BROKEN);
             }
-            default -> membership.notMet(stream, Failure.BROKEN);
+            default -> membership.recordSyncFailure(stream, Failure.BROKEN);
         }
     }
 
     private void merge(Stream stream, Message.PushPull remote) {
         Optional<String> refusal =
-                membership.exchanged(remote, stream.isInbound() ? Optional.empty() : Optional.of(stream.peer));
+                membership.mergeRemoteState(remote, stream.isInbound() ? Optional.empty() : Optional.of(stream.peer));
         refusal.ifPresentOrElse(
                 reason -> {
-                    membership.refusedBy(stream.peer, reason);
+                    membership.reportRejectedSync(stream.peer, reason);
                     if (!stream.isInbound()) {
-                        membership.notMet(stream, Failure.BROKEN);
+                        membership.recordSyncFailure(stream, Failure.BROKEN);
                     }
                 },
-                () -> membership.met(stream));
+                () -> membership.recordSyncSuccess(stream));
     }
 
     @Override
-    public void failed(Stream stream, Failure failure) {
+    public void onFailure(Stream stream, Failure failure) {
         switch (stream.task) {
-            case Stream.Task.AskAlive(Message.Ping ping) -> {
+            case Stream.Task.TcpPing(Message.Ping ping) -> {
                 if (failure == Failure.REFUSED) {
                     membership.step(new Input.StreamRefused(ping.sequence()));
                 }
             }
-            case Stream.Task.Exchange exchange -> membership.notMet(stream, failure);
+            case Stream.Task.PushPullSync exchange -> membership.recordSyncFailure(stream, failure);
             case Stream.Task.Serve() -> {}
         }
     }
 
     @Override
-    public Optional<Message> asked(Stream stream, Message request) {
+    public Optional<Message> onRequest(Stream stream, Message request) {
         return switch (request) {
             case Message.Ping ping
             when membership.state().isForSelf(ping) -> Optional.of(new Message.Ack(ping.sequence(), Bytes.EMPTY));
@@ -103,9 +103,10 @@ final class StreamHandler implements StreamEvents {
     }
 
     @Override
-    public void dropped(Stream stream, DropReason reason) {
-        membership.keyProblems().stream(
-                stream.peer.address(), reason, membership.clock().now());
+    public void onInvalidData(Stream stream, DropReason reason) {
+        membership
+                .keyProblems()
+                .inspectStream(stream.peer.address(), reason, membership.clock().now());
     }
 
     /** Removes control characters from untrusted text and truncates it, for use in a log line. */

@@ -1,6 +1,6 @@
 package dev.metallbj.memberlist;
 
-import dev.metallbj.memberlist.StreamEvents.Failure;
+import dev.metallbj.memberlist.StreamListener.Failure;
 import dev.metallbj.memberlist.state.Endpoint;
 import dev.metallbj.memberlist.wire.Message;
 import java.io.Closeable;
@@ -16,7 +16,7 @@ abstract class StreamTable<S extends Stream> implements Closeable {
 
     final Meter meter;
     final LoopClock clock;
-    final StreamEvents events;
+    final StreamListener events;
 
     /** Ordered from oldest to newest. */
     final Set<S> streams = new LinkedHashSet<>();
@@ -25,14 +25,14 @@ abstract class StreamTable<S extends Stream> implements Closeable {
     int pings;
     private int exchanges;
 
-    StreamTable(Meter meter, LoopClock clock, StreamEvents events) {
+    StreamTable(Meter meter, LoopClock clock, StreamListener events) {
         this.meter = meter;
         this.clock = clock;
         this.events = events;
     }
 
     /**
-     * Connects, and reports the result to {@link StreamEvents}, possibly before it returns.
+     * Connects, and reports the result to {@link StreamListener}, possibly before it returns.
      *
      * @param connectBy the deadline for connecting
      * @param answerBy the deadline for the response
@@ -40,7 +40,7 @@ abstract class StreamTable<S extends Stream> implements Closeable {
     abstract void dial(Endpoint to, Stream.Task task, long connectBy, long answerBy);
 
     /** Closes all streams and accepts no new ones, but keeps the port open. */
-    abstract void silence();
+    abstract void stopAccepting();
 
     /**
      * Frees the resources of a closed stream.
@@ -53,24 +53,24 @@ abstract class StreamTable<S extends Stream> implements Closeable {
      * Returns how many more push/pull syncs may start. Connected ones have a lower limit because each holds the full
      * state. An idle one does not count as connected, so that it cannot block the rest.
      */
-    int roomForExchanges() {
+    int availableSyncSlots() {
         long activeSince = clock.now() - STALL_TIMEOUT / 4;
         int connected = 0;
         for (S stream : streams) {
             boolean active = stream.connected && stream.activeAt >= activeSince;
-            connected += active && stream.task instanceof Stream.Task.Exchange ? 1 : 0;
+            connected += active && stream.task instanceof Stream.Task.PushPullSync ? 1 : 0;
         }
-        return Math.min(Bounds.EXCHANGES - exchanges, Bounds.CONNECTED_EXCHANGES - connected);
+        return Math.min(ResourceLimits.MAX_SYNCS - exchanges, ResourceLimits.MAX_CONNECTED_SYNCS - connected);
     }
 
     /**
      * Returns whether a push/pull sync with this endpoint is in progress. A stalled one is closed without an event:
      * after a partition the kernel may wait seconds to retransmit, while a new connection succeeds immediately.
      */
-    boolean isExchangingWith(Endpoint endpoint) {
+    boolean isSyncingWith(Endpoint endpoint) {
         long activeSince = clock.now() - STALL_TIMEOUT;
         for (S stream : streams) {
-            if (stream.task instanceof Stream.Task.Exchange && stream.peer.equals(endpoint)) {
+            if (stream.task instanceof Stream.Task.PushPullSync && stream.peer.equals(endpoint)) {
                 if (stream.activeAt >= activeSince) {
                     return true;
                 }
@@ -129,9 +129,9 @@ abstract class StreamTable<S extends Stream> implements Closeable {
     }
 
     /** Closes the push/pull syncs with one endpoint without an event. */
-    void closeExchange(Endpoint endpoint) {
+    void closeSyncs(Endpoint endpoint) {
         for (S stream : new ArrayList<>(streams)) {
-            if (stream.task instanceof Stream.Task.Exchange && stream.peer.equals(endpoint)) {
+            if (stream.task instanceof Stream.Task.PushPullSync && stream.peer.equals(endpoint)) {
                 close(stream);
             }
         }
@@ -139,7 +139,7 @@ abstract class StreamTable<S extends Stream> implements Closeable {
 
     void fail(S stream, Failure failure) {
         close(stream);
-        events.failed(stream, failure);
+        events.onFailure(stream, failure);
     }
 
     void add(S stream) {
@@ -158,8 +158,8 @@ abstract class StreamTable<S extends Stream> implements Closeable {
     private void count(S stream, int change) {
         switch (stream.task) {
             case Stream.Task.Serve() -> inbound += change;
-            case Stream.Task.AskAlive(Message.Ping ping) -> pings += change;
-            case Stream.Task.Exchange(boolean join) -> exchanges += change;
+            case Stream.Task.TcpPing(Message.Ping ping) -> pings += change;
+            case Stream.Task.PushPullSync(boolean join) -> exchanges += change;
         }
     }
 }

@@ -46,14 +46,14 @@ class AgentFuzzTest {
                     socket.send(packet(one, mutations.of(seeds)));
                 }
                 double least = before + 0.9 * sent;
-                Until.holds(
+                Await.until(
                         TestGroup.SOON,
                         () -> "the agent stopped reading",
                         () -> one.metric("packets_received_total{transport=\"udp\"}") >= least);
             }
             assertEquals(0, one.metric("drops_total{reason=\"internal_error\"}"));
             assertTrue(one.metric("drops_total{reason=\"truncated\"}") > INPUTS / 100.0, "mutations have no effect");
-            Until.holds(TestGroup.SOON, one::toString, () -> one.sees("node-2", MemberStatus.ALIVE));
+            Await.until(TestGroup.SOON, one::toString, () -> one.sees("node-2", MemberStatus.ALIVE));
             assertTrue(acksPing(one), "the agent must ack a ping");
         }
     }
@@ -65,7 +65,7 @@ class AgentFuzzTest {
             List<byte[]> seeds = Mutations.streams();
             for (int i = 0; i < INPUTS / 40; i++) {
                 try (Socket stream = new Socket()) {
-                    stream.connect(Addresses.socketAddress(new Endpoint(one.address, AgentSettings.PORT)));
+                    stream.connect(SocketAddresses.socketAddress(new Endpoint(one.address, AgentSettings.PORT)));
                     stream.getOutputStream().write(mutations.of(seeds));
                     stream.shutdownOutput();
                     stream.getInputStream().readAllBytes();
@@ -77,14 +77,14 @@ class AgentFuzzTest {
             assertTrue(
                     one.metric("packets_received_total{transport=\"tcp\"}") > INPUTS / 800.0,
                     "too few mutations are valid");
-            Until.holds(TestGroup.SOON, one::toString, () -> one.sees("node-2", MemberStatus.ALIVE));
+            Await.until(TestGroup.SOON, one::toString, () -> one.sees("node-2", MemberStatus.ALIVE));
             assertTrue(acksPing(one), "the agent must ack a ping");
         }
     }
 
     private static DatagramPacket packet(TestAgent to, byte[] bytes) {
         return new DatagramPacket(
-                bytes, bytes.length, Addresses.socketAddress(new Endpoint(to.address, AgentSettings.PORT)));
+                bytes, bytes.length, SocketAddresses.socketAddress(new Endpoint(to.address, AgentSettings.PORT)));
     }
 
     private static boolean acksPing(TestAgent agent) throws IOException {

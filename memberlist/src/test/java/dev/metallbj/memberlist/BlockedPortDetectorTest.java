@@ -3,8 +3,8 @@ package dev.metallbj.memberlist;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.memberlist.BlockedPortDetector.Acquaintance;
-import dev.metallbj.memberlist.StreamEvents.Failure;
+import dev.metallbj.memberlist.BlockedPortDetector.PeerHistory;
+import dev.metallbj.memberlist.StreamListener.Failure;
 import dev.metallbj.memberlist.state.Endpoint;
 import dev.metallbj.memberlist.state.Output.Way;
 import java.net.InetAddress;
@@ -21,22 +21,22 @@ class BlockedPortDetectorTest {
 
     private final List<String> reports = new ArrayList<>();
     private List<PresentProblem> present = List.of();
-    private final ProblemLog log =
-            new ProblemLog(Meter.NONE, (problem, text) -> reports.add(text), problems -> present = problems);
+    private final ProblemReporter log =
+            new ProblemReporter(Meter.NONE, (problem, text) -> reports.add(text), problems -> present = problems);
     private final BlockedPortDetector detector = new BlockedPortDetector(log);
 
     private List<Problem> presentAt(long now) {
-        log.conclude(now);
+        log.publishChanges(now);
         return present.stream().map(PresentProblem::problem).toList();
     }
 
     @Test
     void reportsAPeerWithoutTcpResponsesAfter30Seconds() {
         for (int second = 0; second < 30; second++) {
-            detector.failed("node-2", PEER, Acquaintance.NONE, Failure.NOT_CONNECTED, second * SECOND);
+            detector.recordSyncFailure("node-2", PEER, PeerHistory.NONE, Failure.NOT_CONNECTED, second * SECOND);
         }
         assertEquals(List.of(), reports);
-        detector.failed("node-2", PEER, Acquaintance.NONE, Failure.NOT_CONNECTED, 31 * SECOND);
+        detector.recordSyncFailure("node-2", PEER, PeerHistory.NONE, Failure.NOT_CONNECTED, 31 * SECOND);
         assertEquals(1, reports.size());
         assertTrue(
                 reports.getFirst().contains("node-2") && reports.getFirst().contains("TCP 192.0.2.2:7946"),
@@ -45,21 +45,21 @@ class BlockedPortDetectorTest {
 
     @Test
     void aSuccessfulSyncRestartsTheGracePeriod() {
-        detector.failed("node-2", PEER, Acquaintance.NONE, Failure.REFUSED, 0);
-        detector.reached("node-2", PEER);
-        detector.failed("node-2", PEER, Acquaintance.NONE, Failure.REFUSED, 31 * SECOND);
-        detector.peersAre(Map.of());
-        detector.failed("node-2", PEER, Acquaintance.NONE, Failure.REFUSED, 62 * SECOND);
+        detector.recordSyncFailure("node-2", PEER, PeerHistory.NONE, Failure.REFUSED, 0);
+        detector.recordSyncSuccess("node-2", PEER);
+        detector.recordSyncFailure("node-2", PEER, PeerHistory.NONE, Failure.REFUSED, 31 * SECOND);
+        detector.setPeers(Map.of());
+        detector.recordSyncFailure("node-2", PEER, PeerHistory.NONE, Failure.REFUSED, 62 * SECOND);
         assertEquals(List.of(), reports);
     }
 
     @Test
     void reportsBlockedUdpIfAllAcksAreIndirect() {
         for (int second = 0; second < 8; second += 2) {
-            detector.answered("node-2", PEER, second % 4 == 0 ? Way.STREAM : Way.RELAYED, second * SECOND);
+            detector.recordAck("node-2", PEER, second % 4 == 0 ? Way.STREAM : Way.RELAYED, second * SECOND);
         }
         assertEquals(List.of(), reports, "the member may only be throttled");
-        detector.answered("node-2", PEER, Way.STREAM, 8 * SECOND);
+        detector.recordAck("node-2", PEER, Way.STREAM, 8 * SECOND);
         assertEquals(1, reports.size());
         assertTrue(reports.getFirst().contains("UDP to 192.0.2.2:7946"), reports::toString);
     }
@@ -67,9 +67,9 @@ class BlockedPortDetectorTest {
     @Test
     void anOverloadedMemberWhoseUdpAcksArriveLateIsNotReported() {
         for (int second = 0; second < 300; second++) {
-            detector.answered("node-2", PEER, Way.STREAM, second * SECOND);
+            detector.recordAck("node-2", PEER, Way.STREAM, second * SECOND);
             if (second % 7 == 0) {
-                detector.udpAcked(PEER);
+                detector.recordUdpAck(PEER);
             }
         }
         assertEquals(List.of(), presentAt(300 * SECOND));
@@ -78,17 +78,17 @@ class BlockedPortDetectorTest {
     @Test
     void aRestartedMemberStartsWithoutMissedUdpAcks() {
         for (int second = 0; second < 7; second++) {
-            detector.answered("node-2", PEER, Way.STREAM, second * SECOND);
+            detector.recordAck("node-2", PEER, Way.STREAM, second * SECOND);
         }
-        detector.joined(PEER);
-        detector.answered("node-2", PEER, Way.STREAM, 30 * SECOND);
+        detector.recordJoin(PEER);
+        detector.recordAck("node-2", PEER, Way.STREAM, 30 * SECOND);
         assertEquals(List.of(), presentAt(30 * SECOND));
     }
 
     @Test
     void anOccasionalDirectAckPreventsTheReport() {
         for (int second = 0; second < 300; second += 2) {
-            detector.answered("node-2", PEER, second % 8 == 0 ? Way.DIRECT : Way.STREAM, second * SECOND);
+            detector.recordAck("node-2", PEER, second % 8 == 0 ? Way.DIRECT : Way.STREAM, second * SECOND);
         }
         assertEquals(List.of(), reports);
     }
@@ -96,34 +96,34 @@ class BlockedPortDetectorTest {
     @Test
     void aFormerMemberHasALongerGracePeriod() {
         for (int second = 0; second < 90; second += 30) {
-            detector.failed("node-2", PEER, Acquaintance.MISSED, Failure.NOT_CONNECTED, second * SECOND);
+            detector.recordSyncFailure("node-2", PEER, PeerHistory.MISSED, Failure.NOT_CONNECTED, second * SECOND);
         }
         assertEquals(List.of(), reports);
-        detector.failed("node-2", PEER, Acquaintance.MISSED, Failure.NOT_CONNECTED, 90 * SECOND);
+        detector.recordSyncFailure("node-2", PEER, PeerHistory.MISSED, Failure.NOT_CONNECTED, 90 * SECOND);
         assertEquals(List.of(Problem.PEER_SILENT), presentAt(90 * SECOND));
-        detector.reached("node-2", PEER);
+        detector.recordSyncSuccess("node-2", PEER);
         assertEquals(List.of(), presentAt(91 * SECOND));
     }
 
     @Test
     void reportsBlockedTcpForALiveMember() {
-        detector.failed("node-2", PEER, Acquaintance.LIVE, Failure.NOT_CONNECTED, 0);
-        detector.failed("node-2", PEER, Acquaintance.LIVE, Failure.NOT_CONNECTED, 1_000 * SECOND);
+        detector.recordSyncFailure("node-2", PEER, PeerHistory.LIVE, Failure.NOT_CONNECTED, 0);
+        detector.recordSyncFailure("node-2", PEER, PeerHistory.LIVE, Failure.NOT_CONNECTED, 1_000 * SECOND);
         assertEquals(List.of(), presentAt(1_000 * SECOND), "too far apart");
-        detector.failed("node-2", PEER, Acquaintance.LIVE, Failure.NOT_CONNECTED, 1_040 * SECOND);
+        detector.recordSyncFailure("node-2", PEER, PeerHistory.LIVE, Failure.NOT_CONNECTED, 1_040 * SECOND);
         assertEquals(List.of(Problem.TCP_BLOCKED), presentAt(1_100 * SECOND));
-        detector.peersAre(Map.of());
+        detector.setPeers(Map.of());
         assertEquals(List.of(), presentAt(1_101 * SECOND));
     }
 
     @Test
     void aDirectAckClearsBlockedUdp() {
         for (int second = 0; second <= 60; second += 2) {
-            detector.answered("node-2", PEER, Way.STREAM, second * SECOND);
+            detector.recordAck("node-2", PEER, Way.STREAM, second * SECOND);
         }
         assertEquals(List.of(Problem.UDP_BLOCKED), presentAt(600 * SECOND));
         assertEquals("node-2", present.getFirst().about());
-        detector.answered("node-2", PEER, Way.DIRECT, 601 * SECOND);
+        detector.recordAck("node-2", PEER, Way.DIRECT, 601 * SECOND);
         assertEquals(List.of(), presentAt(601 * SECOND));
     }
 }

@@ -56,13 +56,13 @@ class DeprecatedApiTest {
         try (MemberlistAgent a = join("a");
                 MemberlistAgent b = join("b")) {
             b.describe(content);
-            Until.holds(
+            Await.until(
                     TestGroup.SOON,
                     () -> a.view().toString(),
                     () -> a.view().peers().values().stream()
                             .anyMatch(member -> member.meta().equals(content) && !member.isStranger()));
             a.tell("b", content);
-            Until.holds(TestGroup.SOON, calls::toString, () -> calls.size() == 3);
+            Await.until(TestGroup.SOON, calls::toString, () -> calls.size() == 3);
         }
         assertEquals(Set.of("told 07", "turned", "answered"), calls);
         assertTrue(new OldDelegate().isExpectedUp("b"));

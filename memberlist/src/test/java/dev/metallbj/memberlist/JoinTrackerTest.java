@@ -24,8 +24,8 @@ class JoinTrackerTest {
 
     @Test
     void contactsEveryPeerEvery200Milliseconds() {
-        tracker.peersAre(Map.of("node-2", TWO, "node-3", THREE), 0);
-        assertEquals(Set.of(TWO, THREE), Set.copyOf(tracker.ask(0)));
+        tracker.setPeers(Map.of("node-2", TWO, "node-3", THREE), 0);
+        assertEquals(Set.of(TWO, THREE), Set.copyOf(tracker.takeDuePeers(0)));
         assertEquals(List.of(), ask(199));
         assertEquals(200 * MILLI, tracker.wakeAt());
         assertEquals(2, ask(200).size());
@@ -33,9 +33,9 @@ class JoinTrackerTest {
 
     @Test
     void aPeerListedLaterGetsItsOwnTimeout() {
-        tracker.peersAre(Map.of("node-2", TWO), 0);
+        tracker.setPeers(Map.of("node-2", TWO), 0);
         ask(0);
-        tracker.peersAre(Map.of("node-2", TWO, "node-3", THREE), 1_000 * MILLI);
+        tracker.setPeers(Map.of("node-2", TWO, "node-3", THREE), 1_000 * MILLI);
         ask(1_000);
         assertEquals(Phase.STARTING, after(2_500));
         assertEquals(Phase.ALONE, after(3_000));
@@ -46,10 +46,10 @@ class JoinTrackerTest {
     /** The second peer's state may correct what this member knew before a network outage. */
     @Test
     void waitsBrieflyForOtherPeersAfterTheFirstSync() {
-        tracker.peersAre(Map.of("node-2", TWO, "node-3", THREE), 0);
+        tracker.setPeers(Map.of("node-2", TWO, "node-3", THREE), 0);
         ask(0);
-        tracker.failedOrDone(TWO);
-        tracker.met(10 * MILLI);
+        tracker.recordAttemptFinished(TWO);
+        tracker.recordSyncSuccess(10 * MILLI);
         assertFalse(tracker.update(10 * MILLI, Set.of("node-2")::contains, true), "node-3 may still answer");
         assertFalse(tracker.update(309 * MILLI, Set.of("node-2")::contains, true));
         assertTrue(tracker.update(310 * MILLI, Set.of("node-2")::contains, true));
@@ -58,40 +58,40 @@ class JoinTrackerTest {
 
     @Test
     void joinsImmediatelyWhenAllPeersAreLiveOrFailed() {
-        tracker.peersAre(Map.of("node-2", TWO, "node-3", THREE), 0);
+        tracker.setPeers(Map.of("node-2", TWO, "node-3", THREE), 0);
         ask(0);
-        tracker.failedOrDone(THREE);
-        tracker.met(10 * MILLI);
+        tracker.recordAttemptFinished(THREE);
+        tracker.recordSyncSuccess(10 * MILLI);
         assertTrue(tracker.update(10 * MILLI, Set.of("node-2")::contains, true));
     }
 
     @Test
     void aSyncWithANonMemberIsNotAJoin() {
-        tracker.peersAre(Map.of("node-2", TWO), 0);
+        tracker.setPeers(Map.of("node-2", TWO), 0);
         ask(0);
-        tracker.met(10 * MILLI);
+        tracker.recordSyncSuccess(10 * MILLI);
         assertFalse(tracker.update(1_000 * MILLI, node -> false, false));
         assertEquals(Phase.ALONE, after(2_000));
     }
 
     @Test
     void aGossipedMemberEndsTheAlonePhaseButNotTheStartingPhase() {
-        tracker.turnedUp(0);
-        tracker.peersAre(Map.of("node-2", TWO), 0);
+        tracker.recordMemberJoined(0);
+        tracker.setPeers(Map.of("node-2", TWO), 0);
         ask(0);
         assertFalse(tracker.update(500 * MILLI, Set.of("node-2")::contains, true));
         assertEquals(Phase.ALONE, after(2_000));
-        tracker.turnedUp(2_100 * MILLI);
+        tracker.recordMemberJoined(2_100 * MILLI);
         assertTrue(tracker.update(2_100 * MILLI, Set.of("node-2")::contains, true));
         assertEquals(Phase.JOINED, tracker.phase());
     }
 
     @Test
     void aRestartForgetsEarlierSyncs() {
-        tracker.peersAre(Map.of(), 0);
+        tracker.setPeers(Map.of(), 0);
         assertEquals(Phase.ALONE, after(0));
-        tracker.peersAre(Map.of("node-2", TWO), 0);
-        tracker.met(0);
+        tracker.setPeers(Map.of("node-2", TWO), 0);
+        tracker.recordSyncSuccess(0);
         tracker.restart(1_000 * MILLI);
         assertEquals(Phase.STARTING, tracker.phase());
         assertTrue(tracker.needsSuccess());
@@ -99,7 +99,7 @@ class JoinTrackerTest {
     }
 
     private Collection<Endpoint> ask(long millis) {
-        return tracker.ask(millis * MILLI);
+        return tracker.takeDuePeers(millis * MILLI);
     }
 
     private Phase after(long millis) {

@@ -23,11 +23,11 @@ class MemberlistAgentTest {
             assertEquals(TestAgent.META, one.peer("node-2").meta());
             assertEquals(Parameters.FAST.shortestDetection(3), one.view().shortestDetection());
             group.get(1).agent.setMetadata(TestAgent.meta(2));
-            Until.holds(
+            Await.until(
                     SOON,
                     group::toString,
                     () -> TestAgent.meta(2).equals(one.peer("node-2").meta()));
-            Until.holds(
+            Await.until(
                     SOON,
                     group::toString,
                     () -> one.metric("members{state=\"alive\"}") == 3
@@ -42,7 +42,7 @@ class MemberlistAgentTest {
     void repeatedRequestsDoNotChangeTheView() {
         try (TestGroup group = TestGroup.of(2, Encryption.OFF)) {
             TestAgent one = group.get(0);
-            Until.sleep(100);
+            Await.sleep(100);
             int changes = one.changes.get();
             View before = one.view();
             one.agent.setMetadata(TestAgent.META);
@@ -50,7 +50,7 @@ class MemberlistAgentTest {
             one.agent.peersChanged();
             one.agent.setWatchedMembers(Set.of("node-2"));
             one.agent.setWatchedMembers(Set.of("node-2"));
-            Until.sleep(300);
+            Await.sleep(300);
             assertEquals(before, one.view());
             assertEquals(changes, one.changes.get(), "published again");
         }
@@ -63,17 +63,17 @@ class MemberlistAgentTest {
             TestAgent one = group.get(0);
             TestAgent killed = group.get(2);
             // Waits for a round of probes, so that the port is known to accept connections.
-            Until.sleep(500);
+            Await.sleep(500);
             long heardBefore = System.nanoTime();
             killed.close();
-            Until.holds(Duration.ofSeconds(3), group::toString, () -> one.sees("node-3", MemberStatus.DEAD));
+            Await.until(Duration.ofSeconds(3), group::toString, () -> one.sees("node-3", MemberStatus.DEAD));
             assertEquals(TestAgent.META, one.peer("node-3").meta(), "a dead member keeps its metadata");
             assertTrue(
                     one.peer("node-3").heardAt() - heardBefore < 1_000_000_000, "the time of last contact is too late");
             assertEquals(Phase.JOINED, one.view().phase());
             group.add("node-3", killed.address, TestAgent.key("secret"), Parameters.FAST)
                     .open();
-            Until.holds(SOON, group::toString, () -> one.sees("node-3", MemberStatus.ALIVE));
+            Await.until(SOON, group::toString, () -> one.sees("node-3", MemberStatus.ALIVE));
         }
     }
 
@@ -84,10 +84,10 @@ class MemberlistAgentTest {
             leaving.agent.leave();
             assertTrue(leaving.agent.awaitLeft(1_000));
             for (TestAgent other : group.all().subList(1, 3)) {
-                Until.holds(SOON, group::toString, () -> other.sees("node-1", MemberStatus.LEFT));
+                Await.until(SOON, group::toString, () -> other.sees("node-1", MemberStatus.LEFT));
             }
             double sent = leaving.metric("packets_sent_total{transport=\"udp\"}");
-            Until.sleep(300);
+            Await.sleep(300);
             assertEquals(sent, leaving.metric("packets_sent_total{transport=\"udp\"}"), "it must stop sending");
             assertEquals(Long.MAX_VALUE, leaving.agent.dueAt());
         }
@@ -103,7 +103,7 @@ class MemberlistAgentTest {
             other.add("node-4", key).open();
             other.settled();
             one.listed("node-3", other.get(0).address);
-            long took = Until.holds(
+            long took = Await.until(
                     SOON,
                     () -> one + " " + other,
                     () -> one.all().stream()
@@ -133,7 +133,7 @@ class MemberlistAgentTest {
             int late = 0;
             for (int i = 0; i < 200; i++) {
                 late += System.nanoTime() - one.agent.dueAt() > 50_000_000 ? 1 : 0;
-                Until.sleep(2);
+                Await.sleep(2);
             }
             assertTrue(late < 20, late + " of 200 times more than 50 ms behind");
         }

@@ -34,7 +34,7 @@ class ReceptionTrackerTest {
 
     @Test
     void aPeerWithoutAnEntryIsOverriddenByOneWithAnOldEntry() {
-        tracker.listed(Optional.empty(), self(), 5 * MILLI);
+        tracker.recordEntry(Optional.empty(), self(), 5 * MILLI);
         assertEquals(new Reception(5 * MILLI, false, Bytes.EMPTY), tracker.reception());
         receiveEntry(6, MemberStatus.ALIVE, NEW, 1);
         assertEquals(5 * MILLI, tracker.reception().at());
@@ -54,7 +54,7 @@ class ReceptionTrackerTest {
     void reportsAfterTheCorrectionWindowAreIgnored() {
         receiveEntry(5, MemberStatus.ALIVE, OLD, 4);
         receiveEntry(305, MemberStatus.DEAD, OLD, 4);
-        tracker.buried(self(), 400 * MILLI);
+        tracker.recordDeadMessage(self(), 400 * MILLI);
         assertEquals(5 * MILLI, tracker.reception().at());
     }
 
@@ -68,16 +68,16 @@ class ReceptionTrackerTest {
         receiveEntry(9_000, MemberStatus.ALIVE, NEW, 9);
         assertEquals(new Reception(9_000 * MILLI, true, NEW), tracker.reception(), "no peer declared it dead");
         tracker.begin();
-        tracker.buried(self(), 20_000 * MILLI);
+        tracker.recordDeadMessage(self(), 20_000 * MILLI);
         assertEquals(new Reception(20_000 * MILLI, false, NEW), tracker.reception());
     }
 
     @Test
     void aDeadMessageBeforeASyncKeepsTheCurrentMetadata() {
-        tracker.listed(Optional.empty(), self(), 5 * MILLI);
+        tracker.recordEntry(Optional.empty(), self(), 5 * MILLI);
         tracker.begin();
 
-        tracker.buried(self(), 3_000 * MILLI);
+        tracker.recordDeadMessage(self(), 3_000 * MILLI);
         receiveEntry(3_001, MemberStatus.DEAD, NEW, 1);
 
         assertEquals(new Reception(3_000 * MILLI, false, NEW), tracker.reception());
@@ -85,7 +85,7 @@ class ReceptionTrackerTest {
 
     @Test
     void restartedProcessLearnsItsOldMetaWhenTheDeadMessageArrivesFirst() {
-        tracker.buried(self(), 5 * MILLI);
+        tracker.recordDeadMessage(self(), 5 * MILLI);
         receiveEntry(6, MemberStatus.DEAD, OLD, 4);
 
         assertEquals(new Reception(6 * MILLI, false, OLD), tracker.reception());
@@ -94,7 +94,7 @@ class ReceptionTrackerTest {
     private void receiveEntry(long millis, MemberStatus status, Bytes meta, long listed) {
         NodeState entry =
                 new NodeState("node-1", Bytes.of(ADDRESS.address()), 7946, meta, listed, status, Versions.MEMBERLIST);
-        tracker.listed(Optional.of(entry), self(), millis * MILLI);
+        tracker.recordEntry(Optional.of(entry), self(), millis * MILLI);
     }
 
     private Member self() {

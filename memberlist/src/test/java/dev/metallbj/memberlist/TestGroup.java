@@ -57,7 +57,7 @@ final class TestGroup implements AutoCloseable {
 
     /** Waits until every agent sees all other agents as alive. */
     void settled() {
-        Until.holds(
+        Await.until(
                 SOON,
                 this::toString,
                 () -> agents.stream()

@@ -13,22 +13,21 @@ import dev.metallbj.runtime.http.HealthHttp;
 import dev.metallbj.runtime.http.MetricsHttp;
 import dev.metallbj.runtime.jvm.JvmSetup;
 import dev.metallbj.runtime.kubernetes.Clients;
-import dev.metallbj.runtime.kubernetes.EventRecorder;
+import dev.metallbj.runtime.kubernetes.events.EventRecorder;
 import dev.metallbj.runtime.log.JsonLogging;
 import dev.metallbj.runtime.metrics.ClientMetrics;
 import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.speaker.SpeakerFlags.OnConflict;
 import dev.metallbj.speaker.bgp.BgpAnnouncer;
+import dev.metallbj.speaker.cluster.ClusterCaches;
+import dev.metallbj.speaker.cluster.PodMembers;
 import dev.metallbj.speaker.datapath.DataPathCheck;
-import dev.metallbj.speaker.gossip.Gossip;
-import dev.metallbj.speaker.kubernetes.ClusterCaches;
-import dev.metallbj.speaker.kubernetes.PodMembers;
 import dev.metallbj.speaker.layer2.Announcer;
 import dev.metallbj.speaker.layer2.AnnouncerDependencies;
 import dev.metallbj.speaker.layer2.AnnouncerLoop;
+import dev.metallbj.speaker.layer2.AnnouncerSettings;
 import dev.metallbj.speaker.layer2.Inbox;
-import dev.metallbj.speaker.layer2.Settings;
-import dev.metallbj.speaker.layer2.Startup;
+import dev.metallbj.speaker.layer2.StartupReadiness;
 import dev.metallbj.speaker.layer2.capture.CaptureDependencies;
 import dev.metallbj.speaker.layer2.capture.CaptureMetrics;
 import dev.metallbj.speaker.layer2.capture.Captures;
@@ -36,15 +35,16 @@ import dev.metallbj.speaker.layer2.ownership.ClusterView.Lookup;
 import dev.metallbj.speaker.layer2.table.Announcements;
 import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
 import dev.metallbj.speaker.layer2.telemetry.OwnershipMetrics;
-import dev.metallbj.speaker.link.Carrier;
-import dev.metallbj.speaker.link.CarrierWatch;
-import dev.metallbj.speaker.link.ExcludeFile;
-import dev.metallbj.speaker.link.InterfaceExcludes;
-import dev.metallbj.speaker.link.LinkMonitor;
-import dev.metallbj.speaker.link.Neighbours;
-import dev.metallbj.speaker.memberlist.MemberlistGossip;
-import dev.metallbj.speaker.report.GossipReporter;
-import dev.metallbj.speaker.report.SpeakerReports;
+import dev.metallbj.speaker.membership.Gossip;
+import dev.metallbj.speaker.membership.agent.MemberlistGossip;
+import dev.metallbj.speaker.netlink.Carrier;
+import dev.metallbj.speaker.netlink.CarrierPoller;
+import dev.metallbj.speaker.netlink.ExcludeFile;
+import dev.metallbj.speaker.netlink.InterfaceExcludes;
+import dev.metallbj.speaker.netlink.LinkMonitor;
+import dev.metallbj.speaker.netlink.NeighborTableReader;
+import dev.metallbj.speaker.status.GossipReporter;
+import dev.metallbj.speaker.status.StatusReporter;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
 import java.util.List;
@@ -100,7 +100,7 @@ public final class Speaker {
         // Health checks start first. With a low CPU limit, the rest of startup takes longer than the kubelet waits.
         Health health = new Health();
         Health.Condition ready = health.condition("announcer", "not started");
-        Startup startup = new Startup(health);
+        StartupReadiness startup = new StartupReadiness(health);
         HealthHttp.start(flags, health);
         Inbox inbox = new Inbox();
 
@@ -119,7 +119,7 @@ public final class Speaker {
                 inbox,
                 clientMetrics,
                 events);
-        SpeakerReports reports = new SpeakerReports(
+        StatusReporter reports = new StatusReporter(
                 client,
                 namespace,
                 node,
@@ -128,17 +128,17 @@ public final class Speaker {
                 cluster::ownNodeUid,
                 version(),
                 clientMetrics);
-        cluster.onConfig(reports::read);
+        cluster.onConfig(reports::configParsed);
         String labels = flags.get(SpeakerFlags.ML_LABELS);
         if (bindAddress.isEmpty() && !labels.isEmpty()) {
-            cluster.membersBy(
+            cluster.setMemberSource(
                     new PodMembers(client, namespace, labels, inbox::clusterChanged, clientMetrics, System::nanoTime));
         }
 
         Optional<MemberlistGossip> agent = Optional.empty();
         if (bindAddress.isPresent()) {
-            SpeakerGossip files = new SpeakerGossip(flags, client, namespace);
-            agent = Optional.of(files.connect(flags, bindAddress.get(), cluster, reports, inbox, metrics, health));
+            GossipFactory files = new GossipFactory(flags, client, namespace);
+            agent = Optional.of(files.create(flags, bindAddress.get(), cluster, reports, inbox, metrics, health));
         }
         GossipReporter election =
                 reports.reportElection(flags.get(SpeakerFlags.IGNORE_EXCLUDE_LB), flags.get(SpeakerFlags.ML_BIND_PORT));
@@ -147,12 +147,12 @@ public final class Speaker {
         LongSupplier gossipDueAt = agent.<LongSupplier>map(one -> one::dueAt).orElse(() -> Long.MAX_VALUE);
 
         InterfaceExcludes excludes = ExcludeFile.read(ExcludeFile.DEFAULT_PATH, LOG::warn);
-        SpeakerBgp bgp = new SpeakerBgp();
+        BgpLauncher bgp = new BgpLauncher();
         LinkMonitor links = new LinkMonitor(excludes, () -> {
             inbox.wake();
             bgp.linksChanged();
         });
-        Neighbours neighbors = new Neighbours();
+        NeighborTableReader neighbors = new NeighborTableReader();
 
         AtomicReference<Announcements> published = new AtomicReference<>(Announcements.none(System.nanoTime()));
         Captures captures = new Captures(new CaptureDependencies(
@@ -160,15 +160,15 @@ public final class Speaker {
                 inbox::offer,
                 new CaptureMetrics(metrics),
                 () -> {
-                    links.lookAgain();
+                    links.requestRelist();
                     inbox.wake();
                 },
                 System::nanoTime,
-                gossip.stops(),
+                gossip.pauseDetector(),
                 gossipDueAt));
         AnnounceMetrics announced = new AnnounceMetrics(metrics, node);
         Announcer announcer = new Announcer(
-                new Settings(
+                new AnnouncerSettings(
                         node,
                         bindAddress,
                         flags.get(SpeakerFlags.IGNORE_EXCLUDE_LB),
@@ -207,7 +207,7 @@ public final class Speaker {
                                 : List.of()),
                 cluster::warnNode,
                 cluster::warning,
-                reports::dataPath,
+                reports::reportDataPath,
                 metrics);
 
         // Listeners start first, so that a port conflict is reported early. The caches, which trigger all work, start
@@ -232,7 +232,8 @@ public final class Speaker {
                 agent.isPresent() && !flags.get(SpeakerFlags.STAND_IN).isZero();
         Optional<MemberlistGossip> member = agent;
         onTermination(() -> {
-            boolean isReplaced = (standInEnabled || bgp.isOn()) && cluster.awaitReplacement(REPLACEMENT_TIMEOUT_MILLIS);
+            boolean isReplaced =
+                    (standInEnabled || bgp.isRunning()) && cluster.awaitReplacement(REPLACEMENT_TIMEOUT_MILLIS);
             bgp.leave(isReplaced);
             stop(loop, member, bgp, standInEnabled && isReplaced);
         });
@@ -280,7 +281,7 @@ public final class Speaker {
 
     private static Supplier<Optional<Carrier>> carrier(Optional<IpAddress> bindAddress, LinkMonitor links) {
         return bindAddress
-                .<Supplier<Optional<Carrier>>>map(address -> new CarrierWatch(links::links, address))
+                .<Supplier<Optional<Carrier>>>map(address -> new CarrierPoller(links::links, address))
                 .orElse(Optional::empty);
     }
 
@@ -299,7 +300,8 @@ public final class Speaker {
                         "stop"));
     }
 
-    private static void stop(AnnouncerLoop loop, Optional<MemberlistGossip> agent, SpeakerBgp bgp, boolean isReplaced) {
+    private static void stop(
+            AnnouncerLoop loop, Optional<MemberlistGossip> agent, BgpLauncher bgp, boolean isReplaced) {
         try {
             boolean done = loop.stop(isReplaced, HANDOVER_TIMEOUT_MILLIS, STOP_TIMEOUT_MILLIS);
             if (agent.isPresent()) {

@@ -7,7 +7,7 @@ import dev.metallbj.runtime.cli.CommandLine;
 import dev.metallbj.runtime.cli.CommonFlags;
 import dev.metallbj.runtime.cli.Flag;
 import dev.metallbj.runtime.cli.ValueType;
-import dev.metallbj.speaker.memberlist.config.GossipSettings;
+import dev.metallbj.speaker.membership.config.GossipSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.Decision.Announce;
-import dev.metallbj.election.Decision.Nobody;
 import dev.metallbj.election.Decision.Reason;
+import dev.metallbj.election.Decision.Unannounced;
 import dev.metallbj.speaker.VectorCases;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ final class ElectionVectorsTest {
         int cases = 0;
         int announced = 0;
         for (JsonNode c : VectorCases.of("election.json")) {
-            JsonCase input = JsonCase.of(c);
+            ElectionCase input = ElectionCase.of(c);
             Decision decision = decide(input, RuleSet.CLASSIC);
             check(input, decision, c.get("expect"));
             cases++;
@@ -36,7 +36,7 @@ final class ElectionVectorsTest {
     void ruleSet016ElectsTheSameNodeAsMetalLb0161() {
         int differing = 0;
         for (JsonNode c : VectorCases.of("election.json")) {
-            JsonCase input = JsonCase.of(c);
+            ElectionCase input = ElectionCase.of(c);
             JsonNode expect = c.get("expect");
             Decision decision = decide(input, RuleSet.CLASSIC_0_16);
             assertEquals(textOrEmpty(expect.get("winner_0_16_1")), decision.winnerIfAny(), input.id());
@@ -51,8 +51,8 @@ final class ElectionVectorsTest {
         for (JsonNode c : VectorCases.of("election-order.json")) {
             IpAddress ip = IpAddress.parse(c.get("ip").textValue());
             assertEquals(c.get("canonical").textValue(), ip.toString());
-            List<String> order = JsonCase.texts(c.get("order"));
-            List<String> nodes = JsonCase.texts(c.get("nodes"));
+            List<String> order = ElectionCase.texts(c.get("order"));
+            List<String> nodes = ElectionCase.texts(c.get("nodes"));
             assertEquals(order, NodeOrder.of(ip, nodes).nodes());
             assertEquals(order, orderIncrementally(ip, nodes).nodes());
             cases++;
@@ -66,23 +66,23 @@ final class ElectionVectorsTest {
         TreeSet<String> present = new TreeSet<>();
         for (String node : nodes) {
             present.add(node);
-            order = order.over(present);
+            order = order.withNodes(present);
         }
         return order;
     }
 
-    private static Decision decide(JsonCase input, RuleSet rules) {
+    private static Decision decide(ElectionCase input, RuleSet rules) {
         return Election.decide(input.service(), input.config(), input.snapshot(rules), input.order());
     }
 
-    private static void check(JsonCase input, Decision decision, JsonNode expect) {
+    private static void check(ElectionCase input, Decision decision, JsonNode expect) {
         String id = input.id();
         assertEquals(textOrEmpty(expect.get("winner")), decision.winnerIfAny(), id);
         Optional<Placement> placement =
                 Placement.of(input.config(), input.service().ips());
         assertEquals(textOrEmpty(expect.get("pool")), placement.map(Placement::pool), id);
         if (placement.isEmpty()) {
-            assertEquals(new Nobody(Reason.IP_NOT_ALLOWED, List.of()), decision, id);
+            assertEquals(new Unannounced(Reason.IP_NOT_ALLOWED, List.of()), decision, id);
             assertEquals(expect.get("reason").textValue(), Reason.IP_NOT_ALLOWED.toString(), id);
             return;
         }
@@ -96,24 +96,24 @@ final class ElectionVectorsTest {
         checkRoles(input, decision, placement.get(), expect);
     }
 
-    private static void checkRoles(JsonCase input, Decision decision, Placement placement, JsonNode expect) {
+    private static void checkRoles(ElectionCase input, Decision decision, Placement placement, JsonNode expect) {
         TreeSet<String> roles = new TreeSet<>();
         for (Map.Entry<String, JsonNode> node : expect.get("perNode").properties()) {
             String role = role(node.getKey(), decision, input, placement);
             assertEquals(node.getValue().textValue(), role, input.id() + " at " + node.getKey());
             roles.add(role);
         }
-        if (decision instanceof Nobody) {
-            assertEquals(JsonCase.texts(expect.get("reasons")), new ArrayList<>(roles), input.id());
+        if (decision instanceof Unannounced) {
+            assertEquals(ElectionCase.texts(expect.get("reasons")), new ArrayList<>(roles), input.id());
         }
     }
 
     /** Returns what MetalLB's speaker on the node logs: "announce", or its reason for not announcing. */
-    private static String role(String name, Decision decision, JsonCase input, Placement placement) {
+    private static String role(String name, Decision decision, ElectionCase input, Placement placement) {
         if (decision.winnerIfAny().equals(Optional.of(name))) {
             return "announce";
         }
-        if (decision instanceof Nobody nobody && nobody.reason() != Reason.NO_CANDIDATE) {
+        if (decision instanceof Unannounced nobody && nobody.reason() != Reason.NO_CANDIDATE) {
             return nobody.reason() == Reason.NO_ENDPOINTS
                     ? "notOwner"
                     : nobody.reason().toString();
@@ -134,7 +134,7 @@ final class ElectionVectorsTest {
     private static String interfaces(JsonNode expected) {
         return expected.isTextual()
                 ? expected.textValue()
-                : JsonCase.texts(expected).toString();
+                : ElectionCase.texts(expected).toString();
     }
 
     private static String interfaces(Interfaces interfaces) {

@@ -54,7 +54,7 @@ final class AddressUse {
     }
 
     /** Adds a Service. Its sharing key then determines which Services may join. */
-    void enter(Assignment user) {
+    void addUser(Assignment user) {
         List<Assignment> more = new ArrayList<>(users);
         more.add(user);
         users = List.copyOf(more);
@@ -64,7 +64,7 @@ final class AddressUse {
     }
 
     /** Removes a Service. */
-    void leave(Assignment user) {
+    void removeUser(Assignment user) {
         List<Assignment> fewer = new ArrayList<>(users);
         fewer.remove(user);
         users = List.copyOf(fewer);
@@ -106,25 +106,25 @@ final class AddressUse {
      * Returns why the Service may not use the IP, or null if it may. The only user of an IP may change its sharing key.
      */
     @Nullable
-    Refusal objection(Applicant request) {
+    AllocationError findConflict(AllocationRequest request) {
         if (!occupied) {
             return null;
         }
         if (!sharing.sharesWith(request.sharing())) {
             List<ServiceKey> others = othersThan(request.service());
             if (!others.isEmpty()) {
-                return new Refusal.AddressInUse(request.service(), address, others, sharing, request.sharing());
+                return new AllocationError.AddressInUse(request.service(), address, others, sharing, request.sharing());
             }
         }
         return portConflict(request);
     }
 
     /** Returns whether the Service could join if it had the sharing key and traffic policy of the current users. */
-    boolean couldAgree(Applicant request) {
+    boolean couldShareWithSameKey(AllocationRequest request) {
         return !sharing.key().isEmpty() && !request.sharing().key().isEmpty() && portConflict(request) == null;
     }
 
-    private @Nullable Refusal portConflict(Applicant request) {
+    private @Nullable AllocationError portConflict(AllocationRequest request) {
         ServicePort first = null;
         ServiceKey user = request.service();
         int taken = 0;
@@ -138,7 +138,7 @@ final class AddressUse {
                 taken++;
             }
         }
-        return first == null ? null : new Refusal.PortInUse(address, first, user, taken - 1);
+        return first == null ? null : new AllocationError.PortInUse(address, first, user, taken - 1);
     }
 
     /** Returns the other Services that use the IP, in order. */

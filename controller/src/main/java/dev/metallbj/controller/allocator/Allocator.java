@@ -3,8 +3,8 @@ package dev.metallbj.controller.allocator;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.Pool;
-import dev.metallbj.controller.allocator.Refusal.PoolReason;
-import dev.metallbj.controller.allocator.Refusal.Why;
+import dev.metallbj.controller.allocator.AllocationError.PoolObstacle;
+import dev.metallbj.controller.allocator.AllocationError.PoolReason;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -47,7 +47,7 @@ public final class Allocator {
      */
     public PoolChange setPools(Collection<Pool> newPools, Map<String, Map<String, String>> namespaces) {
         PoolTable next = new PoolTable(newPools, namespaces);
-        if (next.isLike(pools)) {
+        if (next.isEquivalentTo(pools)) {
             return new PoolChange(false, List.of());
         }
         List<Assignment> lost = new ArrayList<>();
@@ -77,7 +77,7 @@ public final class Allocator {
         for (IpAddress address : before.keySet()) {
             PoolRange range = nodeByIp.containsKey(address) ? null : pools.rangeOf(address);
             if (range != null) {
-                range.bringBack(address);
+                range.unmarkLastResort(address);
             }
         }
         for (IpAddress address : nodeByIp.keySet()) {
@@ -96,18 +96,18 @@ public final class Allocator {
         AddressUse use = uses.get(address);
         PoolRange range = pools.rangeOf(address);
         if (range != null && (use == null || !use.occupied())) {
-            range.setAside(address);
+            range.markLastResort(address);
         }
     }
 
     /** Assigns exactly these IPs, in this order, and releases the Service's previous ones. */
-    public Allocation assign(Applicant request, List<IpAddress> addresses) {
+    public Allocation assign(AllocationRequest request, List<IpAddress> addresses) {
         AllocatorPool pool = pools.poolOf(addresses);
         if (pool == null) {
-            return new Refusal.NotInAnyPool(
-                    addresses.stream().map(pools::placeOf).toList());
+            return new AllocationError.NotInAnyPool(
+                    addresses.stream().map(pools::locate).toList());
         }
-        Refusal failure = checkAssignment(request, addresses, pool);
+        AllocationError failure = checkAssignment(request, addresses, pool);
         if (failure != null) {
             return failure;
         }
@@ -125,27 +125,27 @@ public final class Allocator {
     }
 
     /** Assigns IPs from this pool, even if it has {@code autoAssign: false}. A Service that has IPs keeps them. */
-    public Allocation allocateFromPool(Applicant request, Families families, String poolName) {
+    public Allocation allocateFromPool(AllocationRequest request, Families families, String poolName) {
         Assignment present = assignments.get(request.service());
         if (present != null) {
             Families assigned = Families.of(present.addresses());
             return families.preferDual() || families.sameAs(assigned)
                     ? assign(request, present.addresses())
-                    : new Refusal.WrongFamily(assigned, families);
+                    : new AllocationError.WrongFamily(assigned, families);
         }
         AllocatorPool pool = pools.byName(poolName);
         if (pool == null) {
-            return new Refusal.UnknownPool(poolName, pools.names());
+            return new AllocationError.UnknownPool(poolName, pools.names());
         }
         List<IpAddress> chosen = chooseFirst(pool, request, families.attempts());
         if (!chosen.isEmpty()) {
             return assign(request, chosen);
         }
-        return new Refusal.Exhausted(request.service(), List.of(explainFailure(pool, request, families)));
+        return new AllocationError.Exhausted(request.service(), List.of(explainFailure(pool, request, families)));
     }
 
     /** Chooses a pool and assigns IPs from it. A Service that has IPs keeps them. */
-    public Allocation allocate(Applicant request, Families families) {
+    public Allocation allocate(AllocationRequest request, Families families) {
         Assignment present = assignments.get(request.service());
         if (present != null) {
             return assign(request, present.addresses());
@@ -158,22 +158,22 @@ public final class Allocator {
         if (!chosen.isEmpty()) {
             return assign(request, chosen);
         }
-        return new Refusal.Exhausted(request.service(), explainFailure(request, families));
+        return new AllocationError.Exhausted(request.service(), explainFailure(request, families));
     }
 
     /** Keeps {@code existing} and adds an address of the other family, from the same pool. */
-    public Allocation additional(Applicant request, IpAddress existing, String poolName) {
+    public Allocation allocateSecondFamily(AllocationRequest request, IpAddress existing, String poolName) {
         AllocatorPool pool = pools.byName(poolName);
         if (pool == null) {
-            return new Refusal.UnknownPool(poolName, pools.names());
+            return new AllocationError.UnknownPool(poolName, pools.names());
         }
         IpFamily missing = existing.family() == IpFamily.IPV4 ? IpFamily.IPV6 : IpFamily.IPV4;
         IpAddress chosen = pool.of(missing).choose(request);
         if (chosen == null) {
             PoolReason why = pool.of(missing).isEmpty()
-                    ? new PoolReason(poolName, Why.NO_SUCH_FAMILY, Optional.of(missing), Optional.empty())
+                    ? new PoolReason(poolName, PoolObstacle.NO_SUCH_FAMILY, Optional.of(missing), Optional.empty())
                     : explainFull(pool, request, Optional.of(missing), missing);
-            return new Refusal.Exhausted(request.service(), List.of(why));
+            return new AllocationError.Exhausted(request.service(), List.of(why));
         }
         return assign(request, List.of(existing, chosen));
     }
@@ -192,7 +192,7 @@ public final class Allocator {
     }
 
     /** Returns the other Services that use this IP, sorted by namespace and name. */
-    public List<ServiceKey> othersWith(IpAddress address, ServiceKey service) {
+    public List<ServiceKey> otherUsersOf(IpAddress address, ServiceKey service) {
         AddressUse use = uses.get(address);
         return use == null ? List.of() : use.othersThan(service);
     }
@@ -203,7 +203,7 @@ public final class Allocator {
     }
 
     /** Returns whether the Service can get an IP of this pool without requesting it. */
-    public boolean assignsAutomatically(String poolName, Applicant request) {
+    public boolean assignsAutomatically(String poolName, AllocationRequest request) {
         AllocatorPool pool = pools.byName(poolName);
         return pool != null && pool.assignsAutomatically(request);
     }
@@ -212,10 +212,10 @@ public final class Allocator {
      * Describes the pools in the order in which they are tried automatically, with the reason for each one that is
      * skipped.
      */
-    public List<String> describePoolOrder(Applicant request) {
+    public List<String> describePoolOrder(AllocationRequest request) {
         return Stream.concat(pools.pinned().stream(), pools.plain().stream())
                 .map(pool -> {
-                    if (pool.closedWithoutRequest(request) != null) {
+                    if (pool.obstacleToAutoAssign(request) != null) {
                         return pool.name() + " (skipped: serviceAllocation does not match)";
                     }
                     return pool.pool().autoAssign() ? pool.name() : pool.name() + " (skipped: autoAssign is false)";
@@ -240,10 +240,10 @@ public final class Allocator {
      * Returns whether only the sharing key or traffic policy prevents sharing these IPs: all their Services have a
      * sharing key, and no ports conflict.
      */
-    public boolean couldAgree(Applicant request, List<IpAddress> addresses) {
+    public boolean couldShareWithSameKey(AllocationRequest request, List<IpAddress> addresses) {
         for (IpAddress address : addresses) {
             AddressUse use = uses.get(address);
-            if (use != null && !use.couldAgree(request)) {
+            if (use != null && !use.couldShareWithSameKey(request)) {
                 return false;
             }
         }
@@ -263,21 +263,22 @@ public final class Allocator {
         return pools;
     }
 
-    private @Nullable Refusal checkAssignment(Applicant request, List<IpAddress> addresses, AllocatorPool pool) {
-        Why obstacle = pool.closedOnRequest(request);
+    private @Nullable AllocationError checkAssignment(
+            AllocationRequest request, List<IpAddress> addresses, AllocatorPool pool) {
+        PoolObstacle obstacle = pool.obstacleToRequest(request);
         if (obstacle != null) {
-            return new Refusal.PoolNotForThisService(pool.name(), obstacle, request.service());
+            return new AllocationError.PoolNotForThisService(pool.name(), obstacle, request.service());
         }
         if (addresses.size() > 2) {
-            return new Refusal.MoreThanTwo(List.copyOf(addresses));
+            return new AllocationError.MoreThanTwo(List.copyOf(addresses));
         }
         if (addresses.size() == 2
                 && addresses.get(0).family() == addresses.get(1).family()) {
-            return new Refusal.SameFamily(addresses.get(0), addresses.get(1));
+            return new AllocationError.SameFamily(addresses.get(0), addresses.get(1));
         }
         for (IpAddress address : addresses) {
             AddressUse use = uses.get(address);
-            Refusal failure = use == null ? null : use.objection(request);
+            AllocationError failure = use == null ? null : use.findConflict(request);
             if (failure != null) {
                 return failure;
             }
@@ -287,7 +288,7 @@ public final class Allocator {
 
     /** Returns the IPs of the first pool that has any. Each round tries all pools again. */
     private static List<IpAddress> chooseAmong(
-            List<AllocatorPool> pools, Applicant request, List<List<Families>> rounds) {
+            List<AllocatorPool> pools, AllocationRequest request, List<List<Families>> rounds) {
         for (List<Families> attempts : rounds) {
             for (AllocatorPool pool : pools) {
                 List<IpAddress> chosen =
@@ -301,7 +302,7 @@ public final class Allocator {
     }
 
     /** Returns the IPs of the first attempt that succeeds. */
-    private static List<IpAddress> chooseFirst(AllocatorPool pool, Applicant request, List<Families> attempts) {
+    private static List<IpAddress> chooseFirst(AllocatorPool pool, AllocationRequest request, List<Families> attempts) {
         for (Families attempt : attempts) {
             List<IpAddress> chosen = choose(pool, request, attempt);
             if (!chosen.isEmpty()) {
@@ -312,7 +313,7 @@ public final class Allocator {
     }
 
     /** Returns IPs of exactly these families, IPv4 first; empty if the pool cannot provide all of them. */
-    private static List<IpAddress> choose(AllocatorPool pool, Applicant request, Families families) {
+    private static List<IpAddress> choose(AllocatorPool pool, AllocationRequest request, Families families) {
         IpAddress v4 = families.needsV4() ? pool.of(IpFamily.IPV4).choose(request) : null;
         if (families.needsV4() && v4 == null) {
             return List.of();
@@ -327,7 +328,7 @@ public final class Allocator {
         return v6 != null ? List.of(v6) : List.of();
     }
 
-    private List<PoolReason> explainFailure(Applicant request, Families families) {
+    private List<PoolReason> explainFailure(AllocationRequest request, Families families) {
         List<PoolReason> reasons = new ArrayList<>();
         for (AllocatorPool pool : pools.pinned()) {
             reasons.add(explainAutomaticFailure(pool, request, families));
@@ -336,23 +337,24 @@ public final class Allocator {
             reasons.add(explainAutomaticFailure(pool, request, families));
         }
         // A message has room for only a few pools, and those that were tried matter most.
-        reasons.sort(Comparator.comparing(reason -> !reason.why().tried()));
+        reasons.sort(Comparator.comparing(reason -> !reason.obstacle().tried()));
         return List.copyOf(reasons);
     }
 
-    private static PoolReason explainAutomaticFailure(AllocatorPool pool, Applicant request, Families families) {
-        Why obstacle = pool.closedWithoutRequest(request);
+    private static PoolReason explainAutomaticFailure(
+            AllocatorPool pool, AllocationRequest request, Families families) {
+        PoolObstacle obstacle = pool.obstacleToAutoAssign(request);
         if (obstacle != null) {
             return new PoolReason(pool.name(), obstacle);
         }
         return pool.pool().autoAssign()
                 ? explainFailure(pool, request, families)
-                : new PoolReason(pool.name(), Why.ONLY_ON_REQUEST);
+                : new PoolReason(pool.name(), PoolObstacle.ONLY_ON_REQUEST);
     }
 
-    private static PoolReason explainFailure(AllocatorPool pool, Applicant request, Families families) {
+    private static PoolReason explainFailure(AllocatorPool pool, AllocationRequest request, Families families) {
         if (families.attempts().isEmpty()) {
-            return new PoolReason(pool.name(), Why.CONTRADICTION);
+            return new PoolReason(pool.name(), PoolObstacle.CONTRADICTION);
         }
         boolean v4 = !families.needsV4() || !pool.of(IpFamily.IPV4).isEmpty();
         boolean v6 = !families.needsV6() || !pool.of(IpFamily.IPV6).isEmpty();
@@ -360,10 +362,10 @@ public final class Allocator {
             return explainFull(pool, request, families);
         }
         IpFamily lacking = v4 ? IpFamily.IPV6 : IpFamily.IPV4;
-        return new PoolReason(pool.name(), Why.NO_SUCH_FAMILY, Optional.of(lacking), Optional.empty());
+        return new PoolReason(pool.name(), PoolObstacle.NO_SUCH_FAMILY, Optional.of(lacking), Optional.empty());
     }
 
-    private static PoolReason explainFull(AllocatorPool pool, Applicant request, Families families) {
+    private static PoolReason explainFull(AllocatorPool pool, AllocationRequest request, Families families) {
         boolean v4 = families.needsV4() && pool.of(IpFamily.IPV4).choose(request) == null;
         boolean v6 = families.needsV6() && pool.of(IpFamily.IPV6).choose(request) == null;
         IpFamily lacking = v4 ? IpFamily.IPV4 : IpFamily.IPV6;
@@ -372,9 +374,9 @@ public final class Allocator {
     }
 
     private static PoolReason explainFull(
-            AllocatorPool pool, Applicant request, Optional<IpFamily> oneOfTwo, IpFamily lacking) {
-        Refusal conflict = pool.of(lacking).conflict(request);
-        return new PoolReason(pool.name(), Why.FULL, oneOfTwo, Optional.ofNullable(conflict));
+            AllocatorPool pool, AllocationRequest request, Optional<IpFamily> oneOfTwo, IpFamily lacking) {
+        AllocationError conflict = pool.of(lacking).conflict(request);
+        return new PoolReason(pool.name(), PoolObstacle.FULL, oneOfTwo, Optional.ofNullable(conflict));
     }
 
     private boolean occupies(Assignment assignment) {
@@ -398,15 +400,15 @@ public final class Allocator {
                 }
                 use = new AddressUse(address, range);
                 uses.put(address, use);
-                range.owner().entered();
+                range.owner().addressAssigned();
             }
             boolean wasOccupied = use.occupied();
-            use.enter(assignment);
+            use.addUser(assignment);
             if (!wasOccupied) {
                 use.range().occupy(use);
             }
         }
-        poolOf(assignment).serviceEntered();
+        poolOf(assignment).serviceAdded();
     }
 
     private void release(Assignment assignment) {
@@ -417,19 +419,19 @@ public final class Allocator {
                 throw new IllegalStateException(address + " is not in use");
             }
             boolean wasOccupied = use.occupied();
-            use.leave(assignment);
+            use.removeUser(assignment);
             if (wasOccupied && !use.occupied()) {
                 use.range().vacate(use);
                 if (nodeByIp.containsKey(address)) {
-                    use.range().setAside(address);
+                    use.range().markLastResort(address);
                 }
             }
             if (!use.hasUsers()) {
                 uses.remove(address);
-                use.range().owner().left();
+                use.range().owner().addressReleased();
             }
         }
-        poolOf(assignment).serviceLeft();
+        poolOf(assignment).serviceRemoved();
     }
 
     private AllocatorPool poolOf(Assignment assignment) {
@@ -460,14 +462,14 @@ public final class Allocator {
                 throw new IllegalStateException(use.address() + " is in no pool");
             }
             use.moveTo(range);
-            range.owner().entered();
+            range.owner().addressAssigned();
             if (use.occupied()) {
                 range.occupy(use);
             }
         }
         nodeByIp.keySet().forEach(this::setAside);
         for (Assignment assignment : assignments.values()) {
-            poolOf(assignment).serviceEntered();
+            poolOf(assignment).serviceAdded();
         }
     }
 }

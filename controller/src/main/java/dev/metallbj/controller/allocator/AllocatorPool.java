@@ -4,7 +4,7 @@ import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.LabelSelector;
 import dev.metallbj.config.Pool;
 import dev.metallbj.config.ServiceAllocation;
-import dev.metallbj.controller.allocator.Refusal.Why;
+import dev.metallbj.controller.allocator.AllocationError.PoolObstacle;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -59,11 +59,11 @@ final class AllocatorPool {
         return family == IpFamily.IPV4 ? v4 : v6;
     }
 
-    void serviceEntered() {
+    void serviceAdded() {
         services++;
     }
 
-    void serviceLeft() {
+    void serviceRemoved() {
         services--;
     }
 
@@ -72,7 +72,7 @@ final class AllocatorPool {
      * leave the pool open to requests.
      */
     @Nullable
-    Why closedOnRequest(Applicant request) {
+    PoolObstacle obstacleToRequest(AllocationRequest request) {
         return checkServiceAllocation(request, !namespaces.isEmpty());
     }
 
@@ -80,24 +80,24 @@ final class AllocatorPool {
      * Returns why the Service does not get an IP of this pool automatically, apart from {@code autoAssign}, or null.
      */
     @Nullable
-    Why closedWithoutRequest(Applicant request) {
+    PoolObstacle obstacleToAutoAssign(AllocationRequest request) {
         return checkServiceAllocation(request, boundToNamespaces());
     }
 
     /** Returns whether the Service can get an IP of this pool without requesting it. */
-    boolean assignsAutomatically(Applicant request) {
-        return pool.autoAssign() && closedWithoutRequest(request) == null;
+    boolean assignsAutomatically(AllocationRequest request) {
+        return pool.autoAssign() && obstacleToAutoAssign(request) == null;
     }
 
-    private @Nullable Why checkServiceAllocation(Applicant request, boolean onlyNamespaces) {
+    private @Nullable PoolObstacle checkServiceAllocation(AllocationRequest request, boolean onlyNamespaces) {
         if (pool.serviceAllocation().isEmpty()) {
             return null;
         }
         if (onlyNamespaces && !namespaces.contains(request.service().namespace())) {
-            return Why.NOT_FOR_NAMESPACE;
+            return PoolObstacle.NOT_FOR_NAMESPACE;
         }
         List<LabelSelector> selectors = pool.serviceAllocation().get().serviceSelectors();
-        return LabelSelector.anyOrNone(selectors, request.labels()) ? null : Why.NOT_SELECTED;
+        return LabelSelector.matchesAnyOrEmpty(selectors, request.labels()) ? null : PoolObstacle.NOT_SELECTED;
     }
 
     int priority() {

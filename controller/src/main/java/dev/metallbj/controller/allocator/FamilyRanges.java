@@ -53,7 +53,7 @@ final class FamilyRanges {
      * and returns null if there is none.
      */
     @Nullable
-    IpAddress choose(Applicant request) {
+    IpAddress choose(AllocationRequest request) {
         PoolRange range = firstWithFree();
         IpAddress free = range == null ? null : range.free().lowest();
         SharingGroup group = groups.get(request.sharing());
@@ -83,7 +83,7 @@ final class FamilyRanges {
      * @return null if no Service uses the key here
      */
     @Nullable
-    Refusal conflict(Applicant request) {
+    AllocationError conflict(AllocationRequest request) {
         if (request.sharing().key().isEmpty()) {
             return null;
         }
@@ -103,23 +103,23 @@ final class FamilyRanges {
     }
 
     /** Counts an IP that has got its first Service. A shared IP counts once. */
-    void entered() {
+    void addressAssigned() {
         inUse++;
     }
 
     /** Stops counting an IP that has lost its last Service. */
-    void left() {
+    void addressReleased() {
         inUse--;
     }
 
-    void setAside(PoolRange range) {
+    void lastResortAdded(PoolRange range) {
         withLastResort.set(range.index());
         if (range.free().isEmpty()) {
             withFree.clear(range.index());
         }
     }
 
-    void broughtBack(PoolRange range) {
+    void lastResortRemoved(PoolRange range) {
         withFree.set(range.index());
     }
 

@@ -50,21 +50,21 @@ final class PoolRange {
     }
 
     /** Makes a free IP a last resort. */
-    void setAside(IpAddress address) {
+    void markLastResort(IpAddress address) {
         free.take(address);
         if (lastResort.isEmpty()) {
             lastResort = new TreeSet<>();
         }
         lastResort.add(address);
-        owner.setAside(this);
+        owner.lastResortAdded(this);
     }
 
     /** Makes a last-resort IP an ordinary free IP again. Does nothing for other IPs. */
-    void bringBack(IpAddress address) {
+    void unmarkLastResort(IpAddress address) {
         if (lastResort.contains(address)) {
             lastResort.remove(address);
             free.free(address);
-            owner.broughtBack(this);
+            owner.lastResortRemoved(this);
         }
     }
 

@@ -98,13 +98,13 @@ final class PoolTable {
     }
 
     /** Returns the pool that contains the IP, for error messages. */
-    Refusal.Place placeOf(IpAddress address) {
+    AllocationError.AddressLocation locate(IpAddress address) {
         Map.Entry<IpAddress, PoolRange> below = of(address.family()).floorEntry(address);
         if (below == null || !below.getValue().contains(address)) {
-            return new Refusal.Place(address, Optional.empty(), false);
+            return new AllocationError.AddressLocation(address, Optional.empty(), false);
         }
         String pool = below.getValue().owner().pool().name();
-        return new Refusal.Place(address, Optional.of(pool), rangeOf(address) == null);
+        return new AllocationError.AddressLocation(address, Optional.of(pool), rangeOf(address) == null);
     }
 
     /** Returns the pool that may assign all these IPs, or null. */
@@ -122,7 +122,7 @@ final class PoolTable {
     }
 
     /** Returns whether the other table has the same pools, reserved for the same namespaces. */
-    boolean isLike(PoolTable other) {
+    boolean isEquivalentTo(PoolTable other) {
         if (byName.size() != other.byName.size()) {
             return false;
         }

@@ -37,7 +37,7 @@ final class SharingGroup {
      * @param limit considers only IPs before this one, which is in {@code limitRange}; null for no limit
      */
     @Nullable
-    AddressUse first(Applicant request, @Nullable PoolRange limitRange, @Nullable IpAddress limit) {
+    AddressUse first(AllocationRequest request, @Nullable PoolRange limitRange, @Nullable IpAddress limit) {
         for (AddressUse use : uses) {
             if (limitRange != null && limit != null && !isBefore(use, limitRange, limit)) {
                 return null;
@@ -51,8 +51,8 @@ final class SharingGroup {
 
     /** Returns what prevents the Service from joining the lowest of these IPs, or null. */
     @Nullable
-    Refusal conflict(Applicant request) {
-        return uses.isEmpty() ? null : uses.first().objection(request);
+    AllocationError conflict(AllocationRequest request) {
+        return uses.isEmpty() ? null : uses.first().findConflict(request);
     }
 
     private static boolean isBefore(AddressUse use, PoolRange range, IpAddress address) {

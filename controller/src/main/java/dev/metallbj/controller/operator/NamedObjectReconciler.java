@@ -3,7 +3,7 @@ package dev.metallbj.controller.operator;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.metallbj.runtime.kubernetes.Backoff;
-import dev.metallbj.runtime.kubernetes.TrimmedStore;
+import dev.metallbj.runtime.kubernetes.informer.TrimmedStore;
 import dev.metallbj.runtime.thread.WorkThreads;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;

@@ -7,7 +7,7 @@ import dev.metallbj.controller.allocator.Allocator;
 import dev.metallbj.controller.allocator.Allocator.PoolChange;
 import dev.metallbj.controller.allocator.PoolCounters;
 import dev.metallbj.controller.allocator.ServiceKey;
-import dev.metallbj.controller.home.choice.CorrectionRateLimiter;
+import dev.metallbj.controller.placement.choice.CorrectionRateLimiter;
 import dev.metallbj.controller.service.plan.Plan;
 import dev.metallbj.controller.service.plan.ServicePlanner;
 import dev.metallbj.controller.service.plan.Waiting;
@@ -222,12 +222,12 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     }
 
     /** Suspends decisions while the cache is incomplete. Changes are queued until {@link #resume}. */
-    void hold() {
+    void suspend() {
         suspended = true;
-        services.forgetAnswers();
+        services.forgetResponses();
     }
 
-    /** Reconciles the changes that were queued since {@link #hold}. */
+    /** Reconciles the changes that were queued since {@link #suspend}. */
     void resume() {
         suspended = false;
         if (phase != Phase.WITHOUT_CONFIGURATION) {
@@ -253,11 +253,11 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
 
     @Override
     public void written(StatusChange change, StatusWriter.Outcome.Written response) {
-        services.learned(response.service());
+        services.recordResponse(response.service());
         reporter.written(change);
         response.annotationsRejected().ifPresent(cause -> reporter.annotationsRejected(change, cause));
         if (!change.changesOnlyState() && writeConflicts.written(change, System.nanoTime())) {
-            reporter.contested(change);
+            reporter.writeConflict(change);
         }
     }
 
@@ -268,7 +268,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
 
     @Override
     public void outdated(Service latest) {
-        services.learned(latest);
+        services.recordResponse(latest);
     }
 
     @Override
@@ -282,7 +282,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     }
 
     /** Returns the message of the Service's Assigned condition; empty if there is none. */
-    String words(ServiceKey service) {
+    String conditionMessage(ServiceKey service) {
         return services.latest(service)
                 .flatMap(ServiceViews::condition)
                 .map(AssignedCondition::message)
@@ -301,7 +301,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         List<ServiceView> managed = new ArrayList<>();
         for (Service service : services.all()) {
             ServiceView view = ServiceViews.of(service);
-            if (planner.isOurs(view)) {
+            if (planner.isManaged(view)) {
                 managed.add(view);
             }
         }
@@ -325,7 +325,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     private void scheduleRefill() {
         if (!refillScheduled && !rewordings.isIdle()) {
             refillScheduled = true;
-            thread.after(ConditionRefreshQueue.REFILL, () -> {
+            thread.after(ConditionRefreshQueue.REFILL_INTERVAL, () -> {
                 refillScheduled = false;
                 if (!writes.isClosed()) {
                     rewordings.refill();
@@ -344,7 +344,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         ServiceView request = ServiceViews.of(latest.get());
         if (writes.postponed(key)) {
             reserve(latest.get(), request);
-        } else if (!planner.isOurs(request)) {
+        } else if (!planner.isManaged(request)) {
             release(key);
         } else if (!isPausedByConflict(key)) {
             reconcile(latest.get(), request, urgent);
@@ -379,7 +379,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
 
         // 4. Write the status, or queue a rewording for later.
         rewordings.remove(request.key());
-        if (!submitter.carryOut(service, request, plan, stored.state(), urgent, firstPass)) {
+        if (!submitter.submit(service, request, plan, stored.state(), urgent, firstPass)) {
             rewordings.add(request);
         }
     }
@@ -396,9 +396,9 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
 
     private Plan plan(ServiceView view) {
         Plan plan = planner.plan(view, System.nanoTime());
-        homes.follow(plan);
+        homes.forgetReleased(plan);
         workQueue.addAll(waiting.after(view, plan));
-        if (plan.waiting().isPresent() && plan.waiting().get() instanceof Waiting.ForReturn grace) {
+        if (plan.waiting().isPresent() && plan.waiting().get() instanceof Waiting.ForGracePeriod grace) {
             reconcileAgainAt(grace.until());
         }
         return plan;
@@ -424,9 +424,9 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
             return false;
         }
         writeConflicts
-                .comeBack(key, now)
+                .scheduleRetry(key, now)
                 .ifPresent(delay -> thread.after(delay, () -> {
-                    writeConflicts.cameBack(key);
+                    writeConflicts.retryStarted(key);
                     changed(key);
                 }));
         return true;
@@ -437,7 +437,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
      * Nothing is written until the Service is reconciled again.
      */
     private void reserve(Service service, ServiceView view) {
-        if (waiting.waiting(view.key()).isEmpty() || !planner.isOurs(view)) {
+        if (waiting.waiting(view.key()).isEmpty() || !planner.isManaged(view)) {
             return;
         }
         submitter.reserve(service, plan(view));
@@ -446,7 +446,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     private void release(ServiceKey key) {
         Plan plan = planner.forget(key);
         workQueue.addAll(waiting.afterDeletion(plan));
-        homes.follow(plan);
+        homes.forgetReleased(plan);
         homes.forget(key);
         writes.forget(key);
         submitter.forget(key);

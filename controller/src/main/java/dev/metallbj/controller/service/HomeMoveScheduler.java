@@ -1,8 +1,8 @@
 package dev.metallbj.controller.service;
 
 import dev.metallbj.controller.allocator.ServiceKey;
-import dev.metallbj.controller.home.SpeakerWatch;
-import dev.metallbj.controller.home.choice.HomeMoveTracker;
+import dev.metallbj.controller.placement.SpeakerWatch;
+import dev.metallbj.controller.placement.choice.HomeMoveTracker;
 import dev.metallbj.controller.service.thread.ReconcilerThread;
 import dev.metallbj.runtime.kubernetes.Causes;
 import java.time.Duration;

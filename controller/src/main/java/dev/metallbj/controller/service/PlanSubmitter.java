@@ -50,8 +50,7 @@ final class PlanSubmitter {
      * @param firstPass whether this is the first pass after a start
      * @return false if the write was deferred, in which case nothing was done
      */
-    boolean carryOut(
-            Service service, ServiceView view, Plan plan, StoredState state, boolean urgent, boolean firstPass) {
+    boolean submit(Service service, ServiceView view, Plan plan, StoredState state, boolean urgent, boolean firstPass) {
         Optional<StatusChange> earlier = writes.withdraw(plan.service());
         Optional<StatusChange> before =
                 Optional.ofNullable(reserved.remove(plan.service())).or(() -> earlier);
@@ -70,9 +69,9 @@ final class PlanSubmitter {
             return true;
         }
         // The write succeeded, but its response was lost.
-        earlier.filter(change -> change.isDoneIn(service)).ifPresent(reporter::written);
+        earlier.filter(change -> change.isAppliedTo(service)).ifPresent(reporter::written);
         if (firstPass) {
-            reporter.found(service, plan.events());
+            reporter.unchangedInFirstPass(service, plan.events());
         } else {
             reporter.unchanged(service, plan.events());
         }

@@ -4,11 +4,11 @@ import dev.metallbj.config.Config;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.controller.allocator.PoolCounters;
 import dev.metallbj.controller.allocator.ServiceKey;
-import dev.metallbj.controller.home.SpeakerWatch;
-import dev.metallbj.controller.lease.Leadership;
-import dev.metallbj.controller.lease.Term;
-import dev.metallbj.controller.pool.ConfigSource;
-import dev.metallbj.controller.pool.OldConfigMap;
+import dev.metallbj.controller.leader.Leadership;
+import dev.metallbj.controller.leader.Term;
+import dev.metallbj.controller.placement.SpeakerWatch;
+import dev.metallbj.controller.service.pool.ConfigSource;
+import dev.metallbj.controller.service.pool.LegacyConfigMap;
 import dev.metallbj.controller.service.report.AllocatorMetrics;
 import dev.metallbj.controller.service.report.AssignmentReporter;
 import dev.metallbj.controller.service.report.PendingServiceReporter;
@@ -21,8 +21,8 @@ import dev.metallbj.controller.service.watch.RelistTracker;
 import dev.metallbj.controller.service.watch.ServiceEventSource;
 import dev.metallbj.controller.service.write.ApiStatusWriter;
 import dev.metallbj.controller.service.write.StatusWriteQueue;
-import dev.metallbj.runtime.kubernetes.EventRecorder;
 import dev.metallbj.runtime.kubernetes.Listings;
+import dev.metallbj.runtime.kubernetes.events.EventRecorder;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import dev.metallbj.runtime.metrics.ClientMetrics;
 import dev.metallbj.runtime.metrics.Histogram;
@@ -132,7 +132,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
             ReconcilerThread thread,
             ConfigSource<Service> configuration,
             SpeakerWatch speakers,
-            OldConfigMap legacyConfigMap,
+            LegacyConfigMap legacyConfigMap,
             EventRecorder events,
             Metrics metrics,
             ClientMetrics clientMetrics,
@@ -145,13 +145,13 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         this.thread = thread;
         this.configuration = configuration;
         this.speakers = speakers;
-        this.legacyConfigLookup = new LegacyConfigLookup(legacyConfigMap::found, legacyConfigMap::look, thread);
+        this.legacyConfigLookup = new LegacyConfigLookup(legacyConfigMap::found, legacyConfigMap::check, thread);
         this.events = events;
         this.clientMetrics = clientMetrics;
-        this.requests = WorkThreads.onDemand("status-write", StatusWriteQueue.IN_FLIGHT + 1);
+        this.requests = WorkThreads.onDemand("status-write", StatusWriteQueue.MAX_IN_FLIGHT + 1);
         this.serviceSource = new ServiceEventSource(this::deleted, this::changedWhileDeleted);
-        this.relist = new RelistTracker(thread, () -> loop.ifPresent(AssignmentLoop::hold), () -> {
-            serviceSource.startAgain();
+        this.relist = new RelistTracker(thread, () -> loop.ifPresent(AssignmentLoop::suspend), () -> {
+            serviceSource.resetRevision();
             loop.ifPresent(AssignmentLoop::resume);
         });
         this.allocatorMetrics = new AllocatorMetrics(metrics);
@@ -205,7 +205,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
             thread.every(
                     PENDING_LOG_INTERVAL,
                     () -> loop.ifPresent(current -> {
-                        pending.log(current.waiting(), current::words);
+                        pending.log(current.waiting(), current::conditionMessage);
                         scheduleLegacyConfigCheck(current);
                     }));
             done.run();
@@ -237,7 +237,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
 
     private void scheduleLegacyConfigCheck(AssignmentLoop waiting) {
         if (waiting.lacksPools()) {
-            legacyConfigLookup.lookLater(
+            legacyConfigLookup.checkLater(
                     () -> loop.ifPresent(current -> current.explainMissingPools(legacyConfigLookup.oldConfigMap())));
         }
     }
@@ -255,7 +255,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
 
     /** Starts the term once the watch shows the previous leader's last write. Any thread; returns at once. */
     @Override
-    public void begun(Term term, Optional<String> lastWrite) {
+    public void onTermStarted(Term term, Optional<String> lastWrite) {
         long deadline = System.nanoTime() + CATCH_UP_TIMEOUT.toNanos();
         thread.execute(() -> beginWhenCaughtUp(term, lastWrite, deadline));
     }
@@ -290,8 +290,8 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         loop = Optional.of(begun);
         nodes.ifPresent(begun::setNodes);
         begun.setOlderSpeakers(speakers.hasOlderSpeakers());
-        if (relist.isOpen()) {
-            begun.hold();
+        if (relist.isRelisting()) {
+            begun.suspend();
         }
         listener.begun(term);
         reconcileAll();
@@ -300,13 +300,13 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
     }
 
     /** Returns whether a term is in progress and all statuses have been read. Any thread. */
-    public boolean leads() {
+    public boolean isLeader() {
         return leading;
     }
 
     /** Ends the term and discards its state. Any thread; returns at once. */
     @Override
-    public void ended(Term term) {
+    public void onTermEnded(Term term) {
         thread.execute(() -> loop.ifPresent(ending -> {
             leading = false;
             rejectedWrites = Map.of();
@@ -314,7 +314,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
             loop = Optional.empty();
             homeMoves.ifPresent(HomeMoveScheduler::end);
             homeMoves = Optional.empty();
-            allocatorMetrics.show(Map.of());
+            allocatorMetrics.update(Map.of());
             pending.clear();
             listener.ended();
         }));
@@ -353,15 +353,15 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
 
     /** Returns a cached Service. Any thread. */
     public Optional<Service> service(ServiceKey key) {
-        return serviceSource.isRead() ? serviceSource.get(key) : Optional.empty();
+        return serviceSource.hasCache() ? serviceSource.get(key) : Optional.empty();
     }
 
     /**
      * Sets the only listener for created, changed and deleted Services. It runs on the client's thread and must not
      * block.
      */
-    public void follow(Consumer<ServiceKey> follower) {
-        serviceSource.follow(follower);
+    public void setServiceListener(Consumer<ServiceKey> follower) {
+        serviceSource.setListener(follower);
     }
 
     /**
@@ -391,7 +391,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         boolean hadAddress = removed.annotations().containsKey(ServiceAnnotations.ALLOCATED_FROM);
         thread.execute(() -> {
             clientMetrics.updated();
-            relist.gone(hadAddress);
+            relist.serviceDeleted(hadAddress);
             runInLoop(current -> current.deleted(service));
         });
     }
@@ -415,8 +415,8 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
 
     private void publishCounts(AssignmentLoop current) {
         SortedMap<String, PoolCounters> counters = current.counters();
-        allocatorMetrics.show(counters);
-        listener.counted(counters);
+        allocatorMetrics.update(counters);
+        listener.poolsCounted(counters);
         pending.count(current.waiting());
     }
 }

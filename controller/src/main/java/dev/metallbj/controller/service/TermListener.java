@@ -1,7 +1,7 @@
 package dev.metallbj.controller.service;
 
 import dev.metallbj.controller.allocator.PoolCounters;
-import dev.metallbj.controller.lease.Term;
+import dev.metallbj.controller.leader.Term;
 import java.util.SortedMap;
 
 /**
@@ -22,7 +22,7 @@ public interface TermListener {
      *
      * @param pools the counters of every pool, by name
      */
-    void counted(SortedMap<String, PoolCounters> pools);
+    void poolsCounted(SortedMap<String, PoolCounters> pools);
 
     /** Called when this controller loses the leadership. No write may be sent afterwards. */
     void ended();
@@ -38,9 +38,9 @@ public interface TermListener {
             }
 
             @Override
-            public void counted(SortedMap<String, PoolCounters> pools) {
-                first.counted(pools);
-                second.counted(pools);
+            public void poolsCounted(SortedMap<String, PoolCounters> pools) {
+                first.poolsCounted(pools);
+                second.poolsCounted(pools);
             }
 
             @Override

@@ -27,7 +27,7 @@ final class CommandRouter {
         this.source = source;
     }
 
-    Optional<Command> at(String path) {
+    Optional<Command> find(String path) {
         Command command = switch (path) {
             case "/status" -> _ -> HealthCommands.status(diagnose());
             case "/doctor" -> _ -> HealthCommands.doctor(diagnose());

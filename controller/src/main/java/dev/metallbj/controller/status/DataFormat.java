@@ -11,7 +11,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
-import dev.metallbj.text.Unseen;
+import dev.metallbj.text.ControlCharacters;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
@@ -63,7 +63,7 @@ final class DataFormat {
     private static final class TextSerializer extends JsonSerializer<String> {
         @Override
         public void serialize(String value, JsonGenerator out, SerializerProvider provider) throws IOException {
-            out.writeString(Unseen.escaped(value));
+            out.writeString(ControlCharacters.escape(value));
         }
     }
 }

@@ -3,8 +3,8 @@ package dev.metallbj.controller.status;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.status.check.Diagnosis;
 import dev.metallbj.controller.status.collect.EndpointCache;
-import dev.metallbj.controller.status.collect.EventObject;
 import dev.metallbj.controller.status.collect.OnDemandWatches;
+import dev.metallbj.controller.status.collect.SlimEvent;
 import dev.metallbj.controller.status.collect.SnapshotCollector;
 import dev.metallbj.controller.status.render.Overview;
 import dev.metallbj.controller.status.render.OverviewTracker;
@@ -83,7 +83,7 @@ public final class OnDemandStatus implements StatusSource, AutoCloseable {
     @Override
     public List<EventInfo> events(ServiceKey service) {
         try {
-            return EventObject.list(client, service);
+            return SlimEvent.list(client, service);
         } catch (KubernetesClientException e) {
             return List.of(); // the diagnosis reports a missing permission or an unreachable API server
         }

@@ -7,7 +7,7 @@ import dev.metallbj.controller.status.render.Overview;
 import dev.metallbj.controller.status.render.RequestException;
 import dev.metallbj.controller.status.render.Response;
 import dev.metallbj.controller.status.render.TextPrinter;
-import dev.metallbj.text.Unseen;
+import dev.metallbj.text.ControlCharacters;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -66,7 +66,7 @@ public final class StatusHandler {
                 send(exchange, 200, JSON, out -> DataFormat.writeJson(overview, out));
             });
         }
-        return commands.at(path)
+        return commands.find(path)
                 .<Action>map(command -> (exchange, query) ->
                         respond(exchange, query, command, path.equals("/story") ? "json" : query.get("format")))
                 .or(() -> file(path.equals("/") ? "/index.html" : path));
@@ -89,7 +89,7 @@ public final class StatusHandler {
             query = Query.parse(exchange.getRequestURI().getRawQuery());
             action.run(exchange, query);
         } catch (RequestException e) {
-            String message = Unseen.escaped(String.valueOf(e.getMessage()));
+            String message = ControlCharacters.escape(String.valueOf(e.getMessage()));
             if (query.is("exit", "true")) {
                 sendText(exchange, 200, (e.isNotFound() ? 1 : 2) + "\nerror: " + message);
             } else {

@@ -93,7 +93,7 @@ class AllocationVectorsTest {
                     Optional.of(allocator.allocateFromPool(applicant(step), families(step), pool));
                 case "allocate" -> Optional.of(allocator.allocate(applicant(step), families(step)));
                 case "additional" ->
-                    Optional.of(allocator.additional(
+                    Optional.of(allocator.allocateSecondFamily(
                             applicant(step),
                             IpAddress.parse(step.get("existingIP").asText()),
                             pool));
@@ -103,7 +103,7 @@ class AllocationVectorsTest {
 
         private void compare(JsonNode step, JsonNode expect, Allocation result) {
             if (expect.has("error")) {
-                Refusal refusal = assertInstanceOf(Refusal.class, result, step.toString());
+                AllocationError refusal = assertInstanceOf(AllocationError.class, result, step.toString());
                 compareError(
                         step,
                         expect.get("error").asText(),
@@ -112,7 +112,7 @@ class AllocationVectorsTest {
                 return;
             }
             if (!(result instanceof Assignment assignment)) {
-                fail(step + " -> " + ((Refusal) result).message());
+                fail(step + " -> " + ((AllocationError) result).message());
                 return;
             }
             JsonNode wanted = expect.has("continueWith") ? expect.get("continueWith") : expect;
@@ -122,18 +122,18 @@ class AllocationVectorsTest {
             assertEquals(wanted.get("pool").asText(), assignment.pool(), step.toString());
         }
 
-        private void compareError(JsonNode step, String error, String errorClass, Refusal refusal) {
+        private void compareError(JsonNode step, String error, String errorClass, AllocationError refusal) {
             if (error.contains("<nil>")) {
                 SKIPPED.count(NIL);
                 assertEquals("exhausted", classOf(refusal), step.toString());
                 return;
             }
             assertEquals(errorClass, classOf(refusal), step + " " + refusal.message());
-            if (refusal instanceof Refusal.Exhausted exhausted) {
+            if (refusal instanceof AllocationError.Exhausted exhausted) {
                 SKIPPED.count(TEXT_WITHOUT_POOL);
                 assertTrue(refusal.message().startsWith("no available IPs"), refusal.message());
-                for (Refusal.PoolReason reason : exhausted.pools()) {
-                    if (reason.why().tried()) {
+                for (AllocationError.PoolReason reason : exhausted.pools()) {
+                    if (reason.obstacle().tried()) {
                         String words = "no IP left in the pool \"" + reason.pool() + "\"";
                         assertTrue(refusal.message().contains(words), refusal.message());
                     }
@@ -192,17 +192,17 @@ class AllocationVectorsTest {
         return false;
     }
 
-    private static String classOf(Refusal refusal) {
+    private static String classOf(AllocationError refusal) {
         return switch (refusal) {
-            case Refusal.NotInAnyPool _ -> "notInAnyPool";
-            case Refusal.PoolNotForThisService _ -> "poolNotForThisService";
-            case Refusal.MoreThanTwo _ -> "moreThanTwoAddresses";
-            case Refusal.SameFamily _ -> "sameFamily";
-            case Refusal.AddressInUse _ -> "addressInUse";
-            case Refusal.PortInUse _ -> "portInUse";
-            case Refusal.Exhausted _ -> "exhausted";
-            case Refusal.UnknownPool _ -> "unknownPool";
-            case Refusal.WrongFamily _ -> "wrongFamily";
+            case AllocationError.NotInAnyPool _ -> "notInAnyPool";
+            case AllocationError.PoolNotForThisService _ -> "poolNotForThisService";
+            case AllocationError.MoreThanTwo _ -> "moreThanTwoAddresses";
+            case AllocationError.SameFamily _ -> "sameFamily";
+            case AllocationError.AddressInUse _ -> "addressInUse";
+            case AllocationError.PortInUse _ -> "portInUse";
+            case AllocationError.Exhausted _ -> "exhausted";
+            case AllocationError.UnknownPool _ -> "unknownPool";
+            case AllocationError.WrongFamily _ -> "wrongFamily";
         };
     }
 
@@ -224,8 +224,8 @@ class AllocationVectorsTest {
         return step.get("ipFamilies").get(0).asText().equals("IPv4") ? IpFamily.IPV4 : IpFamily.IPV6;
     }
 
-    private static Applicant applicant(JsonNode step) {
-        return new Applicant(
+    private static AllocationRequest applicant(JsonNode step) {
+        return new AllocationRequest(
                 key(step.get("service").asText()),
                 VectorFile.labels(step.path("labels")),
                 VectorFile.ports(step.path("ports")),

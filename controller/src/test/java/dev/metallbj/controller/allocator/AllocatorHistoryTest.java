@@ -111,7 +111,7 @@ class AllocatorHistoryTest {
             return new ServiceKey("ns" + random.nextInt(3), "s" + random.nextInt(40));
         }
 
-        private Applicant applicant() {
+        private AllocationRequest applicant() {
             List<ServicePort> ports = new ArrayList<>();
             for (int port = 0; port < 3; port++) {
                 if (random.nextInt(2) == 0) {
@@ -124,11 +124,11 @@ class AllocatorHistoryTest {
             SharingKey sharing = random.nextBoolean()
                     ? SharingKey.NONE
                     : new SharingKey("k" + random.nextInt(2), random.nextInt(4) == 0 ? "app=x" : "");
-            return new Applicant(service(), Map.of(), ports, sharing);
+            return new AllocationRequest(service(), Map.of(), ports, sharing);
         }
 
         private void assignSomething(String where) {
-            Applicant applicant = applicant();
+            AllocationRequest applicant = applicant();
             Pool pool = pools.get(random.nextInt(pools.size()));
             IpRange range = pool.ranges().get(random.nextInt(pool.ranges().size()));
             IpAddress wanted = range.first();
@@ -141,7 +141,7 @@ class AllocatorHistoryTest {
         }
 
         private void allocateLowest(String where) {
-            Applicant applicant = applicant();
+            AllocationRequest applicant = applicant();
             Families families = KINDS.get(random.nextInt(KINDS.size()));
             if (allocator.assignment(applicant.service()).isPresent()) {
                 return; // It keeps its IPs, which AllocatorTest checks.
@@ -157,7 +157,7 @@ class AllocatorHistoryTest {
             assertEquals(expected, actual, where + " " + families + " " + applicant);
         }
 
-        private List<IpAddress> lowest(Pool pool, Applicant applicant, Families families) {
+        private List<IpAddress> lowest(Pool pool, AllocationRequest applicant, Families families) {
             List<IpAddress> chosen = new ArrayList<>();
             for (IpFamily family : IpFamily.values()) {
                 boolean needed = families == Families.DUAL || families == Families.only(family);
@@ -173,12 +173,12 @@ class AllocatorHistoryTest {
         }
 
         /** Returns the expected IP. A node IP is used only if there is no other, or if it is already shared. */
-        private Optional<IpAddress> lowest(Pool pool, Applicant applicant, IpFamily family) {
+        private Optional<IpAddress> lowest(Pool pool, AllocationRequest applicant, IpFamily family) {
             Optional<IpAddress> better = lowest(pool, applicant, family, false);
             return better.isPresent() ? better : lowest(pool, applicant, family, true);
         }
 
-        private Optional<IpAddress> lowest(Pool pool, Applicant applicant, IpFamily family, boolean ofNodes) {
+        private Optional<IpAddress> lowest(Pool pool, AllocationRequest applicant, IpFamily family, boolean ofNodes) {
             for (IpRange range : pool.ranges()) {
                 IpAddress address = range.first();
                 for (long i = 0; family == range.family() && i < range.size(); i++) {
@@ -198,7 +198,7 @@ class AllocatorHistoryTest {
                     .anyMatch(each -> each.addresses().contains(address));
         }
 
-        private boolean mayUse(Applicant applicant, IpAddress address) {
+        private boolean mayUse(AllocationRequest applicant, IpAddress address) {
             for (Assignment other : allocator.assignments()) {
                 if (other.addresses().contains(address)
                         && !other.service().equals(applicant.service())
@@ -304,8 +304,8 @@ class AllocatorHistoryTest {
         allocator.setPools(List.of(eight, sixtyFour), Map.of());
         for (int i = 0; i < 1000; i++) {
             ServiceKey service = new ServiceKey("d", "s" + i);
-            Applicant applicant =
-                    new Applicant(service, Map.of(), List.of(new ServicePort("TCP", 80)), SharingKey.NONE);
+            AllocationRequest applicant =
+                    new AllocationRequest(service, Map.of(), List.of(new ServicePort("TCP", 80)), SharingKey.NONE);
             allocator.allocate(applicant, i % 2 == 0 ? Families.IPV4 : Families.IPV6);
         }
         for (AllocatorPool pool : allocator.pools().byName()) {

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.config.AddressEntry;
 import dev.metallbj.config.InvalidTextException;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpRange;
 import dev.metallbj.config.LabelSelector;
 import dev.metallbj.config.Pool;
 import dev.metallbj.config.ServiceAllocation;
+import dev.metallbj.config.address.AddressEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the allocator's operations on their own: address order, repeated calls, rejections and pool counters. */
 class AllocatorTest {
-    private static final Applicant WEB = applicant("web", "", 443);
+    private static final AllocationRequest WEB = applicant("web", "", 443);
 
     private final Allocator allocator = new Allocator();
 
@@ -39,7 +39,7 @@ class AllocatorTest {
         setPool(true, "198.18.4.254-198.18.5.1");
         assertEquals(new PoolCounters(0, 0, 2, 0, 0), allocator.counters().get("lan"));
         assertRejected(
-                Refusal.NotInAnyPool.class,
+                AllocationError.NotInAnyPool.class,
                 "[\"198.18.5.0\"] is not allowed in config",
                 allocator.assign(WEB, ips("198.18.5.0")));
         assertEquals(List.of("198.18.4.254", "198.18.5.1"), allocateAll());
@@ -61,7 +61,7 @@ class AllocatorTest {
         setPool(false, "203.0.113.0/29", "2001:db8::/125");
         allocator.allocate(WEB, Families.IPV4);
         assertRejected(
-                Refusal.WrongFamily.class,
+                AllocationError.WrongFamily.class,
                 "IP for wrong family assigned alloc ipv4 service family " + name,
                 allocator.allocateFromPool(WEB, wanted, "lan"));
     }
@@ -70,11 +70,11 @@ class AllocatorTest {
     void aServiceHasAtMostOneAddressOfEachFamily() throws InvalidTextException {
         setPool(false, "203.0.113.0/29", "2001:db8::/125");
         assertRejected(
-                Refusal.SameFamily.class,
+                AllocationError.SameFamily.class,
                 "\"2001:db8::1\" \"2001:db8::2\" has the same family",
                 allocator.assign(WEB, ips("2001:db8::1", "2001:db8::2")));
         assertRejected(
-                Refusal.MoreThanTwo.class,
+                AllocationError.MoreThanTwo.class,
                 "more than two addresses",
                 allocator.assign(WEB, ips("203.0.113.1", "2001:db8::1", "2001:db8::2")));
         assertEquals(Optional.empty(), allocator.assignment(WEB.service()));
@@ -84,13 +84,20 @@ class AllocatorTest {
     void anAdditionalAddressNeedsAKnownPoolWithAFreeAddress() throws InvalidTextException {
         setPool(false, "203.0.113.0/29", "2001:db8::1/128");
         IpAddress existing = IpAddress.parse("203.0.113.3");
-        Applicant holder = applicant("holder", "", 53);
+        AllocationRequest holder = applicant("holder", "", 53);
         allocator.allocate(holder, Families.IPV6);
-        assertRejected(Refusal.UnknownPool.class, "unknown pool \"wan\"", allocator.additional(WEB, existing, "wan"));
-        assertRejected(Refusal.Exhausted.class, "no available IPs", allocator.additional(WEB, existing, "lan"));
+        assertRejected(
+                AllocationError.UnknownPool.class,
+                "unknown pool \"wan\"",
+                allocator.allocateSecondFamily(WEB, existing, "wan"));
+        assertRejected(
+                AllocationError.Exhausted.class,
+                "no available IPs",
+                allocator.allocateSecondFamily(WEB, existing, "lan"));
 
         allocator.unassign(holder.service());
-        assertEquals(ips("203.0.113.3", "2001:db8::1"), addresses(allocator.additional(WEB, existing, "lan")));
+        assertEquals(
+                ips("203.0.113.3", "2001:db8::1"), addresses(allocator.allocateSecondFamily(WEB, existing, "lan")));
     }
 
     @Test
@@ -99,7 +106,7 @@ class AllocatorTest {
         assertEquals(ips("203.0.113.0"), addresses(allocator.allocate(applicant("a", "key", 53), Families.IPV4)));
         assertEquals(ips("203.0.113.1"), addresses(allocator.allocate(applicant("b", "key", 53), Families.IPV4)));
         assertRejected(
-                Refusal.Exhausted.class,
+                AllocationError.Exhausted.class,
                 "no available IPs",
                 allocator.allocate(applicant("c", "key", 53), Families.IPV4));
         assertEquals(ips("203.0.113.0"), addresses(allocator.allocate(applicant("c", "key", 54), Families.IPV4)));
@@ -118,9 +125,9 @@ class AllocatorTest {
                 Optional.of(allocation)));
 
         allocator.setPools(pools, Map.of("blog", Map.of("tier", "front"), "shop", Map.of()));
-        assertRejected(Refusal.Exhausted.class, "no available IPs", allocator.allocate(WEB, Families.IPV4));
+        assertRejected(AllocationError.Exhausted.class, "no available IPs", allocator.allocate(WEB, Families.IPV4));
         assertRejected(
-                Refusal.PoolNotForThisService.class,
+                AllocationError.PoolNotForThisService.class,
                 "pool front not compatible for ip assignment",
                 allocator.assign(WEB, ips("203.0.113.1")));
 
@@ -140,32 +147,34 @@ class AllocatorTest {
             2001:db8::1/128, PREFER_DUAL_IPV4_FIRST, FULL
             203.0.113.1/32,  PREFER_DUAL_IPV6_FIRST, FULL
             """)
-    void aFullPoolIsDistinguishedFromOneWithoutTheFamily(String entry, Families families, Refusal.Why why)
-            throws InvalidTextException {
+    void aFullPoolIsDistinguishedFromOneWithoutTheFamily(
+            String entry, Families families, AllocationError.PoolObstacle why) throws InvalidTextException {
         setPool(false, entry);
         allocator.allocate(applicant("holder", "", 53), Families.PREFER_DUAL_IPV4_FIRST);
-        Refusal.Exhausted exhausted = assertInstanceOf(Refusal.Exhausted.class, allocator.allocate(WEB, families));
-        assertEquals(why, exhausted.pools().getFirst().why());
+        AllocationError.Exhausted exhausted =
+                assertInstanceOf(AllocationError.Exhausted.class, allocator.allocate(WEB, families));
+        assertEquals(why, exhausted.pools().getFirst().obstacle());
     }
 
     @Test
     void theSameKeyWithOtherLocalBackendsDoesNotShare() throws InvalidTextException {
         setPool(false, "203.0.113.1/32");
         allocator.allocate(applicant("cluster", "key", 53), Families.IPV4);
-        Applicant local = new Applicant(WEB.service(), Map.of(), WEB.ports(), new SharingKey("key", "app=web"));
-        assertRejected(Refusal.Exhausted.class, "no available IPs", allocator.allocate(local, Families.IPV4));
+        AllocationRequest local =
+                new AllocationRequest(WEB.service(), Map.of(), WEB.ports(), new SharingKey("key", "app=web"));
+        assertRejected(AllocationError.Exhausted.class, "no available IPs", allocator.allocate(local, Families.IPV4));
     }
 
     /** As in MetalLB. Kubernetes requires a port on every LoadBalancer Service. */
     @Test
     void anAddressIsFreeOnceItsLastServiceWithPortsLeaves() throws InvalidTextException {
         setPool(false, "203.0.113.1/32");
-        Applicant withPort = applicant("dns", "key", 53);
+        AllocationRequest withPort = applicant("dns", "key", 53);
         allocator.allocate(
-                new Applicant(new ServiceKey("shop", "portless"), Map.of(), List.of(), withPort.sharing()),
+                new AllocationRequest(new ServiceKey("shop", "portless"), Map.of(), List.of(), withPort.sharing()),
                 Families.IPV4);
         allocator.allocate(withPort, Families.IPV4);
-        assertInstanceOf(Refusal.AddressInUse.class, allocator.assign(WEB, ips("203.0.113.1")));
+        assertInstanceOf(AllocationError.AddressInUse.class, allocator.assign(WEB, ips("203.0.113.1")));
         allocator.unassign(withPort.service());
         assertEquals(ips("203.0.113.1"), addresses(allocator.assign(WEB, ips("203.0.113.1"))));
     }
@@ -188,7 +197,7 @@ class AllocatorTest {
         return addresses;
     }
 
-    private static void assertRejected(Class<? extends Refusal> type, String prefix, Allocation result) {
+    private static void assertRejected(Class<? extends AllocationError> type, String prefix, Allocation result) {
         String message = assertInstanceOf(type, result).message();
         assertTrue(message.startsWith(prefix), message);
     }
@@ -201,8 +210,8 @@ class AllocatorTest {
         return Stream.of(texts).map(IpAddress::parse).toList();
     }
 
-    private static Applicant applicant(String name, String sharingKey, int port) {
-        return new Applicant(
+    private static AllocationRequest applicant(String name, String sharingKey, int port) {
+        return new AllocationRequest(
                 new ServiceKey("shop", name),
                 Map.of(),
                 List.of(new ServicePort("TCP", port)),

@@ -1,7 +1,7 @@
 package dev.metallbj.controller.service;
 
-import static dev.metallbj.controller.service.plan.Views.onlyOnRequest;
-import static dev.metallbj.controller.service.plan.Views.pool;
+import static dev.metallbj.controller.service.plan.PlanFixtures.onlyOnRequest;
+import static dev.metallbj.controller.service.plan.PlanFixtures.pool;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -41,10 +41,10 @@ class AssignmentLoopTest {
     private static final String GREEN = "no available IPs: no IP left in the pool \"green\"";
     private static final String HELP = ". Add addresses to a pool, or release an assigned IP.";
 
-    private final StoredServices services = new StoredServices();
+    private final FakeServiceStore services = new FakeServiceStore();
     private final ConcurrentLinkedQueue<String> events = new ConcurrentLinkedQueue<>();
     private final ReconcilerThread thread = new ReconcilerThread();
-    private final ExecutorService requests = Executors.newFixedThreadPool(StatusWriteQueue.IN_FLIGHT);
+    private final ExecutorService requests = Executors.newFixedThreadPool(StatusWriteQueue.MAX_IN_FLIGHT);
     private AssignmentLoop loop = loop();
 
     private AssignmentLoop loop() {
@@ -154,7 +154,7 @@ class AssignmentLoopTest {
         settle(1);
         services.takeWrites();
 
-        on(() -> loop.hold());
+        on(() -> loop.suspend());
         ServiceKey successor = services.create("heir", 5, Map.of("metallb.io/loadBalancerIPs", "192.0.2.1"));
         on(() -> loop.changed(successor));
         configure(pool("green", "192.0.2.1/32"), pool("blue", "198.51.100.8/32"));
@@ -182,7 +182,7 @@ class AssignmentLoopTest {
         events.clear();
 
         loop = loop();
-        on(() -> loop.hold());
+        on(() -> loop.suspend());
         ServiceKey successor = services.create("heir", 5, Map.of("metallb.io/loadBalancerIPs", "192.0.2.1"));
         configure(pool("green", "192.0.2.1/32"));
         services.delete(old);
@@ -340,7 +340,7 @@ class AssignmentLoopTest {
     @Test
     void theOldestIsServedFirstEvenWhileItsConditionIsBeingWritten() throws Exception {
         List<ServiceKey> keys = new ArrayList<>();
-        for (int i = 0; i < StatusWriteQueue.IN_FLIGHT + 4; i++) {
+        for (int i = 0; i < StatusWriteQueue.MAX_IN_FLIGHT + 4; i++) {
             keys.add(services.create("w" + (char) ('z' - i), i, Map.of()));
         }
         services.stall();
@@ -389,11 +389,11 @@ class AssignmentLoopTest {
     void theLogListsTheOldestPendingServicesWithTheirMessages() throws Exception {
         createPending(SOME);
 
-        List<String> longest = on(() -> PendingServiceReporter.longest(loop.waiting(), loop::words));
+        List<String> longest = on(() -> PendingServiceReporter.describeOldest(loop.waiting(), loop::conditionMessage));
 
         assertEquals(10, longest.size());
         assertEquals("shop/w0: exhausted: " + GREEN + HELP, longest.getFirst());
-        on(() -> new PendingServiceReporter(new Metrics()).log(loop.waiting(), loop::words));
+        on(() -> new PendingServiceReporter(new Metrics()).log(loop.waiting(), loop::conditionMessage));
     }
 
     /** Creates one Service that gets the only IP and this many pending ones, and waits until all are written. */

@@ -1,18 +1,18 @@
 package dev.metallbj.controller.service;
 
-import static dev.metallbj.controller.service.plan.Views.pool;
+import static dev.metallbj.controller.service.plan.PlanFixtures.pool;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.Config;
 import dev.metallbj.config.HomeNode;
-import dev.metallbj.config.L2Advertisement;
+import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.ServiceKey;
-import dev.metallbj.controller.home.choice.Announcers;
-import dev.metallbj.controller.home.choice.NodeFacts;
+import dev.metallbj.controller.placement.choice.Announcers;
+import dev.metallbj.controller.placement.choice.NodeFacts;
+import dev.metallbj.controller.service.plan.PlanFixtures;
 import dev.metallbj.controller.service.plan.ServicePlanner;
-import dev.metallbj.controller.service.plan.Views;
 import dev.metallbj.controller.service.report.AssignmentReporter;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.controller.service.request.StoredState;
@@ -32,12 +32,12 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how the real loop chooses and stores home nodes, with a fake API server that completes writes immediately. */
 class ServiceHomesTest {
-    private static final L2Advertisement FOR_ALL =
-            new L2Advertisement("all", List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+    private static final Layer2Advertisement FOR_ALL =
+            new Layer2Advertisement("all", List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
     private static final Map<String, String> POOL_ONLY = Map.of(ServiceAnnotations.ALLOCATED_FROM, "green");
 
-    private final StoredServices services = new StoredServices();
+    private final FakeServiceStore services = new FakeServiceStore();
     private final ConcurrentLinkedQueue<String> events = new ConcurrentLinkedQueue<>();
     private final ReconcilerThread thread = new ReconcilerThread();
     private Optional<Announcers> announcers = nodes("a", "b", "c");
@@ -377,7 +377,7 @@ class ServiceHomesTest {
     void aCopiedHistoryGrantsNothingButARestoredOneDoes() {
         ServiceKey web = assigned();
         Pool other = pool("other", "198.51.100.0/24");
-        configure(Views.onlyOnRequest("green", "192.0.2.0/24"), other);
+        configure(PlanFixtures.onlyOnRequest("green", "192.0.2.0/24"), other);
         Map<String, String> exported = services.annotations(web);
         assertEquals("192.0.2.0,for=shop/s0", exported.get("metallb.io/address-history"));
         services.delete(web);

@@ -44,7 +44,7 @@ public final class TestServices {
     }
 
     /** Adds the Assigned condition to the Service. */
-    public static Service saying(AssignedCondition condition, Service service) {
+    public static Service withCondition(AssignedCondition condition, Service service) {
         service.setStatus(new ServiceStatus(
                 service.getStatus().loadBalancer(),
                 List.of(new Condition(

@@ -46,26 +46,26 @@ class BgpCommandsTest {
     void bgpAloneIsHealthy() {
         assertEquals(List.of(), cluster.problems());
         cluster.run("/status")
-                .has(0, "1 of 1 IP announced\n", "c Announcing 1", "b tor 198.51.100.1 Established - 1 0s");
+                .assertHas(0, "1 of 1 IP announced\n", "c Announcing 1", "b tor 198.51.100.1 Established - 1 0s");
         cluster.run(WHY)
-                .has(
+                .assertHas(
                         0,
                         "shop/web is advertised over BGP from a, b, c.",
                         "BGP to tor: from a, b, c",
                         "BGPAdvertisement \"all\"",
                         "test on port 80");
-        cluster.run("/who?address=198.18.0.1").has(0, "shop/web b tor");
-        cluster.run("/services").has(0, "shop web 198.18.0.1 home a,b,c tor Announced");
-        cluster.run("/story?node=a").has(0, "198.51.100.1, Established, 1 route");
-        cluster.run("/move?service=shop/web&node=b").has(1, "it uses only BGP");
+        cluster.run("/who?address=198.18.0.1").assertHas(0, "shop/web b tor");
+        cluster.run("/services").assertHas(0, "shop web 198.18.0.1 home a,b,c tor Announced");
+        cluster.run("/story?node=a").assertHas(0, "198.51.100.1, Established, 1 route");
+        cluster.run("/move?service=shop/web&node=b").assertHas(1, "it uses only BGP");
     }
 
     @Test
     void aSessionThatIsDownIsAWarningWithItsReason() {
         session("Idle", WRONG_ASN, "b");
         assertEquals(List.of("warning session-down/tor"), cluster.problems());
-        cluster.run("/doctor").has(1, "1 of 3 sessions with BGPPeer \"tor\" is down. From b: " + WRONG_ASN);
-        cluster.run(WHY).has(0, "from a, c.", "b: No BGP route: the node's sessions are down.", WRONG_ASN);
+        cluster.run("/doctor").assertHas(1, "1 of 3 sessions with BGPPeer \"tor\" is down. From b: " + WRONG_ASN);
+        cluster.run(WHY).assertHas(0, "from a, c.", "b: No BGP route: the node's sessions are down.", WRONG_ASN);
     }
 
     @Test
@@ -73,7 +73,7 @@ class BgpCommandsTest {
         session("Connect", "", "b");
         assertEquals(List.of(), cluster.problems());
         cluster.now = cluster.now.plusSeconds(30);
-        cluster.run("/doctor").has(1, "the session stays in state Connect");
+        cluster.run("/doctor").assertHas(1, "the session stays in state Connect");
     }
 
     @Test
@@ -81,8 +81,8 @@ class BgpCommandsTest {
         session("Idle", WRONG_ASN, "a", "b");
         cluster.speakers.remove("c");
         assertEquals(List.of("error session-down/tor"), cluster.problems());
-        cluster.run("/status").has(1, "0 of 1 IP announced", "1 Service is not announced: 2 of 2 sessions");
-        cluster.run(WHY).has(1, WRONG_ASN);
+        cluster.run("/status").assertHas(1, "0 of 1 IP announced", "1 Service is not announced: 2 of 2 sessions");
+        cluster.run(WHY).assertHas(1, WRONG_ASN);
     }
 
     @Test
@@ -93,22 +93,22 @@ class BgpCommandsTest {
         dns.routedBy("a", "b");
         dns.sharesIp = true;
         web.sharesIp = true;
-        cluster.run("/status").has(0, "1 of 1 IP announced\n", "a Announcing 1", "b Announcing 1");
-        cluster.run(WHY).has(0, "is announced by a, and advertised over BGP from a, b, c.");
+        cluster.run("/status").assertHas(0, "1 of 1 IP announced\n", "a Announcing 1", "b Announcing 1");
+        cluster.run(WHY).assertHas(0, "is announced by a, and advertised over BGP from a, b, c.");
         session("Idle", WRONG_ASN, "a", "b", "c");
-        cluster.run(WHY).has(0, "is announced by a.", WRONG_ASN);
+        cluster.run(WHY).assertHas(0, "is announced by a.", WRONG_ASN);
     }
 
     @Test
     void whyExplainsAMissingRoute() {
         web.routedBy();
         web.local();
-        cluster.run(WHY).has(1, "no ready endpoints");
+        cluster.run(WHY).assertHas(1, "no ready endpoints");
         web.local("b");
         cluster.sessions.remove("b");
         cluster.waitForGracePeriod();
         cluster.run(WHY)
-                .has(
+                .assertHas(
                         1,
                         "no BGP route from b: the node has no session with a peer",
                         "a: No BGP route: externalTrafficPolicy is Local");
@@ -131,11 +131,11 @@ class BgpCommandsTest {
 
     @Test
     void whatIfListsTheRemainingRoutes() {
-        cluster.run("/what-if?node=a").has(0, "shop/web 198.18.0.1 b,c b,c");
+        cluster.run("/what-if?node=a").assertHas(0, "shop/web 198.18.0.1 b,c b,c");
         web.routedBy("a");
-        cluster.run("/what-if?node=a").has(1, "1 would have no other route", "198.18.0.1 a none");
+        cluster.run("/what-if?node=a").assertHas(1, "1 would have no other route", "198.18.0.1 a none");
         web.local("a");
-        cluster.run("/what-if?node=a").has(1, "198.18.0.1 none none");
+        cluster.run("/what-if?node=a").assertHas(1, "198.18.0.1 none none");
     }
 
     @Test
@@ -143,7 +143,7 @@ class BgpCommandsTest {
         cluster.events.add(new EventInfo(
                 cluster.now, true, "BGPPeer", "metallb-system/tor", "SessionDown", WRONG_ASN, Optional.empty()));
         cluster.moved("web", "b", "a", "failover", 312);
-        cluster.run("/history").has(0, "b a failover", "12:00:00Z tor SessionDown " + WRONG_ASN);
+        cluster.run("/history").assertHas(0, "b a failover", "12:00:00Z tor SessionDown " + WRONG_ASN);
     }
 
     @Test
@@ -160,7 +160,7 @@ class BgpCommandsTest {
     void unreadableSessionsAreUnknownAndNotDown() {
         cluster.sessions.clear();
         cluster.gaps.add(new DataGap(DataGap.Topic.BGP, ""));
-        cluster.run("/doctor").has(0, "1 of 1 IP announced", "BGP unknown");
+        cluster.run("/doctor").assertHas(0, "1 of 1 IP announced", "BGP unknown");
         assertEquals(Level.UNKNOWN, cluster.overview("").peers().getFirst().level());
     }
 }

@@ -11,7 +11,7 @@ import dev.metallbj.controller.status.TestCluster.Output;
 import dev.metallbj.controller.status.TestCluster.TestService;
 import dev.metallbj.controller.status.snapshot.EventInfo;
 import dev.metallbj.controller.status.snapshot.UnmanagedService;
-import dev.metallbj.text.Unseen;
+import dev.metallbj.text.ControlCharacters;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +38,7 @@ class CommandsTest {
                 home   1           255    -           -      198.18.0.0-198.18.255.255   -
                 """), cluster.run("/status"));
         cluster.service("empty").endpoints = Set.of();
-        cluster.run("/status").has(0, "1 of 2 IPs announced; 1 Service has no ready endpoints\n");
+        cluster.run("/status").assertHas(0, "1 of 2 IPs announced; 1 Service has no ready endpoints\n");
     }
 
     @Test
@@ -50,13 +50,13 @@ class CommandsTest {
                 web    198.18.0.1   home   a      -       Announced   2h
                 """), cluster.run("/services?namespace=shop&pool=home"));
         cluster.run("/services?node=a&format=wide")
-                .has(
+                .assertHas(
                         0,
                         "AGE PORTS INTERFACES HOME PROBLEM\nshop web 198.18.0.1 home a - Announced 2h 80/TCP eth0 a -\n");
-        cluster.run("/services?node=a&format=yaml").has(0, "items:\n- name: \"shop/web\"\n level: \"ok\"\n");
-        cluster.run("/services?namespace=other").has(0, "No LoadBalancer Services found in namespace other.");
-        cluster.run("/services?pool=x").has(1, "error: pool \"x\" not found; the pools are home");
-        cluster.run("/services?format=xml").has(2, "error: unknown format");
+        cluster.run("/services?node=a&format=yaml").assertHas(0, "items:\n- name: \"shop/web\"\n level: \"ok\"\n");
+        cluster.run("/services?namespace=other").assertHas(0, "No LoadBalancer Services found in namespace other.");
+        cluster.run("/services?pool=x").assertHas(1, "error: pool \"x\" not found; the pools are home");
+        cluster.run("/services?format=xml").assertHas(2, "error: unknown format");
     }
 
     @Test
@@ -69,8 +69,8 @@ class CommandsTest {
 
                 ping does not work for Service IPs; test with arping or on port 80.
                 """), cluster.run("/who?address=198.18.0.1"));
-        cluster.run("/who?address=198.18.0.9").has(1, "No Service has 198.18.0.9: it is free in pool \"home\".");
-        cluster.run("/why?address=192.0.2.2").has(1, "it is an address of node b.");
+        cluster.run("/who?address=198.18.0.9").assertHas(1, "No Service has 198.18.0.9: it is free in pool \"home\".");
+        cluster.run("/why?address=192.0.2.2").assertHas(1, "it is an address of node b.");
     }
 
     @Test
@@ -108,10 +108,10 @@ class CommandsTest {
     @Test
     void placementUsesTheSubnetsAndTheRuleSetThatSpeakersReport() {
         cluster.report("a").networks = List.of(NetworkDigest.containing(IpAddress.parse("198.18.0.1"), 16));
-        cluster.run("/why?service=shop/web").has(0, "b: Eligible, but it has no interface in the IP's subnet");
-        cluster.run("/move?service=shop/web&node=b").has(1, "they prefer a");
+        cluster.run("/why?service=shop/web").assertHas(0, "b: Eligible, but it has no interface in the IP's subnet");
+        cluster.run("/move?service=shop/web&node=b").assertHas(1, "they prefer a");
         cluster.report("c").ruleSet = 1;
-        cluster.run("/why?service=shop/web&format=json").has(0, "\"eligibleNodes\":[");
+        cluster.run("/why?service=shop/web&format=json").assertHas(0, "\"eligibleNodes\":[");
         assertFalse(cluster.run("/why?service=shop/web").text().contains("home node"));
     }
 
@@ -119,11 +119,11 @@ class CommandsTest {
     void whyExplainsServicesThatAreNotManaged() {
         ServiceKey key = new ServiceKey("shop", "other");
         cluster.unmanaged.put(key, new UnmanagedService(key, "ClusterIP", ""));
-        cluster.run("/why?service=shop/other").has(1, "has type ClusterIP");
+        cluster.run("/why?service=shop/other").assertHas(1, "has type ClusterIP");
         cluster.unmanaged.put(key, new UnmanagedService(key, "LoadBalancer", "example.com/lb"));
         cluster.run("/why?service=shop/other")
-                .has(1, "has loadBalancerClass \"example.com/lb\"", "only Services with no loadBalancerClass");
-        cluster.run("/why?service=web").has(1, "default/web not found; did you mean shop/web?");
+                .assertHas(1, "has loadBalancerClass \"example.com/lb\"", "only Services with no loadBalancerClass");
+        cluster.run("/why?service=web").assertHas(1, "default/web not found; did you mean shop/web?");
     }
 
     @Test
@@ -137,13 +137,13 @@ class CommandsTest {
                 shop/lonely   198.18.0.2   none         none
                 shop/web      198.18.0.1   c            c
                 """), cluster.run("/what-if?node=a"));
-        cluster.run("/what-if?node=b").has(0, "Nothing would move: b announces no IPs.");
+        cluster.run("/what-if?node=b").assertHas(0, "Nothing would move: b announces no IPs.");
     }
 
     @Test
     void aDrainedNodeKeepsWhatNoOtherNodeCanAnnounce() {
         cluster.speakers.keySet().retainAll(Set.of("a"));
-        cluster.run("/what-if?node=a").has(1, "shop/web 198.18.0.1 a none");
+        cluster.run("/what-if?node=a").assertHas(1, "shop/web 198.18.0.1 a none");
     }
 
     @Test
@@ -168,13 +168,13 @@ class CommandsTest {
                 2026-01-01T12:00:10Z   shop/web   198.18.0.1   a      -    withdrawn       -        no ready endpoints
                 2026-01-01T12:00:00Z   shop/web   198.18.0.1   b      a    failover        312ms    -
                 """), cluster.run("/history?format=wide"));
-        cluster.run("/history?namespace=other").has(0, "No IP has moved");
+        cluster.run("/history?namespace=other").assertHas(0, "No IP has moved");
     }
 
     @Test
     void moveListsEveryServiceOfTheIp() {
         cluster.run("/move?service=shop/web&node=b")
-                .has(0, "annotate service web -n shop --overwrite metallb.io/home=b\n");
+                .assertHas(0, "annotate service web -n shop --overwrite metallb.io/home=b\n");
         TestService dns = cluster.service("dns").on("a");
         dns.addresses = web.addresses;
         dns.sharesIp = true;
@@ -184,9 +184,10 @@ class CommandsTest {
                 cluster.run("/move?service=shop/web&node=b&format=plan"));
         assertEquals(new Output(0, ""), cluster.run("/move?service=shop/web&node=a&format=plan"));
         cluster.speakers.remove("c");
-        cluster.run("/move?service=shop/web&node=c").has(1, "shop/web cannot move to c: no live speaker");
+        cluster.run("/move?service=shop/web&node=c").assertHas(1, "shop/web cannot move to c: no live speaker");
         cluster.node("b", true, true, Map.of());
-        cluster.run("/move?service=shop/web&node=b").has(1, "other election rules take precedence, and they prefer a");
+        cluster.run("/move?service=shop/web&node=b")
+                .assertHas(1, "other election rules take precedence, and they prefer a");
     }
 
     @Test
@@ -208,9 +209,9 @@ class CommandsTest {
         for (String format : List.of("", "wide", "json", "yaml")) {
             for (String command : List.of("/status?", "/services?", "/why?service=shop/bad&")) {
                 String text = cluster.run(command + "format=" + format).text();
-                assertTrue(text.chars().noneMatch(c -> c != '\n' && Unseen.is((char) c)), text);
+                assertTrue(text.chars().noneMatch(c -> c != '\n' && ControlCharacters.needsEscaping((char) c)), text);
             }
         }
-        cluster.run("/status?colour=true").has(1, "no pool \"\\u001b[2J");
+        cluster.run("/status?colour=true").assertHas(1, "no pool \"\\u001b[2J");
     }
 }

@@ -53,7 +53,7 @@ class InstallationFaultsTest {
         cluster.report("c").version = "";
         assertEquals(
                 List.of("error speaker-not-ready/a", "warning no-report/b", "warning no-report/c"), cluster.problems());
-        cluster.run("/doctor").has(1, "CrashLoopBackOff", "Nodes and speakers failed");
+        cluster.run("/doctor").assertHas(1, "CrashLoopBackOff", "Nodes and speakers failed");
         cluster.node("a", false, false, Map.of());
         assertEquals(List.of("warning no-report/b", "warning no-report/c", "warning node-down/a"), cluster.problems());
     }
@@ -83,7 +83,7 @@ class InstallationFaultsTest {
         daemonSet(4, 3);
         assertEquals(List.of(), cluster.problems(), "its Pod may be being replaced");
         cluster.waitForGracePeriod();
-        cluster.run("/doctor").has(1, "DaemonSet metallb-speaker has 3 of 4 speaker Pods; d has none.");
+        cluster.run("/doctor").assertHas(1, "DaemonSet metallb-speaker has 3 of 4 speaker Pods; d has none.");
         cluster.node("d", true, false, Map.of("kubernetes.io/os", "linux", "kubernetes.io/arch", "riscv64"));
         assertEquals(List.of("warning no-image/d"), cluster.problems());
     }
@@ -91,9 +91,9 @@ class InstallationFaultsTest {
     @Test
     void aSpeakerWithAnotherVersionIsNamed() {
         cluster.report("c").version = "0.9.0";
-        cluster.run("/doctor").has(1, "0.9.0 on c");
+        cluster.run("/doctor").assertHas(1, "0.9.0 on c");
         cluster.run("/version?client=1.1")
-                .has(0, "Plugin: 1.1\nController: 1.0.0\nSpeakers: 0.9.0 (1 node), 1.0.0 (2 nodes)\n");
+                .assertHas(0, "Plugin: 1.1\nController: 1.0.0\nSpeakers: 0.9.0 (1 node), 1.0.0 (2 nodes)\n");
     }
 
     @Test
@@ -103,9 +103,10 @@ class InstallationFaultsTest {
         cluster.reportProblem("a", false, "FramesBlocked", "eth0", "a symptom of the blocked UDP port");
         assertEquals(List.of("error SomethingNew/eth0/a", "warning GossipUdpBlocked/b/a"), cluster.problems());
         cluster.run("/doctor")
-                .has(1, "UDP 7946 is blocked between b and a.", "SomethingNew on a (eth0): it is broken.");
+                .assertHas(1, "UDP 7946 is blocked between b and a.", "SomethingNew on a (eth0): it is broken.");
         cluster.run("/doctor?format=json")
-                .has(1, "\"code\":\"node-problem\"", "\"docs\":\"troubleshooting/problems.md#gossip-udp-blocked\"");
+                .assertHas(
+                        1, "\"code\":\"node-problem\"", "\"docs\":\"troubleshooting/problems.md#gossip-udp-blocked\"");
         cluster.speakers.remove("a");
         assertEquals(List.of(), cluster.problems(), "the report of a removed speaker is stale");
     }
@@ -142,7 +143,7 @@ class InstallationFaultsTest {
         assertEquals(List.of("warning no-node/rack"), cluster.problems());
         cluster.service("web");
         cluster.run("/status")
-                .has(
+                .assertHas(
                         1,
                         "1 Service is not announced: no node matches the nodeSelectors of L2Advertisement \"rack\" (rack=9).");
         cluster.node("b", true, false, Map.of("rack", "9", NodeView.EXCLUDE_LABEL, ""));
@@ -157,7 +158,7 @@ class InstallationFaultsTest {
     @Test
     void nodeAddressesInAPoolAreListed() {
         cluster.pools = List.of(TestCluster.pool("home", "192.0.2.2", "192.0.2.110"));
-        cluster.run("/doctor").has(1, "contains node addresses: 192.0.2.2 (b), 192.0.2.3 (c).");
+        cluster.run("/doctor").assertHas(1, "contains node addresses: 192.0.2.2 (b), 192.0.2.3 (c).");
     }
 
     @Test
@@ -185,6 +186,6 @@ class InstallationFaultsTest {
                         "error webhook-authority/metallb-webhook-configuration",
                         "warning rights"),
                 cluster.problems());
-        cluster.run("/doctor").has(1, "watch bgppeers", "BGP unknown");
+        cluster.run("/doctor").assertHas(1, "watch bgppeers", "BGP unknown");
     }
 }

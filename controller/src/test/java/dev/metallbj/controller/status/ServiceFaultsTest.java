@@ -37,9 +37,9 @@ class ServiceFaultsTest {
 
     private void assertEveryView(String problem, int whyExit, String cause) {
         assertEquals(List.of(problem), cluster.problems());
-        cluster.run("/status").has(problem.startsWith("error") ? 1 : 0, cause);
-        cluster.run("/doctor").has(1, cause);
-        cluster.run("/why?service=shop/s0").has(whyExit, cause);
+        cluster.run("/status").assertHas(problem.startsWith("error") ? 1 : 0, cause);
+        cluster.run("/doctor").assertHas(1, cause);
+        cluster.run("/why?service=shop/s0").assertHas(whyExit, cause);
         Overview page = cluster.overview("");
         assertTrue(page.findings().getFirst().text().contains(cause), page.findings()::toString);
         assertEquals(page.findings().getFirst().level(), page.health().level());
@@ -96,12 +96,12 @@ class ServiceFaultsTest {
         kill("b");
         assertEquals(List.of("error no-local-endpoint/no_live_speaker", "warning node-down/b"), cluster.problems());
         cluster.run("/why?service=shop/s0")
-                .has(
+                .assertHas(
                         1,
                         "shop/s0 is not announced.",
                         "b, which is down",
                         "a and c cannot reach b on 192.0.2.2:7946 (TCP and UDP)");
-        cluster.run("/nodes").has(0, "b Down 0");
+        cluster.run("/nodes").assertHas(0, "b Down 0");
     }
 
     @ParameterizedTest
@@ -161,7 +161,7 @@ class ServiceFaultsTest {
                 .findFirst()
                 .orElseThrow()
                 .contains(cause));
-        cluster.run("/who?address=198.18.0.1").has(1, cause);
+        cluster.run("/who?address=198.18.0.1").assertHas(1, cause);
     }
 
     @Test
@@ -200,7 +200,7 @@ class ServiceFaultsTest {
                         SuggestedFix.ADD_ADDRESSES.appendTo("no available IPs: no IP left in the pool \"home\"")));
         assertEveryView("error pool-exhausted/home", 1, "pending: no available IPs: no IP left in the pool \"home\".");
         cluster.run("/pools")
-                .has(0, "Pool exhausted; " + Phrases.count(count, "Service is", "Services are") + " pending");
+                .assertHas(0, "Pool exhausted; " + Phrases.count(count, "Service is", "Services are") + " pending");
     }
 
     @Test
@@ -219,7 +219,8 @@ class ServiceFaultsTest {
         cluster.pending("s1", "NotAllowed", SuggestedFix.REQUEST_POOL.appendTo("no available IPs") + " And more");
         assertEquals(
                 List.of("error request-not-allowed", "error request-not-allowed/request_pool"), cluster.problems());
-        cluster.run("/doctor").has(1, "had 192.0.2.1.\n Fix: request an IP", "IPs. And more.\n Fix: To use a pool");
+        cluster.run("/doctor")
+                .assertHas(1, "had 192.0.2.1.\n Fix: request an IP", "IPs. And more.\n Fix: To use a pool");
     }
 
     @Test
@@ -227,7 +228,7 @@ class ServiceFaultsTest {
         IntStream.range(0, 3).forEach(i -> cluster.pending("s" + i, "NotAllowed", "192.0.2.10" + i + " is in no pool"));
         assertEveryView(
                 "error request-not-allowed", 1, "3 Services are pending. For example: 192.0.2.100 is in no pool.");
-        cluster.run("/why?service=shop/s2").has(1, "192.0.2.102 is in no pool.");
+        cluster.run("/why?service=shop/s2").assertHas(1, "192.0.2.102 is in no pool.");
     }
 
     @Test
@@ -236,7 +237,7 @@ class ServiceFaultsTest {
         assertEquals(List.of(), cluster.problems(), "a new Service is pending for a moment");
         cluster.waitForGracePeriod();
         assertEquals(List.of("error not-assigned"), cluster.problems());
-        cluster.pending("s0", ServiceInfo.Shortfall.WRITE_REJECTED, "denied by policy");
+        cluster.pending("s0", ServiceInfo.AllocationFailure.WRITE_REJECTED, "denied by policy");
         assertEveryView("error write-rejected", 1, "1 Service is pending: denied by policy.");
     }
 
@@ -254,7 +255,7 @@ class ServiceFaultsTest {
     void aMissingStatusIsUnknownAtFirstAndThenAnError() {
         cluster.service("s0").home = "b";
         assertEquals(Level.UNKNOWN, cluster.overview("").health().level());
-        cluster.run("/doctor").has(0, "1 Service is waiting for a speaker's report", "Announcements unknown");
+        cluster.run("/doctor").assertHas(0, "1 Service is waiting for a speaker's report", "Announcements unknown");
         cluster.waitForGracePeriod();
         assertEveryView(
                 "error not-announced/b", 1, "node b wins the election, but its speaker reports no announcement");
@@ -276,7 +277,7 @@ class ServiceFaultsTest {
         cluster.speaker("d", false, TestCluster.START, "");
         cluster.waitForGracePeriod();
         assertEquals(List.of(), cluster.problems());
-        cluster.run("/why?service=shop/kept").has(0, "a keeps the IP while its speaker restarts");
+        cluster.run("/why?service=shop/kept").assertHas(0, "a keeps the IP while its speaker restarts");
     }
 
     @Test
@@ -284,7 +285,7 @@ class ServiceFaultsTest {
         cluster.service("s0");
         cluster.gaps.add(new DataGap(DataGap.Topic.ANNOUNCEMENTS, ""));
         assertEquals(Level.UNKNOWN, cluster.overview("").services().getFirst().level());
-        cluster.run("/status").has(1, "1 IP assigned, announcements unknown");
+        cluster.run("/status").assertHas(1, "1 IP assigned, announcements unknown");
         cluster.waitForGracePeriod();
         assertEquals(List.of("warning status-unknown"), cluster.problems());
     }

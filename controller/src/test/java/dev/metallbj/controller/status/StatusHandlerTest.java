@@ -31,13 +31,13 @@ class StatusHandlerTest {
         cluster.service("web").on("a").addresses = List.of("192.0.2.1");
     }
 
-    private Exchange get(String target) throws IOException {
+    private InMemoryExchange get(String target) throws IOException {
         return send("GET", URI.create(target), HOST).orElseThrow();
     }
 
     /** Sends a request. Returns empty if the path has no handler. */
-    private Optional<Exchange> send(String method, URI target, String host) throws IOException {
-        Exchange exchange = new Exchange(method, target, host);
+    private Optional<InMemoryExchange> send(String method, URI target, String host) throws IOException {
+        InMemoryExchange exchange = new InMemoryExchange(method, target, host);
         var handler = page.at(target.getPath() == null ? "" : target.getPath());
         if (handler.isEmpty()) {
             return Optional.empty();
@@ -48,7 +48,7 @@ class StatusHandlerTest {
 
     @Test
     void theOverviewHasTheFieldsThatThePageReads() throws IOException {
-        Exchange response = get("/overview?after=x-1");
+        InMemoryExchange response = get("/overview?after=x-1");
         assertEquals("application/json", response.getResponseHeaders().getFirst("Content-Type"));
         JsonNode json = new ObjectMapper().readTree(response.text());
         assertTrue(json.path("whole").asBoolean());
@@ -76,7 +76,7 @@ class StatusHandlerTest {
                 "/what-if?node=z                     | 404 | 'node \"z\" not found; the nodes are a, b and c'",
             })
     void commandsRespondWithTheirStatusAndExitCode(String target, int status, String firstLine) throws IOException {
-        Exchange response = get(target);
+        InMemoryExchange response = get(target);
         assertEquals(firstLine, response.text().lines().findFirst().orElse(""));
         assertEquals(status, response.getResponseCode());
     }
@@ -91,7 +91,7 @@ class StatusHandlerTest {
     @ValueSource(
             strings = {"", "page.example", "localhost.page.example", "127.0.0.1.page.example:7480", "localhost:7480x"})
     void otherHostNamesAreRejected(String host) throws IOException {
-        Exchange response = send("GET", URI.create("/overview"), host).orElseThrow();
+        InMemoryExchange response = send("GET", URI.create("/overview"), host).orElseThrow();
         assertEquals(403, response.getResponseCode());
         assertFalse(response.text().contains("192.0.2.1"));
     }
@@ -161,7 +161,7 @@ class StatusHandlerTest {
             String host = hosts.get(random.nextInt(hosts.size()));
             String where = "seed " + seed + ": " + target + " at " + host;
             try {
-                Optional<Exchange> response =
+                Optional<InMemoryExchange> response =
                         send(random.nextBoolean() ? "GET" : "HEAD", new URI(target.toString()), host);
                 response.ifPresent(exchange -> {
                     boolean isLocal = host.equals(HOST) || host.equals("[::1]");

@@ -8,16 +8,16 @@ import dev.metallbj.config.HomeNode;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.IpRange;
-import dev.metallbj.config.L2Advertisement;
 import dev.metallbj.config.LabelSelector;
+import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.config.Pool;
 import dev.metallbj.config.bgp.Advertisement;
 import dev.metallbj.controller.allocator.ServiceKey;
-import dev.metallbj.controller.home.ImageProcessors;
-import dev.metallbj.controller.home.SpeakerInfo;
-import dev.metallbj.controller.home.choice.Announcers;
-import dev.metallbj.controller.home.choice.NodeFacts;
+import dev.metallbj.controller.placement.ImageArchitectures;
+import dev.metallbj.controller.placement.SpeakerInfo;
+import dev.metallbj.controller.placement.choice.Announcers;
+import dev.metallbj.controller.placement.choice.NodeFacts;
 import dev.metallbj.controller.status.check.Diagnosis;
 import dev.metallbj.controller.status.render.Overview;
 import dev.metallbj.controller.status.render.OverviewTracker;
@@ -34,7 +34,7 @@ import dev.metallbj.controller.status.snapshot.SpeakerReport;
 import dev.metallbj.controller.status.snapshot.SpeakerReport.NodeProblem;
 import dev.metallbj.controller.status.snapshot.UnmanagedService;
 import dev.metallbj.election.Endpoints;
-import dev.metallbj.election.NodeReach;
+import dev.metallbj.election.NodeReachability;
 import dev.metallbj.election.NodeView;
 import java.io.IOException;
 import java.net.URI;
@@ -71,7 +71,7 @@ final class TestCluster implements StatusSource {
     final List<Advertisement> bgpAdvertisements = new ArrayList<>();
     final Map<String, List<BgpState.Session>> sessions = new HashMap<>();
     List<Pool> pools = List.of(pool("home", "198.18.0.0", "198.18.255.255"));
-    List<L2Advertisement> advertisements = List.of(advertisement("all", List.of(), List.of(), List.of()));
+    List<Layer2Advertisement> advertisements = List.of(advertisement("all", List.of(), List.of(), List.of()));
     PoolUsage usage = new PoolUsage(1, 255, 0, 0);
     OnDemandState.Polled polled = OnDemandState.Polled.NOTHING;
     Map<String, String> namespaceLabels = Map.of();
@@ -92,8 +92,10 @@ final class TestCluster implements StatusSource {
         final Map<String, Instant> deadPeers = new HashMap<>();
 
         private SpeakerReport build(String node) {
-            NodeReach reach =
-                    new NodeReach(false, true, List.of(new NodeReach.Place("eth0", Set.of(IpFamily.IPV4), networks)));
+            NodeReachability reach = new NodeReachability(
+                    false,
+                    true,
+                    List.of(new NodeReachability.ReachableInterface("eth0", Set.of(IpFamily.IPV4), networks)));
             return new SpeakerReport(
                     version,
                     configError,
@@ -111,7 +113,7 @@ final class TestCluster implements StatusSource {
         boolean isLocal;
         boolean sharesIp;
         List<String> unknownAnnotations = List.of();
-        Optional<ServiceInfo.Shortfall> shortfall = Optional.empty();
+        Optional<ServiceInfo.AllocationFailure> shortfall = Optional.empty();
         Set<String> endpoints = Set.of("a", "b", "c");
         List<Announcement> announcements = List.of();
         List<BgpState.Route> routes = List.of();
@@ -152,7 +154,7 @@ final class TestCluster implements StatusSource {
     /** The result of a plugin command. */
     record Output(int exit, String text) {
         /** Asserts the exit code, and that the text has each part. Runs of spaces count as one. */
-        void has(int expectedExit, String... parts) {
+        void assertHas(int expectedExit, String... parts) {
             for (String part : parts) {
                 assertTrue(text.replaceAll(" +", " ").contains(part), () -> part + "\nis not in:\n" + text);
             }
@@ -178,9 +180,9 @@ final class TestCluster implements StatusSource {
                 Optional.empty());
     }
 
-    static L2Advertisement advertisement(
+    static Layer2Advertisement advertisement(
             String name, List<String> pools, List<LabelSelector> nodes, List<String> interfaces) {
-        return new L2Advertisement(name, pools, List.of(), nodes, interfaces, List.of(), List.of());
+        return new Layer2Advertisement(name, pools, List.of(), nodes, interfaces, List.of(), List.of());
     }
 
     void node(String name, boolean isReady, boolean isCordoned, Map<String, String> labels) {
@@ -212,7 +214,7 @@ final class TestCluster implements StatusSource {
     void pending(String name, String reason, String message) {
         TestService service = service(name);
         service.addresses = List.of();
-        service.shortfall = Optional.of(new ServiceInfo.Shortfall(reason, message, "", Map.of()));
+        service.shortfall = Optional.of(new ServiceInfo.AllocationFailure(reason, message, "", Map.of()));
     }
 
     void moved(String name, String from, String to, String cause, long silentMillis) {
@@ -242,7 +244,7 @@ final class TestCluster implements StatusSource {
     Output run(String command) {
         try {
             URI target = new URI(command + (command.contains("?") ? "&" : "?") + "exit=true");
-            Exchange exchange = new Exchange("GET", target, "localhost");
+            InMemoryExchange exchange = new InMemoryExchange("GET", target, "localhost");
             new StatusHandler(this).at(target.getPath()).orElseThrow().handle(exchange);
             return new Output(exchange.text().charAt(0) - '0', exchange.text().substring(2));
         } catch (IOException | URISyntaxException e) {
@@ -278,7 +280,7 @@ final class TestCluster implements StatusSource {
                         "metallb-system",
                         "",
                         namespaceLabels,
-                        new ImageProcessors(List.of("amd64")),
+                        new ImageArchitectures(List.of("amd64")),
                         readinessProblems,
                         poolError),
                 nodes,

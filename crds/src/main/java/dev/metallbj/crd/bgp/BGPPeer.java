@@ -4,9 +4,9 @@ import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.metallbj.config.Blanks;
 import dev.metallbj.crd.MetallbResource;
 import dev.metallbj.crd.Selector;
+import dev.metallbj.text.Whitespace;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
@@ -44,13 +44,13 @@ public final class BGPPeer extends BgpResource<BGPPeer.Spec> {
     /** Returns the name of the Secret that holds the password, if one is set. */
     public Optional<String> secretName() {
         return Optional.ofNullable(spec().passwordSecret())
-                .map(secret -> Blanks.trim(secret.name()))
+                .map(secret -> Whitespace.trim(secret.name()))
                 .filter(name -> !name.isEmpty());
     }
 
     /** Returns the name of the BFDProfile, if one is set. */
     public Optional<String> profileName() {
-        return Optional.of(Blanks.trim(spec().bfdProfile())).filter(name -> !name.isEmpty());
+        return Optional.of(Whitespace.trim(spec().bfdProfile())).filter(name -> !name.isEmpty());
     }
 
     /** The unvalidated spec. An omitted string is empty. */

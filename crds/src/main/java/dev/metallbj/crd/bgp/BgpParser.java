@@ -164,13 +164,15 @@ public final class BgpParser {
 
     private Optional<Peer> lastPeer(String name) {
         return before.peers().stream()
-                .filter(last -> last.name().equals(name) && LabelSelector.anyOrNone(last.nodeSelectors(), nodeLabels))
+                .filter(last ->
+                        last.name().equals(name) && LabelSelector.matchesAnyOrEmpty(last.nodeSelectors(), nodeLabels))
                 .findFirst();
     }
 
     private Optional<Advertisement> lastAdvertisement(String name) {
         return before.advertisements().stream()
-                .filter(last -> last.name().equals(name) && LabelSelector.anyOrNone(last.nodeSelectors(), nodeLabels))
+                .filter(last ->
+                        last.name().equals(name) && LabelSelector.matchesAnyOrEmpty(last.nodeSelectors(), nodeLabels))
                 .findFirst()
                 .map(last -> BgpAdvertisementReader.withinPools(last, pools));
     }

@@ -27,7 +27,8 @@ public record BgpReview(List<ConfigProblem> problems, List<Clash> clashes, List<
         }
 
         boolean isOn(Map<String, String> nodeLabels) {
-            return LabelSelector.anyOrNone(ownNodes, nodeLabels) && LabelSelector.anyOrNone(otherNodes, nodeLabels);
+            return LabelSelector.matchesAnyOrEmpty(ownNodes, nodeLabels)
+                    && LabelSelector.matchesAnyOrEmpty(otherNodes, nodeLabels);
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.metallbj.crd.bgp;
 
-import dev.metallbj.config.Blanks;
 import dev.metallbj.config.bgp.CommunityValue;
+import dev.metallbj.text.Whitespace;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,12 +38,12 @@ final class CommunityResolver {
         for (int i = 0; i < aliases.size(); i++) {
             Community.Alias alias = aliases.get(i);
             String field = "spec.communities[" + i + "]";
-            Optional<CommunityValue> value = parse(Blanks.trim(alias.value()));
+            Optional<CommunityValue> value = parse(Whitespace.trim(alias.value()));
             if (value.isEmpty()) {
                 fields.reject(field + ".value", alias.value(), INVALID_COMMUNITY);
             }
             Definition first =
-                    defined.putIfAbsent(Blanks.trim(alias.name()), new Definition(resource.describe(), value));
+                    defined.putIfAbsent(Whitespace.trim(alias.name()), new Definition(resource.describe(), value));
             if (first != null) {
                 fields.reject(
                         field + ".name",

@@ -1,11 +1,11 @@
 package dev.metallbj.crd.bgp;
 
-import dev.metallbj.config.Blanks;
 import dev.metallbj.config.ConfigProblem;
 import dev.metallbj.config.LabelSelector;
 import dev.metallbj.crd.ProblemList;
 import dev.metallbj.crd.Selector;
 import dev.metallbj.crd.SelectorReader;
+import dev.metallbj.text.Whitespace;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -54,7 +54,7 @@ final class FieldValidator {
      * Returns whether the object certainly does not select the node. The result is false if its selectors are invalid.
      */
     boolean excludes(List<LabelSelector> nodeSelectors, Map<String, String> nodeLabels) {
-        return !LabelSelector.anyOrNone(nodeSelectors, nodeLabels)
+        return !LabelSelector.matchesAnyOrEmpty(nodeSelectors, nodeLabels)
                 && Stream.concat(problems().stream(), found.all().stream())
                         .noneMatch(problem -> problem.field().startsWith(NODE_SELECTORS));
     }
@@ -92,7 +92,7 @@ final class FieldValidator {
                 reject(field + "[" + i + "]", names.get(i), "is listed twice; remove one");
             }
         }
-        return names.stream().map(Blanks::trim).toList();
+        return names.stream().map(Whitespace::trim).toList();
     }
 
     List<LabelSelector> selectors(String field, List<Selector> selectors) {

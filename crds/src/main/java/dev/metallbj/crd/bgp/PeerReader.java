@@ -2,10 +2,10 @@ package dev.metallbj.crd.bgp;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.metallbj.config.Blanks;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.bgp.BfdProfile;
 import dev.metallbj.config.bgp.Peer;
+import dev.metallbj.text.Whitespace;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
@@ -117,7 +117,7 @@ final class PeerReader {
     }
 
     private Optional<IpAddress> address(String field, String text) {
-        Optional<IpAddress> address = IpAddress.tryParse(Blanks.trim(text));
+        Optional<IpAddress> address = IpAddress.tryParse(Whitespace.trim(text));
         if (address.isEmpty() && !text.isEmpty()) {
             fields.reject(
                     field,
@@ -129,7 +129,7 @@ final class PeerReader {
     }
 
     private String device(String field, String text) {
-        String name = Blanks.trim(text);
+        String name = Whitespace.trim(text);
         if (bytes(name) > MAX_DEVICE_BYTES || name.chars().anyMatch(c -> c <= ' ' || c == '/')) {
             fields.reject(
                     field,

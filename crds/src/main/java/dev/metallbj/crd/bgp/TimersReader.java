@@ -1,8 +1,8 @@
 package dev.metallbj.crd.bgp;
 
-import dev.metallbj.config.Blanks;
 import dev.metallbj.config.bgp.Peer;
 import dev.metallbj.text.GoDuration;
+import dev.metallbj.text.Whitespace;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -41,7 +41,7 @@ final class TimersReader {
                     spec.keepaliveTime(),
                     "is longer than holdTime (" + hold.toSeconds() + "s); a third of holdTime is typical");
         }
-        if (hold.isZero() && Blanks.trim(spec.bfdProfile()).isEmpty()) {
+        if (hold.isZero() && Whitespace.trim(spec.bfdProfile()).isEmpty()) {
             fields.warn(
                     givenHold.isPresent() ? HOLD : KEEPALIVE,
                     givenHold.isPresent() ? spec.holdTime() : spec.keepaliveTime(),
@@ -62,7 +62,7 @@ final class TimersReader {
         }
         try {
             if (text.length() <= MAX_DURATION_LENGTH) {
-                return Optional.of(GoDuration.parse(Blanks.trim(text)));
+                return Optional.of(GoDuration.parse(Whitespace.trim(text)));
             }
             fields.reject(field, text, INVALID_DURATION);
         } catch (IllegalArgumentException | ArithmeticException e) {

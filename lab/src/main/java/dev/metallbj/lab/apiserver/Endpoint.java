@@ -1,8 +1,8 @@
 package dev.metallbj.lab.apiserver;
 
 import dev.metallbj.lab.network.Namespace;
+import dev.metallbj.lab.network.NetworkSegment;
 import dev.metallbj.lab.network.Relay;
-import dev.metallbj.lab.network.Segment;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -47,7 +47,7 @@ record Endpoint(
     }
 
     /** Uses the segment's control plane address, and starts a relay to it from the host. */
-    static Endpoint on(Segment segment) {
+    static Endpoint on(NetworkSegment segment) {
         String address = segment.controlPlane().ip();
         boolean isV4 = !address.contains(":");
         Namespace namespace = segment.namespace();

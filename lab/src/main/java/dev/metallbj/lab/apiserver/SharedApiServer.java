@@ -1,7 +1,7 @@
 package dev.metallbj.lab.apiserver;
 
 import dev.metallbj.lab.network.Namespace;
-import dev.metallbj.lab.network.Segment;
+import dev.metallbj.lab.network.NetworkSegment;
 import dev.metallbj.lab.process.Processes;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
@@ -19,7 +19,7 @@ import java.util.function.Function;
  * CPU seconds, and resetting it takes a fraction of one.
  *
  * <p>Each borrower gets a server without the objects of earlier borrowers. Resource versions and the server's metrics
- * keep counting. A test that changes CRDs, restores etcd or reads the audit log must start its own {@link ApiServer}.
+ * keep counting. A test that changes CRDs, restores etcd or reads the audit log must start its own {@link LocalApiServer}.
  * The users {@code controller} and {@code speaker} are cluster administrators. The server stops when the JVM exits.
  * Thread-safe, for one borrower at a time.
  */
@@ -32,7 +32,7 @@ public final class SharedApiServer implements AutoCloseable {
     private final Instance instance;
     private boolean returned;
 
-    private record Instance(Run run, Optional<Namespace> namespace, ApiServer server, EtcdSnapshot initialState) {}
+    private record Instance(Run run, Optional<Namespace> namespace, LocalApiServer server, EtcdSnapshot initialState) {}
 
     private SharedApiServer(Instance instance) {
         this.instance = instance;
@@ -46,7 +46,7 @@ public final class SharedApiServer implements AutoCloseable {
     /** Borrows a server that listens on the control plane's address in {@link #namespace}. */
     public static SharedApiServer inNamespace() {
         return borrow(true, run -> {
-            Segment segment = Segment.create(run);
+            NetworkSegment segment = NetworkSegment.create(run);
             return start(run, Optional.of(segment.namespace()), Endpoint.on(segment));
         });
     }
@@ -72,7 +72,7 @@ public final class SharedApiServer implements AutoCloseable {
     }
 
     private static Instance start(Run run, Optional<Namespace> namespace, Endpoint endpoint) {
-        ApiServer server = ApiServer.builder()
+        LocalApiServer server = LocalApiServer.builder()
                 .user("controller", TokenUser.ADMIN_GROUP)
                 .user("speaker", TokenUser.ADMIN_GROUP)
                 .start(new Processes(run), endpoint, Optional.empty());
@@ -92,7 +92,7 @@ public final class SharedApiServer implements AutoCloseable {
     }
 
     /** Returns the server. The borrower may stop and restart it, but must not close it. */
-    public ApiServer server() {
+    public LocalApiServer server() {
         return instance.server;
     }
 
@@ -129,7 +129,7 @@ public final class SharedApiServer implements AutoCloseable {
     }
 
     private boolean reset() throws IOException {
-        ApiServer server = instance.server;
+        LocalApiServer server = instance.server;
         server.closeClient(); // ends the borrower's watches
         if (!server.isReady()) {
             return false;

@@ -1,5 +1,42 @@
 package dev.metallbj.lab.bench;
 
+import dev.metallbj.lab.bench.assignment.AssignmentLatencyBenchmark;
+import dev.metallbj.lab.bench.assignment.BulkAssignmentBenchmark;
+import dev.metallbj.lab.bench.assignment.PoolEditBenchmark;
+import dev.metallbj.lab.bench.bgp.BgpOutageBenchmark;
+import dev.metallbj.lab.bench.bgp.BgpRoutesBenchmark;
+import dev.metallbj.lab.bench.failover.BlockedGossipBenchmark;
+import dev.metallbj.lab.bench.failover.FailoverBenchmark;
+import dev.metallbj.lab.bench.failover.LoadedFailoverBenchmark;
+import dev.metallbj.lab.bench.failover.OwnershipProbeBenchmark;
+import dev.metallbj.lab.bench.failover.PartitionBenchmark;
+import dev.metallbj.lab.bench.failover.PausedSpeakerBenchmark;
+import dev.metallbj.lab.bench.failover.PlannedMoveBenchmark;
+import dev.metallbj.lab.bench.failover.RepeatedFailoverBenchmark;
+import dev.metallbj.lab.bench.failover.SpeakerOutageBenchmark;
+import dev.metallbj.lab.bench.failover.SpeakerStartBenchmark;
+import dev.metallbj.lab.bench.measure.Effort;
+import dev.metallbj.lab.bench.measure.MarkdownTable;
+import dev.metallbj.lab.bench.measure.Progress;
+import dev.metallbj.lab.bench.measure.Row;
+import dev.metallbj.lab.bench.micro.AllocatorBenchmark;
+import dev.metallbj.lab.bench.micro.PlanningBenchmark;
+import dev.metallbj.lab.bench.micro.SpeakerMicroBenchmark;
+import dev.metallbj.lab.bench.reply.ArpLatencyBenchmark;
+import dev.metallbj.lab.bench.reply.ArpNoiseBenchmark;
+import dev.metallbj.lab.bench.reply.ArpThroughputBenchmark;
+import dev.metallbj.lab.bench.reply.InterfaceChangeBenchmark;
+import dev.metallbj.lab.bench.reply.NdpLatencyBenchmark;
+import dev.metallbj.lab.bench.resources.FootprintBenchmark;
+import dev.metallbj.lab.bench.resources.GossipCostBenchmark;
+import dev.metallbj.lab.bench.resources.IdleBenchmark;
+import dev.metallbj.lab.bench.resources.JvmFlagsBenchmark;
+import dev.metallbj.lab.bench.resources.RepeatedStartBenchmark;
+import dev.metallbj.lab.bench.resources.ResourceLimitsBenchmark;
+import dev.metallbj.lab.bench.resources.RetainedHeapBenchmark;
+import dev.metallbj.lab.bench.resources.StatusPageBenchmark;
+import dev.metallbj.lab.bench.scale.ApiRequestsBenchmark;
+import dev.metallbj.lab.bench.scale.ScaleBenchmark;
 import dev.metallbj.lab.project.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,67 +54,98 @@ import java.util.stream.Collectors;
  * invalid arguments. Results are meaningful only on an otherwise idle machine, so the load average is printed.
  */
 public final class Bench {
-    private static final List<Figure> BENCHMARKS = List.of(
-            Figure.quick("service", "time from creating a Service until it has an IP", 25, new OneMoreService()),
-            Figure.quick("arp", "ARP reply latency, measured on the client's interface", 15, new ArpLatency()),
-            Figure.of("ndp", "NDP reply latency, measured by a client process", new NdpLatency()),
-            Figure.of("noise", "speaker CPU time for 10,000 ARP requests that need no reply", new ArpNoise()),
-            Figure.of("answers", "ARP throughput of one speaker, with 32 requests in flight", new AnswerRate()),
-            Figure.of(
-                    "interfaces", "time from an interface change to the first ARP reply on it", new InterfaceChanges()),
-            Figure.quick(
-                    "footprint", "startup time, CPU and memory with 0, 1,300 and 10,000 Services", 90, new Footprint()),
-            Figure.of("starts", "repeated starts with 10,000 Services, limited to 100m and 100Mi", new LimitedStarts()),
-            Figure.of(
+    private static final List<BenchmarkDefinition> BENCHMARKS = List.of(
+            BenchmarkDefinition.quick(
+                    "service", "time from creating a Service until it has an IP", 25, new AssignmentLatencyBenchmark()),
+            BenchmarkDefinition.quick(
+                    "arp", "ARP reply latency, measured on the client's interface", 15, new ArpLatencyBenchmark()),
+            BenchmarkDefinition.of("ndp", "NDP reply latency, measured by a client process", new NdpLatencyBenchmark()),
+            BenchmarkDefinition.of(
+                    "noise", "speaker CPU time for 10,000 ARP requests that need no reply", new ArpNoiseBenchmark()),
+            BenchmarkDefinition.of(
+                    "answers",
+                    "ARP throughput of one speaker, with 32 requests in flight",
+                    new ArpThroughputBenchmark()),
+            BenchmarkDefinition.of(
+                    "interfaces",
+                    "time from an interface change to the first ARP reply on it",
+                    new InterfaceChangeBenchmark()),
+            BenchmarkDefinition.quick(
+                    "footprint",
+                    "startup time, CPU and memory with 0, 1,300 and 10,000 Services",
+                    90,
+                    new FootprintBenchmark()),
+            BenchmarkDefinition.of(
+                    "starts",
+                    "repeated starts with 10,000 Services, limited to 100m and 100Mi",
+                    new RepeatedStartBenchmark()),
+            BenchmarkDefinition.of(
                     "limits",
                     "startup in a typical and a ten times larger cluster, limited to 100m and 100Mi",
-                    new Limits()),
-            Figure.of("rest", "idle CPU and memory of one controller and three speakers", new AtRest()),
-            Figure.of(
+                    new ResourceLimitsBenchmark()),
+            BenchmarkDefinition.of(
+                    "rest", "idle CPU and memory of one controller and three speakers", new IdleBenchmark()),
+            BenchmarkDefinition.of(
                     "status-page",
                     "controller load while the status page is open, with 10,000 Services",
-                    new StatusPageCost()),
-            Figure.of("heap", "heap usage per Service", new RetainedHeap()),
-            Figure.quick("allocator", "time to allocate and release an IP, in memory", 15, new AllocatorSpeed()),
-            Figure.of("planning", "one planning pass over all Services, in memory", new PlanningSpeed()),
-            Figure.quick("parts", "ARP and NDP replies, elections and gossip, in memory", 35, new PartsSpeed()),
-            Figure.of("assignment", "bulk IP assignment, compared with a plain write loop", new ManyAssignments()),
-            Figure.of("edits", "pool changes with 10,000 Services", new PoolEdits()),
-            Figure.quick("requests", "API requests per Service, by verb and resource", 35, new RequestsPerService()),
-            Figure.of("gossip", "idle gossip CPU and traffic of one speaker", new GossipCost()),
-            Figure.of("scale", "node failure and rolling restart with 100 speakers and 10,000 Services", new Scale()),
-            Figure.of("flags", "effect of individual JVM flags, without Services", new FlagGains()),
-            Figure.quick("failover", "outage after the announcing node's cable is pulled", 50, new Failover()),
-            Figure.of(
+                    new StatusPageBenchmark()),
+            BenchmarkDefinition.of("heap", "heap usage per Service", new RetainedHeapBenchmark()),
+            BenchmarkDefinition.quick(
+                    "allocator", "time to allocate and release an IP, in memory", 15, new AllocatorBenchmark()),
+            BenchmarkDefinition.of(
+                    "planning", "one planning pass over all Services, in memory", new PlanningBenchmark()),
+            BenchmarkDefinition.quick(
+                    "parts", "ARP and NDP replies, elections and gossip, in memory", 35, new SpeakerMicroBenchmark()),
+            BenchmarkDefinition.of(
+                    "assignment",
+                    "bulk IP assignment, compared with a plain write loop",
+                    new BulkAssignmentBenchmark()),
+            BenchmarkDefinition.of("edits", "pool changes with 10,000 Services", new PoolEditBenchmark()),
+            BenchmarkDefinition.quick(
+                    "requests", "API requests per Service, by verb and resource", 35, new ApiRequestsBenchmark()),
+            BenchmarkDefinition.of("gossip", "idle gossip CPU and traffic of one speaker", new GossipCostBenchmark()),
+            BenchmarkDefinition.of(
+                    "scale",
+                    "node failure and rolling restart with 100 speakers and 10,000 Services",
+                    new ScaleBenchmark()),
+            BenchmarkDefinition.of(
+                    "flags", "effect of individual JVM flags, without Services", new JvmFlagsBenchmark()),
+            BenchmarkDefinition.quick(
+                    "failover", "outage after the announcing node's cable is pulled", 50, new FailoverBenchmark()),
+            BenchmarkDefinition.of(
                     "failover-repeated",
                     "repeated node failures on 3 and 8 nodes, compared with earlier releases",
-                    new RepeatedFailovers()),
-            Figure.of(
+                    new RepeatedFailoverBenchmark()),
+            BenchmarkDefinition.of(
                     "failover-loaded",
                     "failover with a 100m CPU limit, 1,300 Services and an ARP storm",
-                    new FailoverLoaded()),
-            Figure.of("wire-check", "failover with and without ownership probes", new WireCheckCost()),
-            Figure.of("gossip-cut", "gossip is blocked while the layer 2 segment works", new GossipCut()),
-            Figure.of("planned", "packet loss and overlap during planned moves", new PlannedMoves()),
-            Figure.of(
+                    new LoadedFailoverBenchmark()),
+            BenchmarkDefinition.of(
+                    "wire-check", "failover with and without ownership probes", new OwnershipProbeBenchmark()),
+            BenchmarkDefinition.of(
+                    "gossip-cut", "gossip is blocked while the layer 2 segment works", new BlockedGossipBenchmark()),
+            BenchmarkDefinition.of(
+                    "planned", "packet loss and overlap during planned moves", new PlannedMoveBenchmark()),
+            BenchmarkDefinition.of(
                     "speaker-gone",
                     "the announcing speaker is replaced or killed while its node stays up",
-                    new GoneSpeakers()),
-            Figure.of("partition", "recovery from a 15 s network partition", new HealedPartition()),
-            Figure.of("pause", "the announcing speaker is paused for 5 s", new PausedSpeaker()),
-            Figure.of("start", "frames that a starting speaker sends for other nodes' IPs", new StartingSpeaker()),
-            Figure.of(
+                    new SpeakerOutageBenchmark()),
+            BenchmarkDefinition.of("partition", "recovery from a 15 s network partition", new PartitionBenchmark()),
+            BenchmarkDefinition.of("pause", "the announcing speaker is paused for 5 s", new PausedSpeakerBenchmark()),
+            BenchmarkDefinition.of(
+                    "start", "frames that a starting speaker sends for other nodes' IPs", new SpeakerStartBenchmark()),
+            BenchmarkDefinition.of(
                     "bgp-outage",
                     "packet loss behind a router, with 54 ECMP flows over three nodes",
-                    BgpOutages::measure),
-            Figure.of(
+                    BgpOutageBenchmark::measure),
+            BenchmarkDefinition.of(
                     "bgp-routes",
                     "advertising 10,000 routes to two routers, compared with FRR",
-                    BgpManyRoutes::measure));
+                    BgpRoutesBenchmark::measure));
 
     private final Options options;
     private final Progress progress = new Progress(System.out);
-    private final List<FigureResult> results = new ArrayList<>();
+    private final List<BenchmarkResult> results = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
 
     private Bench(Options options) {
@@ -103,14 +171,15 @@ public final class Bench {
 
     /** Returns the names of all benchmarks in execution order. */
     static List<String> names() {
-        return BENCHMARKS.stream().map(Figure::name).toList();
+        return BENCHMARKS.stream().map(BenchmarkDefinition::name).toList();
     }
 
     private int run() throws IOException {
         Instant begin = Instant.now();
         Machine machine = Machine.current();
         System.out.println(machine);
-        List<Figure> chosen = BENCHMARKS.stream().filter(options::wants).toList();
+        List<BenchmarkDefinition> chosen =
+                BENCHMARKS.stream().filter(options::wants).toList();
         progress.step(plan(chosen));
         Path json = ProjectFiles.root().resolve("target/bench.json");
         Files.deleteIfExists(json);
@@ -127,8 +196,8 @@ public final class Bench {
     }
 
     /** Lists the selected benchmarks with, if it is known, their duration on an idle two-core machine. */
-    private String plan(List<Figure> chosen) {
-        String names = chosen.stream().map(Figure::name).collect(Collectors.joining(", "));
+    private String plan(List<BenchmarkDefinition> chosen) {
+        String names = chosen.stream().map(BenchmarkDefinition::name).collect(Collectors.joining(", "));
         if (options.effort() != Effort.QUICK
                 || !chosen.stream().allMatch(benchmark -> benchmark.quickTime().isPresent())) {
             return chosen.size() + " benchmarks: " + names;
@@ -136,16 +205,16 @@ public final class Bench {
         return chosen.size() + " benchmarks, about " + seconds(chosen) + " s: " + names;
     }
 
-    private static long seconds(List<Figure> benchmarks) {
+    private static long seconds(List<BenchmarkDefinition> benchmarks) {
         return benchmarks.stream()
                 .mapToLong(
                         benchmark -> benchmark.quickTime().orElse(Duration.ZERO).toSeconds())
                 .sum();
     }
 
-    private void measure(Figure benchmark, String place) {
+    private void measure(BenchmarkDefinition benchmark, String place) {
         long begin = System.nanoTime();
-        Surroundings machineState = Surroundings.look();
+        MachineState machineState = MachineState.measure();
         progress.step(place + ", " + benchmark.name() + ": " + benchmark.title() + " (load average "
                 + MarkdownTable.number(machineState.load()) + ", calibration loop "
                 + MarkdownTable.number(machineState.pureWorkMillis()) + " ms" + estimate(benchmark) + ")");
@@ -158,12 +227,12 @@ public final class Bench {
         }
         if (!rows.isEmpty()) {
             Duration took = Duration.ofNanos(System.nanoTime() - begin);
-            results.add(new FigureResult(benchmark.name(), benchmark.title(), rows, machineState, took));
+            results.add(new BenchmarkResult(benchmark.name(), benchmark.title(), rows, machineState, took));
             System.out.println("\n" + new MarkdownTable(rows).text());
         }
     }
 
-    private String estimate(Figure benchmark) {
+    private String estimate(BenchmarkDefinition benchmark) {
         return options.effort() == Effort.QUICK
                 ? benchmark
                         .quickTime()
@@ -175,7 +244,7 @@ public final class Bench {
     private void publish(Machine machine, Instant begin) throws IOException {
         Path json = ProjectFiles.get("lab/bench/bench.json");
         Path page = ProjectFiles.get("docs/reference/performance.md");
-        List<FigureResult> complete = results.stream()
+        List<BenchmarkResult> complete = results.stream()
                 .filter(result -> !failures.contains(result.name()))
                 .toList();
         JsonReport.write(json, machine, options.effort(), begin, complete);
@@ -184,7 +253,7 @@ public final class Bench {
     }
 
     private int summary() {
-        long missed = results.stream().mapToLong(FigureResult::missed).sum();
+        long missed = results.stream().mapToLong(BenchmarkResult::missed).sum();
         progress.step(results.size() + " benchmarks completed, " + missed + " targets missed"
                 + (failures.isEmpty() ? "" : ", failed: " + String.join(", ", failures)));
         return failures.isEmpty() ? 0 : 1;

@@ -5,6 +5,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.metallbj.lab.bench.measure.Effort;
+import dev.metallbj.lab.bench.measure.Measure;
+import dev.metallbj.lab.bench.measure.Row;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +30,7 @@ final class JsonReport {
     private JsonReport() {}
 
     /** Writes the results to {@code file}, and keeps the existing entries of other benchmarks. */
-    static void write(Path file, Machine machine, Effort effort, Instant begin, List<FigureResult> results)
+    static void write(Path file, Machine machine, Effort effort, Instant begin, List<BenchmarkResult> results)
             throws IOException {
         ObjectNode root = MAPPER.createObjectNode();
         root.put("format", FORMAT);
@@ -38,7 +41,7 @@ final class JsonReport {
                 benchmarks.add(older);
             }
         }
-        for (FigureResult result : results) {
+        for (BenchmarkResult result : results) {
             ObjectNode benchmark = benchmarks.addObject();
             add(benchmark, result);
             benchmark.put("begin", begin.toString());
@@ -55,8 +58,8 @@ final class JsonReport {
     }
 
     /** Reads a file that {@link #write} has written. */
-    static List<PublishedFigure> read(Path file) throws IOException {
-        List<PublishedFigure> benchmarks = new ArrayList<>();
+    static List<PublishedResult> read(Path file) throws IOException {
+        List<PublishedResult> benchmarks = new ArrayList<>();
         for (JsonNode benchmark : MAPPER.readTree(file.toFile()).path("figures")) {
             JsonNode machine = benchmark.path("machine");
             List<Row> rows = new ArrayList<>();
@@ -65,7 +68,7 @@ final class JsonReport {
                 row.path("measures").forEach(measure -> measures.add(measure(measure)));
                 rows.add(new Row(row.path("subject").asText(), measures));
             }
-            benchmarks.add(new PublishedFigure(
+            benchmarks.add(new PublishedResult(
                     benchmark.path("name").asText(),
                     Instant.parse(benchmark.path("begin").asText()),
                     new Machine(
@@ -95,27 +98,27 @@ final class JsonReport {
         return Files.exists(file) ? MAPPER.readTree(file.toFile()).path("figures") : MAPPER.createArrayNode();
     }
 
-    private static void add(ObjectNode benchmark, FigureResult result) {
+    private static void add(ObjectNode benchmark, BenchmarkResult result) {
         benchmark.put("name", result.name());
         benchmark.put("title", result.title());
         benchmark.put("seconds", result.took().toMillis() / MILLIS_PER_SECOND);
-        benchmark.put("loadBefore", result.surroundings().load());
-        benchmark.put("pureWorkMillis", result.surroundings().pureWorkMillis());
+        benchmark.put("loadBefore", result.machineState().load());
+        benchmark.put("pureWorkMillis", result.machineState().pureWorkMillis());
         ArrayNode rows = benchmark.putArray("rows");
         for (Row row : result.rows()) {
             ObjectNode node = rows.addObject().put("subject", row.subject());
             ArrayNode measures = node.putArray("measures");
-            row.measures().forEach(measure -> add(measures.addObject(), measure, result.surroundings()));
+            row.measures().forEach(measure -> add(measures.addObject(), measure, result.machineState()));
         }
     }
 
-    private static void add(ObjectNode node, Measure measure, Surroundings surroundings) {
+    private static void add(ObjectNode node, Measure measure, MachineState surroundings) {
         node.put("name", measure.name());
         node.put("value", measure.value());
         node.put("unit", measure.unit());
         surroundings.ratio(measure).ifPresent(ratio -> node.put("perPureWork", ratio));
         measure.limit()
-                .ifPresent(limit ->
-                        node.put(measure.least() ? "atLeast" : "below", limit).put("held", !measure.missed()));
+                .ifPresent(limit -> node.put(measure.isMinimum() ? "atLeast" : "below", limit)
+                        .put("held", !measure.missed()));
     }
 }

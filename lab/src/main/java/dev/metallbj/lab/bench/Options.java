@@ -1,5 +1,6 @@
 package dev.metallbj.lab.bench;
 
+import dev.metallbj.lab.bench.measure.Effort;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -9,7 +10,7 @@ import java.util.List;
  *
  * @param effort {@link Effort#QUICK} with {@code --quick}
  * @param only the names in {@code --only=NAME,NAME}; empty selects all benchmarks, or with {@code --quick} those that
- *     have a {@link Figure#quickTime}
+ *     have a {@link BenchmarkDefinition#quickTime}
  * @param docs whether the results replace the published ones
  */
 record Options(Effort effort, List<String> only, boolean docs) {
@@ -44,7 +45,7 @@ record Options(Effort effort, List<String> only, boolean docs) {
         return new Options(effort, List.copyOf(only), docs);
     }
 
-    boolean wants(Figure figure) {
+    boolean wants(BenchmarkDefinition figure) {
         if (!only.isEmpty()) {
             return only.contains(figure.name());
         }

@@ -1,5 +1,9 @@
 package dev.metallbj.lab.bench;
 
+import dev.metallbj.lab.bench.measure.Effort;
+import dev.metallbj.lab.bench.measure.MarkdownTable;
+import dev.metallbj.lab.bench.measure.Measure;
+import dev.metallbj.lab.bench.measure.Row;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -28,11 +32,11 @@ final class PerformancePage {
      *
      * @throws IllegalArgumentException if the page refers to a benchmark or column without results
      */
-    static String update(String page, List<PublishedFigure> benchmarks) {
-        Map<String, PublishedFigure> byName =
-                benchmarks.stream().collect(Collectors.toMap(PublishedFigure::name, Function.identity()));
+    static String update(String page, List<PublishedResult> benchmarks) {
+        Map<String, PublishedResult> byName =
+                benchmarks.stream().collect(Collectors.toMap(PublishedResult::name, Function.identity()));
         return TABLE_MARKER.matcher(page).replaceAll(place -> {
-            PublishedFigure benchmark = byName.get(place.group(2));
+            PublishedResult benchmark = byName.get(place.group(2));
             if (benchmark == null) {
                 throw new IllegalArgumentException("the page refers to the unknown benchmark \"" + place.group(2)
                         + "\"; valid names: " + byName.keySet());
@@ -46,7 +50,7 @@ final class PerformancePage {
         return Pattern.compile(" \\| ").splitAsStream(list).skip(1).toList();
     }
 
-    private static String table(PublishedFigure benchmark, List<String> columns) {
+    private static String table(PublishedResult benchmark, List<String> columns) {
         List<Row> rows = columns.isEmpty() ? benchmark.rows() : chosen(benchmark, columns);
         List<Row> values = rows.stream().map(PerformancePage::withoutTargets).toList();
         String table = new MarkdownTable(values).text();
@@ -64,7 +68,7 @@ final class PerformancePage {
     }
 
     /** Selects the columns, and omits rows that have none of them. */
-    private static List<Row> chosen(PublishedFigure benchmark, List<String> columns) {
+    private static List<Row> chosen(PublishedResult benchmark, List<String> columns) {
         Set<String> measured = benchmark.rows().stream()
                 .flatMap(row -> row.measures().stream())
                 .map(Measure::name)

@@ -66,7 +66,7 @@ public final class Browser implements AutoCloseable {
      */
     public static Browser start(Processes processes, Namespace namespace) {
         CompletableFuture<Matcher> listening = new CompletableFuture<>();
-        Path profile = processes.run().folder().resolve("browser");
+        Path profile = processes.run().directory().resolve("browser");
         List<String> argv = List.of(
                 COMMAND,
                 "--headless",
@@ -152,7 +152,7 @@ public final class Browser implements AutoCloseable {
     }
 
     /** Takes a screenshot of the viewport in WebP format. */
-    public byte[] picture() {
+    public byte[] screenshot() {
         String data = send("Page.captureScreenshot", Map.of("format", "webp", "quality", 80))
                 .get("data")
                 .asText();

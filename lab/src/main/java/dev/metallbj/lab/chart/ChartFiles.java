@@ -39,7 +39,7 @@ public final class ChartFiles {
         Path home = Files.createTempDirectory("helm");
         Path root = ProjectFiles.root();
         // Generate the chart's files first, because rendering uses the CRDs and the known keys.
-        ChartFiles files = new ChartFiles(Helm.without(home));
+        ChartFiles files = new ChartFiles(Helm.withoutCluster(home));
         write(root, files.generateChartFiles());
         write(root, files.manifests());
         try (Stream<Path> left = Files.walk(home)) {

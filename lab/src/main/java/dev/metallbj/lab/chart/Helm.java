@@ -19,12 +19,12 @@ import java.util.concurrent.TimeUnit;
 public final class Helm {
     private static final long TIMEOUT_SECONDS = 180;
 
-    private final Path program;
+    private final Path executable;
     private final Path home;
     private final Optional<Path> kubeconfig;
 
     private Helm(Path program, Path home, Optional<Path> kubeconfig) {
-        this.program = program;
+        this.executable = program;
         this.home = home;
         this.kubeconfig = kubeconfig;
     }
@@ -36,7 +36,7 @@ public final class Helm {
      * @param output standard output
      * @param errors standard error
      */
-    public record Answer(int code, String output, String errors) {}
+    public record Result(int code, String output, String errors) {}
 
     /**
      * Returns a Helm without cluster access, for rendering.
@@ -44,7 +44,7 @@ public final class Helm {
      * @param home a directory for Helm's files
      * @throws IllegalStateException if Helm can be neither found nor installed
      */
-    public static Helm without(Path home) {
+    public static Helm withoutCluster(Path home) {
         return new Helm(find(), home, Optional.empty());
     }
 
@@ -54,7 +54,7 @@ public final class Helm {
     }
 
     /** Returns Helm 4 for a cluster. It uses server-side apply, unless the release was installed without it. */
-    public static Helm four(Path home, Path kubeconfig) {
+    public static Helm version4(Path home, Path kubeconfig) {
         return new Helm(find("--v4"), home, Optional.of(kubeconfig));
     }
 
@@ -64,8 +64,8 @@ public final class Helm {
     }
 
     /** Returns the path of the executable. */
-    public Path program() {
-        return program;
+    public Path executable() {
+        return executable;
     }
 
     /**
@@ -74,7 +74,7 @@ public final class Helm {
      * @throws IllegalStateException if the exit code is not 0; the message includes standard error
      */
     public String run(String... arguments) {
-        Answer result = ask(arguments);
+        Result result = tryRun(arguments);
         if (result.code != 0) {
             throw new IllegalStateException(
                     "helm " + String.join(" ", arguments) + " exited with " + result.code + ": " + result.errors);
@@ -83,8 +83,8 @@ public final class Helm {
     }
 
     /** Runs Helm and returns the result, even if it fails. */
-    public Answer ask(String... arguments) {
-        List<String> argv = new ArrayList<>(List.of(program.toString()));
+    public Result tryRun(String... arguments) {
+        List<String> argv = new ArrayList<>(List.of(executable.toString()));
         argv.addAll(List.of(arguments));
         try {
             Path output = Files.createTempFile(home, "helm", ".out");
@@ -98,7 +98,7 @@ public final class Helm {
                 process.destroyForcibly();
                 throw new IllegalStateException(argv + " did not exit within " + TIMEOUT_SECONDS + " s");
             }
-            return new Answer(process.exitValue(), Files.readString(output), Files.readString(errors));
+            return new Result(process.exitValue(), Files.readString(output), Files.readString(errors));
         } catch (IOException e) {
             throw new UncheckedIOException(argv.toString(), e);
         } catch (InterruptedException e) {

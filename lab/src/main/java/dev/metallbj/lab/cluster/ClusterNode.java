@@ -1,6 +1,6 @@
 package dev.metallbj.lab.cluster;
 
-import dev.metallbj.lab.apiserver.ApiServer;
+import dev.metallbj.lab.apiserver.LocalApiServer;
 import dev.metallbj.lab.linux.ProcessId;
 import dev.metallbj.lab.linux.Signal;
 import dev.metallbj.lab.network.Host;
@@ -54,7 +54,7 @@ public final class ClusterNode {
     static ClusterNode start(
             Host host, int index, PodNetwork pods, Processes processes, Path binaries, List<Path> images) {
         try {
-            Path directory = Files.createDirectory(processes.run().folder().resolve(host.name()));
+            Path directory = Files.createDirectory(processes.run().directory().resolve(host.name()));
             Map<String, String> environment = new HashMap<>();
             environment.put("NODE_NETNS", host.namespace().file().toString());
             environment.put("NODE_CGROUP", NodeCgroups.create(processes.run(), host.name()));
@@ -91,9 +91,9 @@ public final class ClusterNode {
     }
 
     /** Provides the kubeconfigs that kubelet and kube-proxy are waiting for. */
-    void join(ApiServer apiServer) {
+    void join(LocalApiServer apiServer) {
         copyToNode("kubelet.kubeconfig", apiServer.kubeconfig(user(name())));
-        copyToNode("kube-proxy.kubeconfig", apiServer.kubeconfig(ControlPlane.PROXY));
+        copyToNode("kube-proxy.kubeconfig", apiServer.kubeconfig(LocalControlPlane.PROXY));
     }
 
     private void copyToNode(String name, Path file) {

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Checks the prerequisites of a {@link Cluster}, including those of {@link Requirements}. Thread-safe. */
+/** Checks the prerequisites of a {@link LocalCluster}, including those of {@link Requirements}. Thread-safe. */
 public final class ClusterRequirements {
     /** Maps each required command to its Debian package. */
     private static final Map<String, String> REQUIRED_COMMANDS = new TreeMap<>(Map.of(

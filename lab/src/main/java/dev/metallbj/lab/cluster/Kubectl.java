@@ -8,10 +8,10 @@ import java.util.Map;
 /**
  * Runs kubectl. Thread-safe; calls block until the command exits.
  *
- * @param program the executable
+ * @param executable the executable
  * @param kubeconfig the administrator's kubeconfig
  */
-public record Kubectl(Path program, Path kubeconfig) {
+public record Kubectl(Path executable, Path kubeconfig) {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /**
@@ -20,6 +20,7 @@ public record Kubectl(Path program, Path kubeconfig) {
      * @throws IllegalStateException if it fails or takes more than two minutes; the message includes its output
      */
     public String run(String... arguments) {
-        return CommandLine.run(program, List.of(arguments), "", Map.of("KUBECONFIG", kubeconfig.toString()), TIMEOUT);
+        return CommandLine.run(
+                executable, List.of(arguments), "", Map.of("KUBECONFIG", kubeconfig.toString()), TIMEOUT);
     }
 }

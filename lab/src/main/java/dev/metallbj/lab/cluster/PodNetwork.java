@@ -1,9 +1,9 @@
 package dev.metallbj.lab.cluster;
 
-import dev.metallbj.lab.apiserver.ApiServer;
+import dev.metallbj.lab.apiserver.LocalApiServer;
 import dev.metallbj.lab.network.Host;
 import dev.metallbj.lab.network.Namespace;
-import dev.metallbj.lab.network.Segment;
+import dev.metallbj.lab.network.NetworkSegment;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,7 +18,7 @@ enum PodNetwork {
             "2001:db8:19:%d::/64",
             "2001:db8:19:%d::1",
             "::/0",
-            ApiServer.CLUSTER_IPS_V6,
+            LocalApiServer.CLUSTER_IPS_V6,
             "ipv6/conf/all/forwarding");
 
     private final String ranges;
@@ -38,7 +38,7 @@ enum PodNetwork {
     }
 
     /** Returns the plan for the segment's IP family. */
-    static PodNetwork on(Segment segment) {
+    static PodNetwork on(NetworkSegment segment) {
         return segment.controlPlane().v4().isEmpty() ? V6 : V4;
     }
 
@@ -68,7 +68,7 @@ enum PodNetwork {
     }
 
     /** Adds the routes to all Pods. The API server needs them to call webhooks. */
-    void connect(Segment segment, List<Host> nodes) {
+    void connect(NetworkSegment segment, List<Host> nodes) {
         Namespace controlPlane = segment.namespace();
         controlPlane.ipBatch(routes(nodes, -1));
         // The control plane's packet filter must not see the frames that the bridge forwards.

@@ -2,8 +2,8 @@ package dev.metallbj.lab.cluster;
 
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.network.AddressPlan;
+import dev.metallbj.lab.network.NetworkSegment;
 import dev.metallbj.lab.network.Relay;
-import dev.metallbj.lab.network.Segment;
 import dev.metallbj.lab.process.Child;
 import dev.metallbj.lab.process.Command;
 import dev.metallbj.lab.process.Processes;
@@ -65,9 +65,9 @@ public final class Registry {
      * @param users the lines of an htpasswd file with bcrypt passwords; if empty, authentication is disabled
      * @throws IllegalStateException if it fails to start; the message includes the end of its log
      */
-    public static Registry start(Segment segment, Processes processes, List<String> users) {
+    public static Registry start(NetworkSegment segment, Processes processes, List<String> users) {
         try {
-            Path directory = Files.createDirectory(processes.run().folder().resolve("registry"));
+            Path directory = Files.createDirectory(processes.run().directory().resolve("registry"));
             Path data = directory.resolve("data");
             Path passwords = Files.write(directory.resolve("htpasswd"), users);
             String access = users.isEmpty() ? "" : "auth: {htpasswd: {realm: lab, path: " + passwords + "}}\n";

@@ -1,6 +1,6 @@
 /**
  * Runs a real Kubernetes cluster on one machine, without Docker. Each node has its own namespaces, with containerd, the
- * bridge CNI plugin, kubelet and kube-proxy. {@link dev.metallbj.lab.cluster.Cluster} is the entry point, and
+ * bridge CNI plugin, kubelet and kube-proxy. {@link dev.metallbj.lab.cluster.LocalCluster} is the entry point, and
  * {@code lab/cluster/*.sh} runs inside the nodes.
  *
  * <p>Everything is removed with the run (see {@code dev.metallbj.lab.run}). Types are thread-safe unless they document

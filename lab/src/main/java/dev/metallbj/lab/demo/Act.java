@@ -3,7 +3,7 @@ package dev.metallbj.lab.demo;
 import dev.metallbj.lab.Lab;
 
 /** A part of the demo that runs on its own cluster. */
-sealed interface Act permits ActOne, ActTwo, ActThree, ActFour, BgpAct {
+sealed interface Act permits HomeClusterAct, LoadBalancerClassAct, FailoverAct, SplitBrainAct, BgpAct {
     /** Returns the heading to print. */
     String title();
 
@@ -13,7 +13,7 @@ sealed interface Act permits ActOne, ActTwo, ActThree, ActFour, BgpAct {
     /**
      * Runs the act on a freshly started cluster, and leaves the cluster running.
      *
-     * @throws StepFailed if a step fails, after the failure has been printed
+     * @throws StepFailedException if a step fails, after the failure has been printed
      */
-    void play(Stage demo);
+    void play(DemoCluster demo);
 }

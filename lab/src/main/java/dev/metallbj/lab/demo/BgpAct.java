@@ -15,9 +15,9 @@ import java.util.Set;
 final class BgpAct implements Act {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private final Story runner;
+    private final StepRunner runner;
 
-    BgpAct(Story runner) {
+    BgpAct(StepRunner runner) {
         this.runner = runner;
     }
 
@@ -32,14 +32,14 @@ final class BgpAct implements Act {
     }
 
     @Override
-    public void play(Stage demo) {
+    public void play(DemoCluster demo) {
         Lab lab = demo.lab();
         BgpManifests objects = new BgpManifests(lab);
         Frr router = new Frr(lab, lab.segment().addClient("router", 10));
         RoutedClient client = new RoutedClient(lab, router, 1);
         runner.step("Start an FRR router (lab/routers/frr.conf) and a client behind it, and create a Service", () -> {
             router.start();
-            demo.startPrograms();
+            demo.startComponents();
             objects.dns("Cluster");
             demo.awaitReady();
             return IP + " is assigned, and the router has no route to it yet";
@@ -47,7 +47,7 @@ final class BgpAct implements Act {
         runner.step("Create a BGPPeer with a typo in peerASN", () -> {
             objects.apply(
                     "BGPPeer", router.toString(), "myASN: 64512, peerASN: 64531, peerAddress: " + router.address());
-            runner.say(demo.speaker(lab.node("node-a"))
+            runner.print(demo.speaker(lab.node("node-a"))
                     .awaitLog(line -> line.event().equals("sessionRefused"), TIMEOUT)
                     .message());
             return "the speaker reports the error and a suggested fix";
@@ -57,12 +57,12 @@ final class BgpAct implements Act {
             objects.peer(router, "bfdProfile: fast");
             awaitNodes(client, 3);
             Check.await(TIMEOUT, "three BFD sessions", router::bfdSessionsUp, up -> up == 3);
-            runner.say("on the router: ip route show " + IP);
-            runner.say(router.host().namespace().ip("route", "show", IP).replace("\t", "  "));
+            runner.print("on the router: ip route show " + IP);
+            runner.print(router.host().namespace().ip("route", "show", IP).replace("\t", "  "));
             return "client flows per node: " + client.during(IP, PORT, () -> {}).flowsByNode();
         });
         runner.step("kubectl cordon node-a: the router prefers routes through the other nodes", () -> {
-            RoutedClient.Seen seen = client.during(IP, PORT, () -> {
+            RoutedClient.Report seen = client.during(IP, PORT, () -> {
                 lab.node("node-a").setUnschedulable(true);
                 awaitNodes(client, 2);
             });
@@ -70,7 +70,7 @@ final class BgpAct implements Act {
             return "0 of " + seen.sent() + " datagrams lost; flows per node: " + seen.flowsByNode();
         });
         runner.step("Unplug node-b from the network", () -> {
-            RoutedClient.Seen seen = client.during(IP, PORT, () -> {
+            RoutedClient.Report seen = client.during(IP, PORT, () -> {
                 lab.node("node-b").host().unplug();
                 Await.pause(Duration.ofSeconds(2));
             });

@@ -6,14 +6,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Assertions for demo steps. Each throws {@link StepFailed}. */
+/** Assertions for demo steps. Each throws {@link StepFailedException}. */
 public final class Check {
     private Check() {}
 
     /** Checks a condition, and reports {@code expected} and {@code seen} if it is false. */
     public static void that(boolean holds, String expected, Object seen) {
         if (!holds) {
-            throw new StepFailed(expected, seen.toString());
+            throw new StepFailedException(expected, seen.toString());
         }
     }
 

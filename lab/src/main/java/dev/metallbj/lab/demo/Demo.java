@@ -1,8 +1,8 @@
 package dev.metallbj.lab.demo;
 
 import dev.metallbj.lab.Requirements;
+import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.demo.Screen.Style;
-import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.router.Router;
 import java.util.List;
 import java.util.Optional;
@@ -18,12 +18,12 @@ public final class Demo {
     private static final String BGP = "--bgp";
 
     private final Screen screen;
-    private final Story runner;
+    private final StepRunner runner;
     private final boolean keep;
 
     private Demo(Screen screen, boolean keep) {
         this.screen = screen;
-        this.runner = new Story(screen);
+        this.runner = new StepRunner(screen);
         this.keep = keep;
     }
 
@@ -60,8 +60,8 @@ public final class Demo {
                 .map(reason -> "cannot run on this machine: " + reason)
                 .or(() -> {
                     try {
-                        Program.Kind.CONTROLLER.startScript();
-                        Program.Kind.SPEAKER.startScript();
+                        ComponentProcess.Kind.CONTROLLER.startScript();
+                        ComponentProcess.Kind.SPEAKER.startScript();
                         return Optional.empty();
                     } catch (IllegalStateException e) {
                         return Optional.ofNullable(e.getMessage());
@@ -70,32 +70,32 @@ public final class Demo {
     }
 
     private int play(boolean bgp) {
-        try (var _ = Interruption.silences(screen)) {
+        try (var _ = InterruptHandler.silences(screen)) {
             if (bgp) {
                 play(new BgpAct(runner));
             } else {
                 playAllActs();
             }
             return 0;
-        } catch (StepFailed e) {
+        } catch (StepFailedException e) {
             screen.print(Style.BAD, "The demo stopped because a step failed. All demo resources were removed.");
             return 1;
         }
     }
 
     private void playAllActs() {
-        runner.remark(
+        runner.printUnindented(
                 "metallb-java demo: a real API server and a virtual Ethernet network with documentation IP ranges.");
-        ActOne home = new ActOne(runner);
-        try (Stage demo = open(home)) {
+        HomeClusterAct home = new HomeClusterAct(runner);
+        try (DemoCluster demo = open(home)) {
             play(home, demo);
             if (!keep) {
                 demo.end();
             }
-            play(new ActTwo(runner));
-            play(new ActThree(runner));
-            play(new ActFour(runner));
-            runner.remark("");
+            play(new LoadBalancerClassAct(runner));
+            play(new FailoverAct(runner));
+            play(new SplitBrainAct(runner));
+            runner.printUnindented("");
             screen.print(
                     Style.GOOD,
                     "All four acts finished in " + Durations.seconds(runner.elapsed()) + "; every step passed.");
@@ -107,22 +107,22 @@ public final class Demo {
 
     /** Starts the act's cluster, runs the act and removes the cluster. */
     private void play(Act act) {
-        try (Stage demo = open(act)) {
+        try (DemoCluster demo = open(act)) {
             play(act, demo);
             demo.end();
         }
     }
 
-    private Stage open(Act act) {
-        runner.act(act.title());
-        return Stage.open(runner, act.cluster());
+    private DemoCluster open(Act act) {
+        runner.printHeading(act.title());
+        return DemoCluster.open(runner, act.cluster());
     }
 
-    private void play(Act act, Stage demo) {
+    private void play(Act act, DemoCluster demo) {
         try {
             act.play(demo);
-        } catch (StepFailed e) {
-            demo.programs().forEach(runner::logTail);
+        } catch (StepFailedException e) {
+            demo.components().forEach(runner::logTail);
             throw e;
         }
     }

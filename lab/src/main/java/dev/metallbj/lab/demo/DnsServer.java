@@ -1,6 +1,6 @@
 package dev.metallbj.lab.demo;
 
-import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.node.LabNode;
 
 /** Sets up the Service in {@code lab/manifests/dns-server} and a client that uses it continuously. */
 final class DnsServer {
@@ -9,37 +9,37 @@ final class DnsServer {
     private static final String APP_NAMESPACE = "default";
     private static final String DNS = "dns";
 
-    private final Story runner;
+    private final StepRunner runner;
 
-    private DnsServer(Story runner) {
+    private DnsServer(StepRunner runner) {
         this.runner = runner;
     }
 
     /** Starts the components and waits until the Service is announced, as two demo steps. */
-    static User start(Story runner, Stage demo) {
+    static ServiceProbe start(StepRunner runner, DemoCluster demo) {
         DnsServer server = new DnsServer(runner);
         server.start(demo);
-        return new User(demo, APP_NAMESPACE, server.visit(demo));
+        return new ServiceProbe(demo, APP_NAMESPACE, server.visit(demo));
     }
 
-    private void start(Stage demo) {
+    private void start(DemoCluster demo) {
         runner.step("Start the controller and speakers, and apply the dns-server manifests", () -> {
-            demo.startPrograms();
+            demo.startComponents();
             demo.apply("dns-server/ipaddresspool.yaml", OPERATOR);
             demo.apply("dns-server/l2advertisement.yaml", OPERATOR);
             demo.apply("dns-server/service.yaml", APP_NAMESPACE);
-            demo.setEndpoints(APP_NAMESPACE, DNS, demo.lab().nodes().toArray(Node[]::new));
+            demo.setEndpoints(APP_NAMESPACE, DNS, demo.lab().nodes().toArray(LabNode[]::new));
             demo.awaitReady();
             return "all components are ready; each speaker reports "
                     + demo.lab().nodes().size() + " live members";
         });
     }
 
-    private Visit visit(Stage demo) {
+    private ConnectionResult visit(DemoCluster demo) {
         return runner.step(
                 "One of the three speakers announces Service " + DNS,
                 () -> {
-                    Visit.Target dns = demo.awaitAddress(APP_NAMESPACE, DNS);
+                    ConnectionResult.Target dns = demo.awaitAddress(APP_NAMESPACE, DNS);
                     return demo.visitUdp(dns);
                 },
                 visit ->

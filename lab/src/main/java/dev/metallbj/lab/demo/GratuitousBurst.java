@@ -2,7 +2,7 @@ package dev.metallbj.lab.demo;
 
 import dev.metallbj.lab.probe.GratuitousArp;
 import dev.metallbj.lab.probe.GratuitousArp.Form;
-import dev.metallbj.lab.probe.Wire;
+import dev.metallbj.lab.probe.PacketCapture;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -14,9 +14,9 @@ final class GratuitousBurst {
     // The rounds last 4.4 s.
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
-    private final Story runner;
+    private final StepRunner runner;
 
-    GratuitousBurst(Story runner) {
+    GratuitousBurst(StepRunner runner) {
         this.runner = runner;
     }
 
@@ -25,7 +25,7 @@ final class GratuitousBurst {
      *
      * @param wire a capture that started before the IP was announced
      */
-    void check(Wire wire, Visit visit) {
+    void check(PacketCapture wire, ConnectionResult visit) {
         String ip = visit.target().ip();
         runner.step("Gratuitous ARP for " + ip + ", captured on the client's interface", () -> {
             List<GratuitousArp> frames = Check.await(
@@ -42,7 +42,7 @@ final class GratuitousBurst {
         });
     }
 
-    private static List<GratuitousArp> frames(Wire wire, String ip) {
+    private static List<GratuitousArp> frames(PacketCapture wire, String ip) {
         return wire.frames(GratuitousArp.about(ip)).stream()
                 .map(GratuitousArp::of)
                 .flatMap(Optional::stream)

@@ -2,16 +2,16 @@ package dev.metallbj.lab.demo;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.lab.GossipSetup;
-import dev.metallbj.lab.network.Segment;
-import dev.metallbj.lab.node.Node;
-import dev.metallbj.lab.picture.Failover;
-import dev.metallbj.lab.picture.Failover.Moment;
-import dev.metallbj.lab.probe.Frame;
+import dev.metallbj.lab.component.LogLine;
+import dev.metallbj.lab.network.NetworkSegment;
+import dev.metallbj.lab.node.LabNode;
+import dev.metallbj.lab.picture.FailoverTimeline;
+import dev.metallbj.lab.picture.FailoverTimeline.Moment;
+import dev.metallbj.lab.probe.CapturedFrame;
 import dev.metallbj.lab.probe.GossipReader;
 import dev.metallbj.lab.probe.GratuitousArp;
 import dev.metallbj.lab.probe.Outage;
-import dev.metallbj.lab.probe.Wire;
-import dev.metallbj.lab.program.LogLine;
+import dev.metallbj.lab.probe.PacketCapture;
 import dev.metallbj.memberlist.wire.Message;
 import dev.metallbj.speaker.layer2.packet.ArpView;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
@@ -28,13 +28,13 @@ final class MeasuredFailover {
     /** Includes the last datagram from before the failure in the report. */
     private static final Duration LOOKBACK = Duration.ofMillis(50);
 
-    private final Story runner;
-    private final Stage demo;
-    private final User probe;
+    private final StepRunner runner;
+    private final DemoCluster demo;
+    private final ServiceProbe probe;
     private final String ip;
-    private final Node home;
+    private final LabNode home;
 
-    MeasuredFailover(Story runner, Stage demo, User probe) {
+    MeasuredFailover(StepRunner runner, DemoCluster demo, ServiceProbe probe) {
         this.runner = runner;
         this.demo = demo;
         this.probe = probe;
@@ -43,13 +43,13 @@ final class MeasuredFailover {
     }
 
     /** Unplugs the node and reconnects it, without waiting for it to rejoin. */
-    Failover play() {
+    FailoverTimeline play() {
         return runner.step(
                 "Unplug " + home.name() + " while a client sends a datagram every 5 ms",
                 () -> {
-                    runner.say(
+                    runner.print(
                             "on the bridge: ip link set " + home.host().port().bridgePort() + " down");
-                    Failover failover = pull();
+                    FailoverTimeline failover = pull();
                     Table table = new Table("TIME", "EVENT");
                     failover.moments().forEach(moment -> table.row(moment.millis() + " ms", moment.what()));
                     runner.show(table);
@@ -59,18 +59,19 @@ final class MeasuredFailover {
                         ip + " moved to " + failover.to() + " after an outage of " + failover.outageMillis() + " ms");
     }
 
-    private Failover pull() {
-        probe.awaitAnswersFrom(home);
-        Segment segment = demo.lab().segment();
-        try (Wire wire = Wire.onBridge(segment, "arp or udp port " + GossipSetup.PORT)) {
+    private FailoverTimeline pull() {
+        probe.awaitResponsesFrom(home);
+        NetworkSegment segment = demo.lab().segment();
+        try (PacketCapture wire = PacketCapture.onBridge(segment, "arp or udp port " + GossipSetup.PORT)) {
             Instant time = Instant.now();
             long fault = System.nanoTime();
             home.host().unplug();
-            Node successor = probe.awaitAnswersFromOther(demo, home);
+            LabNode successor = probe.awaitResponsesFromOther(demo, home);
             Outage outage = probe.since(fault - LOOKBACK.toNanos())
                     .datagrams()
                     .longestOutage()
-                    .orElseThrow(() -> new StepFailed("a lost datagram", "none, although the node was unplugged"));
+                    .orElseThrow(
+                            () -> new StepFailedException("a lost datagram", "none, although the node was unplugged"));
             LogLine gone = demo.speaker(successor).awaitLog(line -> declaresHomeDead(line, time), TIMEOUT);
             long decided = fault
                     + Duration.between(time, Instant.parse(gone.field("ts"))).toNanos();
@@ -81,15 +82,16 @@ final class MeasuredFailover {
     }
 
     private boolean declaresHomeDead(LogLine line, Instant since) {
-        return line.tellsDeathOf(home.name()) && Instant.parse(line.field("ts")).isAfter(since);
+        return line.reportsDeathOf(home.name())
+                && Instant.parse(line.field("ts")).isAfter(since);
     }
 
-    private Failover failover(Node successor, Outage outage, long decided, Wire wire) {
+    private FailoverTimeline failover(LabNode successor, Outage outage, long decided, PacketCapture wire) {
         long zero = outage.lastAnswered();
         String from = home.name();
         String to = successor.name();
         GossipReader gossip = new GossipReader(demo.lab().gossip().encryption());
-        Predicate<Frame> sentByNext = frame -> frame.source().equals(mac(successor));
+        Predicate<CapturedFrame> sentByNext = frame -> frame.source().equals(mac(successor));
         long suspected = first(
                 wire,
                 zero,
@@ -99,7 +101,7 @@ final class MeasuredFailover {
                                 && suspect.node().equals(from)));
         long probed = first(wire, zero, "an ARP probe to " + from, sentByNext.and(this::probesHome));
         long claimed = first(wire, zero, "gratuitous ARP from " + to, sentByNext.and(GratuitousArp.about(ip)));
-        return new Failover(
+        return new FailoverTimeline(
                 ip,
                 from,
                 to,
@@ -117,14 +119,14 @@ final class MeasuredFailover {
     }
 
     /** Returns the time of the first matching frame after {@code after}. */
-    private static long first(Wire wire, long after, String what, Predicate<Frame> wanted) {
-        Predicate<Frame> later = frame -> frame.nanoTime() - after > 0;
+    private static long first(PacketCapture wire, long after, String what, Predicate<CapturedFrame> wanted) {
+        Predicate<CapturedFrame> later = frame -> frame.nanoTime() - after > 0;
         return wire.await(later.and(wanted), TIMEOUT)
-                .orElseThrow(() -> new StepFailed(what + " in the packet capture", "none"))
+                .orElseThrow(() -> new StepFailedException(what + " in the packet capture", "none"))
                 .nanoTime();
     }
 
-    private boolean probesHome(Frame frame) {
+    private boolean probesHome(CapturedFrame frame) {
         return frame.destination().equals(mac(home))
                 && frame.arp()
                         .filter(arp -> arp.operation() == ArpView.REQUEST
@@ -132,7 +134,7 @@ final class MeasuredFailover {
                         .isPresent();
     }
 
-    private static MacAddress mac(Node node) {
+    private static MacAddress mac(LabNode node) {
         return MacAddress.parse(node.host().addresses().mac());
     }
 }

@@ -1,10 +1,10 @@
 package dev.metallbj.lab.demo;
 
-import dev.metallbj.lab.demo.Traffic.Answer;
-import dev.metallbj.lab.node.Node;
-import dev.metallbj.lab.probe.Frame;
+import dev.metallbj.lab.demo.TcpTraffic.Response;
+import dev.metallbj.lab.node.LabNode;
+import dev.metallbj.lab.probe.CapturedFrame;
 import dev.metallbj.lab.probe.GratuitousArp;
-import dev.metallbj.lab.probe.Wire;
+import dev.metallbj.lab.probe.PacketCapture;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,69 +19,69 @@ final class PlannedMove {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int CONNECTIONS_AFTER_MOVE = 20;
 
-    private final Story runner;
-    private final Stage demo;
+    private final StepRunner runner;
+    private final DemoCluster demo;
 
-    PlannedMove(Story runner, Stage demo) {
+    PlannedMove(StepRunner runner, DemoCluster demo) {
         this.runner = runner;
         this.demo = demo;
     }
 
     /** Moves the Service's IP to another node and back. */
-    void play(String namespace, Visit.Target service) {
-        Visit before = demo.visitor().visit(service);
-        Node home = before.node();
-        Visit away = runner.step(
+    void play(String namespace, ConnectionResult.Target service) {
+        ConnectionResult before = demo.visitor().visit(service);
+        LabNode home = before.node();
+        ConnectionResult away = runner.step(
                 "Planned move: label " + home.name() + " to exclude it from load balancing",
                 () -> {
-                    runner.say("kubectl label node " + home.name() + " " + LABEL + "=true");
+                    runner.print("kubectl label node " + home.name() + " " + LABEL + "=true");
                     return move(before, () -> home.label(LABEL, "true"));
                 },
                 visit -> service.ip() + " moved from " + home.name() + " to "
                         + visit.node().name());
         runner.step("Remove the label, and move the IP back with the metallb.io/home annotation", () -> {
-            runner.say("kubectl label node " + home.name() + " " + LABEL + "-");
+            runner.print("kubectl label node " + home.name() + " " + LABEL + "-");
             home.unlabel(LABEL);
             demo.showHome(namespace, service.name(), home);
-            Visit back = move(away, () -> demo.setHome(namespace, service.name(), home));
+            ConnectionResult back = move(away, () -> demo.setHome(namespace, service.name(), home));
             Check.equal("the node that announces " + service.ip() + " again", home, back.node());
             return service.ip() + " is back on " + home.name();
         });
     }
 
     /** Triggers a move, and waits until the client's traffic has followed it. */
-    private Visit move(Visit before, Runnable cause) {
-        try (Wire wire = demo.lab().client().capture("arp");
-                Traffic traffic = Traffic.start(demo.visitor(), before.target())) {
-            Timeline timeline = new Timeline();
+    private ConnectionResult move(ConnectionResult before, Runnable cause) {
+        try (PacketCapture wire = demo.lab().client().capture("arp");
+                TcpTraffic traffic = TcpTraffic.start(demo.visitor(), before.target())) {
+            EventTimeline timeline = new EventTimeline();
             cause.run();
             timeline.add("the API server accepted the change");
-            Frame claim = awaitClaim(wire, before);
+            CapturedFrame claim = awaitClaim(wire, before);
             timeline.add(
                     claim.nanoTime(),
                     "gratuitous ARP: " + claim.source() + " announces "
                             + before.target().ip());
-            Answer first = awaitAnother(traffic, before.node());
+            Response first = awaitAnother(traffic, before.node());
             timeline.add(first.nanoTime(), "first TCP connection served by " + first.from());
-            Visit after = demo.visitor().visit(before.target());
+            ConnectionResult after = demo.visitor().visit(before.target());
             Check.equal("the source MAC of the gratuitous ARP", after.mac(), claim.source());
             runner.show(timeline.table());
-            runner.say("the client's neighbor entry changed from " + before.mac() + " to " + after.mac());
+            runner.print("the client's neighbor entry changed from " + before.mac() + " to " + after.mac());
             expectNoneFailed(traffic);
             return after;
         }
     }
 
-    private static Frame awaitClaim(Wire wire, Visit before) {
+    private static CapturedFrame awaitClaim(PacketCapture wire, ConnectionResult before) {
         String ip = before.target().ip();
         return wire.await(GratuitousArp.about(ip).and(frame -> !frame.source().equals(before.mac())), TIMEOUT)
-                .orElseThrow(() -> new StepFailed(
+                .orElseThrow(() -> new StepFailedException(
                         "gratuitous ARP for " + ip + " from another node within " + Durations.seconds(TIMEOUT),
                         wire.frames().toString()));
     }
 
     /** Waits for the first connection that another node serves. */
-    private static Answer awaitAnother(Traffic traffic, Node old) {
+    private static Response awaitAnother(TcpTraffic traffic, LabNode old) {
         return Check.await(
                         TIMEOUT,
                         "a response from a node other than " + old.name(),
@@ -93,18 +93,18 @@ final class PlannedMove {
     }
 
     /** Checks that no connection failed before, during or after the move. */
-    private void expectNoneFailed(Traffic traffic) {
+    private void expectNoneFailed(TcpTraffic traffic) {
         int atMove = traffic.answers().size();
-        List<Answer> answers = Check.await(
+        List<Response> answers = Check.await(
                 TIMEOUT,
                 CONNECTIONS_AFTER_MOVE + " more connections",
                 traffic::answers,
                 all -> all.size() >= atMove + CONNECTIONS_AFTER_MOVE);
-        Set<String> names = demo.lab().nodes().stream().map(Node::name).collect(Collectors.toSet());
-        List<Answer> failed = answers.stream()
+        Set<String> names = demo.lab().nodes().stream().map(LabNode::name).collect(Collectors.toSet());
+        List<Response> failed = answers.stream()
                 .filter(answer -> !names.contains(answer.from()))
                 .toList();
         Check.that(failed.isEmpty(), "no failed connections", failed);
-        runner.say(answers.size() + " sequential TCP connections during the move; none failed");
+        runner.print(answers.size() + " sequential TCP connections during the move; none failed");
     }
 }

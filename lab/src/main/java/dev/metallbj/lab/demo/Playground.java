@@ -2,10 +2,10 @@ package dev.metallbj.lab.demo;
 
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.apiserver.Binaries;
+import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.network.Relay;
-import dev.metallbj.lab.node.Node;
-import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.node.LabNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -15,20 +15,21 @@ import java.nio.file.Path;
 /** Keeps a cluster running after the demo, and prints commands for exploring it. Not thread-safe. */
 final class Playground {
     private static final InetSocketAddress STATUS_PAGE =
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), Program.STATUS_PAGE_PORT);
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), ComponentProcess.STATUS_PAGE_PORT);
 
-    private final Story runner;
-    private final Stage demo;
+    private final StepRunner runner;
+    private final DemoCluster demo;
 
-    Playground(Story runner, Stage demo) {
+    Playground(StepRunner runner, DemoCluster demo) {
         this.runner = runner;
         this.demo = demo;
     }
 
     /** Prints the commands, and waits for Enter or the end of standard input. */
-    void open(Visit.Target service) {
-        runner.remark("");
-        runner.remark("The cluster from act 1 is still running. Try these commands as root in another terminal:");
+    void open(ConnectionResult.Target service) {
+        runner.printUnindented("");
+        runner.printUnindented(
+                "The cluster from act 1 is still running. Try these commands as root in another terminal:");
         kubernetes(service);
         printFaultCommands(service);
         client(service);
@@ -36,20 +37,20 @@ final class Playground {
         try (Relay page = Relay.start(demo.lab().segment().namespace(), STATUS_PAGE)) {
             heading("Watch the changes live on the status page, in a browser on this machine");
             command("http://localhost:" + page.port());
-            runner.remark("");
-            runner.remark("Press Enter or Ctrl-C to stop the cluster and clean up.");
+            runner.printUnindented("");
+            runner.printUnindented("Press Enter or Ctrl-C to stop the cluster and clean up.");
             awaitEnter();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot forward a port to the status page", e);
         }
     }
 
-    private void kubernetes(Visit.Target service) {
+    private void kubernetes(ConnectionResult.Target service) {
         Path directory = Binaries.find().kubectl().getParent();
         heading("Inspect the cluster");
         command("export KUBECONFIG=" + demo.lab().apiServer().kubeconfig() + " PATH=" + directory + ":$PATH");
         command("kubectl get services");
-        command("kubectl -n " + ActOne.OPERATOR + " get ipaddresspools,l2advertisements");
+        command("kubectl -n " + HomeClusterAct.OPERATOR + " get ipaddresspools,l2advertisements");
         command("kubectl describe service " + service.name());
         heading("Create another Service (no Pods run here, so copy an existing EndpointSlice)");
         command("kubectl create service loadbalancer more --tcp=8080");
@@ -63,8 +64,8 @@ final class Playground {
     }
 
     /** Prints commands that cause faults. Each is undone by the command after it, or lasts until the demo ends. */
-    private void printFaultCommands(Visit.Target service) {
-        Node node = demo.visitor().visit(service).node();
+    private void printFaultCommands(ConnectionResult.Target service) {
+        LabNode node = demo.visitor().visit(service).node();
         String cable = "ip -n " + demo.lab().segment().namespace().name() + " link set "
                 + node.host().port().bridgePort();
         heading("Simulate a failure: unplug " + node.name() + " for 5 seconds, or kill its speaker permanently");
@@ -75,7 +76,7 @@ final class Playground {
         command("kubectl uncordon " + node.name());
     }
 
-    private void client(Visit.Target service) {
+    private void client(ConnectionResult.Target service) {
         Lab lab = demo.lab();
         String namespace = lab.client().host().namespace().name();
         String inClient = "ip netns exec " + namespace + " ";
@@ -92,7 +93,7 @@ final class Playground {
     }
 
     /** Returns a command that prints the name of the serving node. Falls back to bash if curl is missing. */
-    private static String connect(Visit.Target service) {
+    private static String connect(ConnectionResult.Target service) {
         String place = service.ip() + ":" + service.port();
         return Commands.find("curl").isPresent()
                 ? "curl -sw '\\n' http://" + place + "/"
@@ -102,10 +103,10 @@ final class Playground {
 
     private void printLogCommands() {
         heading("View logs and metrics");
-        Path logs = demo.lab().run().folder();
+        Path logs = demo.lab().run().directory();
         command("tail -f " + logs.resolve("controller.log") + " " + logs.resolve("speaker-*.log"));
-        Node node = demo.lab().nodes().getFirst();
-        String scrape = "http://127.0.0.1:" + Program.METRICS_PORT + "/metrics";
+        LabNode node = demo.lab().nodes().getFirst();
+        String scrape = "http://127.0.0.1:" + ComponentProcess.METRICS_PORT + "/metrics";
         if (Commands.find("curl").isPresent()) {
             command("ip netns exec " + node.host().namespace().name() + " curl -s " + scrape);
             command("ip netns exec " + demo.lab().segment().namespace().name() + " curl -s " + scrape);
@@ -113,8 +114,8 @@ final class Playground {
     }
 
     private void heading(String text) {
-        runner.remark("");
-        runner.remark("# " + text);
+        runner.printUnindented("");
+        runner.printUnindented("# " + text);
     }
 
     private void command(String line) {

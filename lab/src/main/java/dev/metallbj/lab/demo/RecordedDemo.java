@@ -1,13 +1,13 @@
 package dev.metallbj.lab.demo;
 
+import dev.metallbj.lab.component.LogLine;
 import dev.metallbj.lab.demo.Screen.Style;
-import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.picture.AddressPath;
 import dev.metallbj.lab.picture.AddressPath.Speaker;
-import dev.metallbj.lab.picture.Failover;
+import dev.metallbj.lab.picture.FailoverTimeline;
 import dev.metallbj.lab.picture.Pictures;
 import dev.metallbj.lab.picture.Recording;
-import dev.metallbj.lab.program.LogLine;
 import dev.metallbj.lab.project.ProjectFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -28,7 +28,7 @@ public final class RecordedDemo {
 
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
     private final Screen screen = new Screen(new PrintStream(new Tee(), true, StandardCharsets.UTF_8), false);
-    private final Story runner = new Story(screen);
+    private final StepRunner runner = new StepRunner(screen);
 
     private RecordedDemo() {}
 
@@ -59,11 +59,11 @@ public final class RecordedDemo {
     }
 
     private int run() throws IOException {
-        try (var _ = Interruption.silences(screen)) {
-            Pictures.write(play(), ProjectFiles.root().resolve(Pictures.FOLDER));
-            screen.print(Style.GOOD, "Wrote the pictures to " + Pictures.FOLDER);
+        try (var _ = InterruptHandler.silences(screen)) {
+            Pictures.write(play(), ProjectFiles.root().resolve(Pictures.DIRECTORY));
+            screen.print(Style.GOOD, "Wrote the pictures to " + Pictures.DIRECTORY);
             return 0;
-        } catch (StepFailed e) {
+        } catch (StepFailedException e) {
             screen.print(
                     Style.BAD, "A step failed, so the pictures were not updated. All demo resources were removed.");
             return 1;
@@ -71,21 +71,21 @@ public final class RecordedDemo {
     }
 
     private Recording play() {
-        ActThree act = new ActThree(runner);
-        runner.act(act.title());
-        try (Stage demo = Stage.open(runner, act.cluster());
-                User probe = DnsServer.start(runner, demo)) {
-            Failover failover = new MeasuredFailover(runner, demo, probe).play();
+        FailoverAct act = new FailoverAct(runner);
+        runner.printHeading(act.title());
+        try (DemoCluster demo = DemoCluster.open(runner, act.cluster());
+                ServiceProbe probe = DnsServer.start(runner, demo)) {
+            FailoverTimeline failover = new MeasuredFailover(runner, demo, probe).play();
             return new Recording(path(demo, probe.visit(), failover), failover, lastSteps());
         }
     }
 
-    private static AddressPath path(Stage demo, Visit visit, Failover failover) {
+    private static AddressPath path(DemoCluster demo, ConnectionResult visit, FailoverTimeline failover) {
         LogLine announced = demo.speaker(visit.node()).log().stream()
                 .filter(line -> line.event().equals("serviceAnnounced"))
                 .findFirst()
-                .orElseThrow(() -> new StepFailed("a serviceAnnounced log entry on " + visit.node(), "none"));
-        List<Node> order = new ArrayList<>(List.of(visit.node(), demo.lab().node(failover.to())));
+                .orElseThrow(() -> new StepFailedException("a serviceAnnounced log entry on " + visit.node(), "none"));
+        List<LabNode> order = new ArrayList<>(List.of(visit.node(), demo.lab().node(failover.to())));
         demo.lab().nodes().stream().filter(node -> !order.contains(node)).forEach(order::add);
         return new AddressPath(
                 announced.field("service"),

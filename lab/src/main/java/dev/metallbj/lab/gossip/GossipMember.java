@@ -10,17 +10,17 @@ import dev.metallbj.memberlist.state.Parameters;
 import dev.metallbj.memberlist.wire.Encryption;
 import dev.metallbj.runtime.metrics.ExpositionText;
 import dev.metallbj.runtime.metrics.Metrics;
-import dev.metallbj.speaker.gossip.Group;
-import dev.metallbj.speaker.gossip.Group.Peer;
-import dev.metallbj.speaker.gossip.Group.Status;
-import dev.metallbj.speaker.gossip.SpeakerPod;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
-import dev.metallbj.speaker.memberlist.GossipCallbacks;
-import dev.metallbj.speaker.memberlist.GossipProblem;
-import dev.metallbj.speaker.memberlist.MemberlistGossip;
-import dev.metallbj.speaker.memberlist.MemberlistMetrics;
-import dev.metallbj.speaker.memberlist.config.GossipSettings;
-import dev.metallbj.speaker.memberlist.meta.MemberMeta;
+import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
+import dev.metallbj.speaker.membership.SpeakerPod;
+import dev.metallbj.speaker.membership.agent.GossipCallbacks;
+import dev.metallbj.speaker.membership.agent.GossipProblem;
+import dev.metallbj.speaker.membership.agent.MemberlistGossip;
+import dev.metallbj.speaker.membership.agent.MemberlistMetrics;
+import dev.metallbj.speaker.membership.config.GossipSettings;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -72,7 +72,7 @@ public final class GossipMember implements AutoCloseable {
         GossipCallbacks ports = new GossipCallbacks(
                 peers, () -> {}, () -> {}, new MemberlistMetrics(metrics), (problem, message) -> problems.add(problem));
         this.gossip = new MemberlistGossip(node, address, PORT, settings, ports);
-        gossip.describe(meta);
+        gossip.setMetadata(meta);
         gossip.start();
         gossip.podsChanged();
         gossip.open();
@@ -110,7 +110,7 @@ public final class GossipMember implements AutoCloseable {
     }
 
     /** Returns the member's current view of the group. */
-    public Group group() {
+    public GroupSnapshot group() {
         return gossip.group();
     }
 
@@ -119,7 +119,7 @@ public final class GossipMember implements AutoCloseable {
      *
      * @throws IllegalStateException after a minute
      */
-    public static void awaitTogether(Collection<GossipMember> members, int others) {
+    public static void awaitConvergence(Collection<GossipMember> members, int others) {
         Await.require(
                 Duration.ofMillis(100),
                 Duration.ofMinutes(1),

@@ -6,7 +6,7 @@ import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.process.Child;
 import dev.metallbj.lab.process.Command;
 import dev.metallbj.lab.process.Processes;
-import dev.metallbj.speaker.gossip.SpeakerPod;
+import dev.metallbj.speaker.membership.SpeakerPod;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;

@@ -23,12 +23,12 @@ public final class AddressPlan {
     public static final String PROBE_SENDER_V6 = "2001:db8:51::254";
 
     /** The maximum number of nodes. */
-    public static final int MOST_NODES = 20;
+    public static final int MAX_NODES = 20;
 
     private static final int FIRST_NODE_NUMBER = 11;
     private static final int FIRST_CLIENT_NUMBER = 101;
     // The distance between the host numbers of a node's interfaces. All of them stay below the first client's number.
-    private static final int INTERFACE_STRIDE = MOST_NODES;
+    private static final int INTERFACE_STRIDE = MAX_NODES;
 
     private AddressPlan() {}
 
@@ -58,12 +58,12 @@ public final class AddressPlan {
     /**
      * Returns the addresses of one of a node's interfaces.
      *
-     * @param index from 0, below {@link #MOST_NODES}
+     * @param index from 0, below {@link #MAX_NODES}
      * @param interfaceIndex from 0 to 3
      */
     public static Addresses node(int index, int interfaceIndex) {
-        if (index < 0 || index >= MOST_NODES || interfaceIndex < 0 || interfaceIndex > 3) {
-            throw new IllegalArgumentException("a segment has room for " + MOST_NODES
+        if (index < 0 || index >= MAX_NODES || interfaceIndex < 0 || interfaceIndex > 3) {
+            throw new IllegalArgumentException("a segment has room for " + MAX_NODES
                     + " nodes with up to 4 interfaces, not for interface " + interfaceIndex + " of node " + index);
         }
         return host(FIRST_NODE_NUMBER + index + interfaceIndex * INTERFACE_STRIDE);

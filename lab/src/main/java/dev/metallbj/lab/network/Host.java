@@ -8,9 +8,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class Host {
     private final String name;
     private final Namespace namespace;
-    private final List<Port> ports;
+    private final List<SegmentPort> ports;
 
-    Host(String name, Namespace namespace, List<Port> ports) {
+    Host(String name, Namespace namespace, List<SegmentPort> ports) {
         this.name = name;
         this.namespace = namespace;
         this.ports = new CopyOnWriteArrayList<>(ports);
@@ -26,26 +26,26 @@ public final class Host {
         return namespace;
     }
 
-    void add(Port port) {
+    void add(SegmentPort port) {
         ports.add(port);
     }
 
-    void remove(Port port) {
+    void remove(SegmentPort port) {
         ports.remove(port);
     }
 
     /** Returns the ports in the order in which they were added. There is at least one. */
-    public List<Port> ports() {
+    public List<SegmentPort> ports() {
         return List.copyOf(ports);
     }
 
     /** Returns the first port, which has the route to the subnet. */
-    public Port port() {
+    public SegmentPort port() {
         return ports.getFirst();
     }
 
     /** Returns the port with this interface name. */
-    public Port port(String interfaceName) {
+    public SegmentPort port(String interfaceName) {
         return ports.stream()
                 .filter(port -> port.interfaceName().equals(interfaceName))
                 .findFirst()
@@ -54,7 +54,7 @@ public final class Host {
     }
 
     /** Returns the port with this MAC, given in lower case, or empty if the MAC belongs to another host. */
-    public Optional<Port> portWithMac(String mac) {
+    public Optional<SegmentPort> portWithMac(String mac) {
         return ports.stream().filter(port -> port.addresses().mac().equals(mac)).findFirst();
     }
 
@@ -65,12 +65,12 @@ public final class Host {
 
     /** Unplugs all cables. To other hosts, this looks like a power failure. */
     public void unplug() {
-        ports.forEach(Port::unplug);
+        ports.forEach(SegmentPort::unplug);
     }
 
     /** Plugs all cables in again. */
     public void plugIn() {
-        ports.forEach(Port::plugIn);
+        ports.forEach(SegmentPort::plugIn);
     }
 
     /**

@@ -41,8 +41,8 @@ final class Partitions {
     }
 
     private void addOneWay(Host from, Host to, String rule) {
-        for (Port a : from.ports()) {
-            for (Port b : to.ports()) {
+        for (SegmentPort a : from.ports()) {
+            for (SegmentPort b : to.ports()) {
                 forward.add("iifname \"" + a.bridgePort() + "\" oifname \"" + b.bridgePort() + "\" " + rule);
             }
         }
@@ -69,7 +69,7 @@ final class Partitions {
     /** A neighbor advertisement has the MAC in an option of type 2 after the target (RFC 4861 section 4.4). */
     synchronized void dropForeignMacs(List<Host> hosts) {
         for (Host host : hosts) {
-            for (Port port : host.ports()) {
+            for (SegmentPort port : host.ports()) {
                 String mac = port.addresses().mac();
                 String from = "ether saddr != " + mac + " ";
                 forward.add(from + "arp saddr ether " + mac + " drop");
@@ -108,7 +108,7 @@ final class Partitions {
         host.ports().forEach(port -> editBothWays(port, rule, Set::add));
     }
 
-    private void editBothWays(Port port, String rule, BiConsumer<Set<String>, String> edit) {
+    private void editBothWays(SegmentPort port, String rule, BiConsumer<Set<String>, String> edit) {
         String from = "iifname \"" + port.bridgePort() + "\" ";
         String to = "oifname \"" + port.bridgePort() + "\" ";
         edit.accept(forward, from + rule);
@@ -117,12 +117,12 @@ final class Partitions {
         edit.accept(output, to + rule);
     }
 
-    synchronized void drop(Port port) {
+    synchronized void drop(SegmentPort port) {
         editBothWays(port, DROP_PORT, Set::add);
         apply();
     }
 
-    synchronized void pass(Port port) {
+    synchronized void pass(SegmentPort port) {
         editBothWays(port, DROP_PORT, Set::remove);
         apply();
     }
@@ -139,7 +139,7 @@ final class Partitions {
      * hook.
      */
     synchronized void cutFromControlPlane(Host host) {
-        for (Port port : host.ports()) {
+        for (SegmentPort port : host.ports()) {
             input.add("iifname \"" + port.bridgePort() + "\" drop");
             output.add("oifname \"" + port.bridgePort() + "\" drop");
         }

@@ -31,9 +31,9 @@ public final class DataPath implements AutoCloseable {
     private final Thread loop;
     private volatile boolean closed;
 
-    private DataPath(List<Node> nodes, KubernetesClient client, Predicate<Service> served) throws IOException {
+    private DataPath(List<LabNode> nodes, KubernetesClient client, Predicate<Service> served) throws IOException {
         this.served = served;
-        for (Node node : nodes) {
+        for (LabNode node : nodes) {
             this.nodes.add(new NodeDataPath(node));
         }
         this.loop = Thread.ofPlatform().daemon().name("data-path").start(this::run);
@@ -45,7 +45,7 @@ public final class DataPath implements AutoCloseable {
      *
      * @param served selects the Services whose traffic is served
      */
-    public static DataPath start(List<Node> nodes, KubernetesClient client, Predicate<Service> served)
+    public static DataPath start(List<LabNode> nodes, KubernetesClient client, Predicate<Service> served)
             throws IOException {
         return new DataPath(nodes, client, served);
     }
@@ -123,13 +123,13 @@ public final class DataPath implements AutoCloseable {
 
     /** The data path of one node. Confined to the loop's thread while that runs. */
     private static final class NodeDataPath {
-        private final Node node;
-        private final Echo echo;
+        private final LabNode node;
+        private final EchoServer echo;
         private final Set<String> addresses = new HashSet<>();
 
-        NodeDataPath(Node node) throws IOException {
+        NodeDataPath(LabNode node) throws IOException {
             this.node = node;
-            this.echo = new Echo(node.host().namespace(), node.name());
+            this.echo = new EchoServer(node.host().namespace(), node.name());
         }
 
         /** Reconciles the node's addresses and listeners. Returns false on failure. */

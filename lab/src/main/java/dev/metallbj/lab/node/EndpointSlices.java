@@ -61,7 +61,7 @@ public final class EndpointSlices {
     }
 
     /** Sets one ready endpoint on each of the nodes. */
-    public void setReady(String namespace, String service, List<Node> nodes) {
+    public void setReady(String namespace, String service, List<LabNode> nodes) {
         set(namespace, service, nodes.stream().map(ServiceEndpoint::ready).toList());
     }
 

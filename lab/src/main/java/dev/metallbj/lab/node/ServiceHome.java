@@ -18,7 +18,7 @@ public final class ServiceHome {
      *
      * @throws IllegalArgumentException if the Service does not exist
      */
-    public static void set(KubernetesClient client, String namespace, String service, Node node) {
+    public static void set(KubernetesClient client, String namespace, String service, LabNode node) {
         ServiceResource<Service> resource =
                 client.services().inNamespace(namespace).withName(service);
         // Remove it first, because writing the same value would not even change the resourceVersion.

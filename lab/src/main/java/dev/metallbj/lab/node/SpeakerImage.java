@@ -9,7 +9,7 @@ public record SpeakerImage(String image) {
     public static final SpeakerImage OURS = new SpeakerImage("metallb-java/speaker");
 
     /** Returns MetalLB's image of a version such as {@code 0.14.9}. */
-    public static SpeakerImage original(String version) {
+    public static SpeakerImage metalLb(String version) {
         return new SpeakerImage("quay.io/metallb/speaker:v" + version);
     }
 }

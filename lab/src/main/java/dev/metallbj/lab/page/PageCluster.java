@@ -3,9 +3,9 @@ package dev.metallbj.lab.page;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.apiserver.ServiceAddresses;
 import dev.metallbj.lab.browser.Browser;
-import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.component.ComponentProcess;
+import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.node.ServiceHome;
-import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.router.BgpManifests;
 import dev.metallbj.lab.router.Bird;
@@ -19,7 +19,7 @@ import java.util.Optional;
 /** A lab with three nodes, the controller and speakers, and a browser in the controller's namespace. One thread. */
 public final class PageCluster implements AutoCloseable {
     /** The status page's URL in the controller's network namespace. */
-    public static final String URL = "http://127.0.0.1:" + Program.STATUS_PAGE_PORT + "/";
+    public static final String URL = "http://127.0.0.1:" + ComponentProcess.STATUS_PAGE_PORT + "/";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -49,9 +49,9 @@ public final class PageCluster implements AutoCloseable {
             """;
 
     private final Lab lab;
-    private final Map<Node, Program> speakers = new LinkedHashMap<>();
+    private final Map<LabNode, ComponentProcess> speakers = new LinkedHashMap<>();
     private Optional<Browser> browser = Optional.empty();
-    private Program controller;
+    private ComponentProcess controller;
 
     private PageCluster(Lab lab) {
         this.lab = lab;
@@ -77,7 +77,7 @@ public final class PageCluster implements AutoCloseable {
         try {
             PageCluster cluster = new PageCluster(lab);
             services.forEach(name -> cluster.create(name, "home"));
-            services.forEach(cluster::address);
+            services.forEach(cluster::awaitAddress);
             return cluster;
         } catch (RuntimeException | Error e) {
             lab.close();
@@ -107,7 +107,7 @@ public final class PageCluster implements AutoCloseable {
     }
 
     /** Waits until a Service has an IP, and returns it. */
-    public String address(String service) {
+    public String awaitAddress(String service) {
         Await.require(POLL_INTERVAL, TIMEOUT, () -> !addresses(service).isEmpty(), () -> service + " has no address");
         return addresses(service).getFirst();
     }
@@ -122,23 +122,23 @@ public final class PageCluster implements AutoCloseable {
     }
 
     /** Requests a new home node for a Service. Does not wait. */
-    public void move(String service, Node node) {
+    public void move(String service, LabNode node) {
         String[] name = service.split("/");
         ServiceHome.set(lab.kubernetes(), name[0], name[1], node);
     }
 
     /** Waits until exactly one node replies to ARP requests for an IP, and returns it. */
-    public Node awaitAnswer(String ip) {
+    public LabNode awaitAnnouncer(String ip) {
         Await.require(
                 POLL_INTERVAL,
                 TIMEOUT,
-                () -> answerers(ip).size() == 1,
-                () -> ip + " has ARP replies from " + answerers(ip));
-        return answerers(ip).getFirst();
+                () -> replyingNodes(ip).size() == 1,
+                () -> ip + " has ARP replies from " + replyingNodes(ip));
+        return replyingNodes(ip).getFirst();
     }
 
     /** Returns the nodes that reply to an ARP request for an IP. */
-    public List<Node> answerers(String ip) {
+    public List<LabNode> replyingNodes(String ip) {
         return lab.client().arp(ip, Duration.ofMillis(100)).stream()
                 .flatMap(reply -> lab.nodeWithMac(reply.mac()).stream())
                 .distinct()

@@ -3,7 +3,7 @@ package dev.metallbj.lab.page;
 import dev.metallbj.lab.Requirements;
 import dev.metallbj.lab.browser.Browser;
 import dev.metallbj.lab.browser.Browser.Screen;
-import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.picture.Pictures;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.router.BgpManifests;
@@ -57,7 +57,7 @@ public final class Screenshots {
         try (PageCluster cluster = PageCluster.start(List.of())) {
             new Screenshots(cluster).takeWithManyServices();
         }
-        System.out.println("The screenshots are in " + Pictures.FOLDER);
+        System.out.println("The screenshots are in " + Pictures.DIRECTORY);
         System.exit(0);
     }
 
@@ -65,10 +65,10 @@ public final class Screenshots {
         page.awaitText("#health", "5 of 5 IPs announced");
         takeWholePage("status-page-healthy", DESKTOP_WIDTH, false);
 
-        Node failed = cluster.awaitAnswer(cluster.address("shop/web"));
+        LabNode failed = cluster.awaitAnnouncer(cluster.awaitAddress("shop/web"));
         failed.host().unplug();
         cluster.create("office/printer", "office");
-        cluster.address("office/printer");
+        cluster.awaitAddress("office/printer");
         cluster.create("office/scanner", "office");
         page.awaitText("#problems", "office/scanner", failed.name());
         page.awaitText("#health", "6 of 6 IPs announced");
@@ -120,6 +120,6 @@ public final class Screenshots {
     }
 
     private void write(String name) throws IOException {
-        Files.write(ProjectFiles.get(Pictures.FOLDER).resolve(name + ".webp"), browser.picture());
+        Files.write(ProjectFiles.get(Pictures.DIRECTORY).resolve(name + ".webp"), browser.screenshot());
     }
 }

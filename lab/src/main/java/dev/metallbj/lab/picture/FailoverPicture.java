@@ -1,6 +1,6 @@
 package dev.metallbj.lab.picture;
 
-import dev.metallbj.lab.picture.Failover.Moment;
+import dev.metallbj.lab.picture.FailoverTimeline.Moment;
 import java.util.stream.Collectors;
 
 /** Draws the timeline of a failover: the serving node on top, and the events below it, to scale. */
@@ -14,7 +14,7 @@ final class FailoverPicture {
 
     private FailoverPicture() {}
 
-    static String draw(Failover failover) {
+    static String draw(FailoverTimeline failover) {
         int outage = failover.outageMillis();
         String title = "Failover from " + failover.from() + " to " + failover.to() + " in " + outage + " ms";
         int bottom = FIRST_ROW + ROW * failover.moments().size();
@@ -46,7 +46,7 @@ final class FailoverPicture {
         return svg.end();
     }
 
-    private static String description(Failover failover) {
+    private static String description(FailoverTimeline failover) {
         return failover.moments().stream()
                 .map(moment -> moment.millis() + " ms: " + moment.what())
                 .collect(Collectors.joining("; ", "Timeline. ", "."));

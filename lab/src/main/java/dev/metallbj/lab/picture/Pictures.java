@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /** Draws and writes all pictures. */
 public final class Pictures {
     /** The output directory, relative to the project root. */
-    public static final String FOLDER = "docs/pictures";
+    public static final String DIRECTORY = "docs/pictures";
 
     /** The file in that directory with the data that the pictures are drawn from. */
     public static final String RECORDING = "recording.json";

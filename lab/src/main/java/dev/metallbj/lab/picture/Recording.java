@@ -14,7 +14,7 @@ import java.util.List;
  * @param failover how the IP moved
  * @param terminal the demo's output
  */
-public record Recording(AddressPath path, Failover failover, List<String> terminal) {
+public record Recording(AddressPath path, FailoverTimeline failover, List<String> terminal) {
     private static final ObjectMapper MAPPER = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
     public Recording {

@@ -31,7 +31,7 @@ final class TerminalPicture {
 
     private TerminalPicture() {}
 
-    static String draw(List<String> terminal, Failover failover) {
+    static String draw(List<String> terminal, FailoverTimeline failover) {
         List<Line> lines = timed(terminal);
         int end = lines.getLast().at + HOLD_MILLIS;
         String title =

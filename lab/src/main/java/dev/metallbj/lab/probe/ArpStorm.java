@@ -19,13 +19,13 @@ public final class ArpStorm implements AutoCloseable {
      */
     public record Part(List<String> addresses, int perMillisecond) {}
 
-    private final Client client;
+    private final ClientHost client;
     private final List<Stream> streams;
     private final AtomicLong sent = new AtomicLong();
     private final Thread thread;
     private volatile boolean closed;
 
-    private ArpStorm(Client client, List<Part> parts) {
+    private ArpStorm(ClientHost client, List<Part> parts) {
         this.client = client;
         this.streams = parts.stream().map(part -> new Stream(client, part)).toList();
         this.thread = Thread.ofPlatform().daemon().name("arp-storm").unstarted(this::run);
@@ -37,7 +37,7 @@ public final class ArpStorm implements AutoCloseable {
         private final int perMillisecond;
         private int next;
 
-        Stream(Client client, Part part) {
+        Stream(ClientHost client, Part part) {
             this.frames = part.addresses.stream()
                     .map(ip -> client.arpRequest(IpAddress.parse(ip)))
                     .toArray(byte[][]::new);
@@ -52,14 +52,14 @@ public final class ArpStorm implements AutoCloseable {
     }
 
     /** Starts a storm. Use a separate client, because the storm would disturb the measurements of a probing client. */
-    public static ArpStorm start(Client client, List<Part> parts) {
+    public static ArpStorm start(ClientHost client, List<Part> parts) {
         ArpStorm storm = new ArpStorm(client, parts);
         storm.thread.start();
         return storm;
     }
 
     private void run() {
-        Metronome metronome = new Metronome(BATCH_INTERVAL_NANOS);
+        FixedRateTimer metronome = new FixedRateTimer(BATCH_INTERVAL_NANOS);
         while (!closed) {
             metronome.await();
             for (Stream stream : streams) {

@@ -10,23 +10,23 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Measures ARP latency on the wire, from the request leaving the client's interface to the reply reaching it. It
- * subtracts the two kernel timestamps directly, unlike {@link Wire}, so the result is accurate to a microsecond and
+ * subtracts the two kernel timestamps directly, unlike {@link PacketCapture}, so the result is accurate to a microsecond and
  * independent of this JVM's scheduling. Send one request at a time, from one thread.
  */
 public final class ArpTimer implements AutoCloseable {
-    private final Client client;
+    private final ClientHost client;
     private final FrameReader reader;
     private @Nullable IpAddress target;
     private long sentNanos;
     private long answeredNanos;
 
-    private ArpTimer(Client client, FrameReader reader) {
+    private ArpTimer(ClientHost client, FrameReader reader) {
         this.client = client;
         this.reader = reader;
     }
 
     /** Starts to capture on the client's first interface. */
-    public static ArpTimer on(Client client) {
+    public static ArpTimer on(ClientHost client) {
         var port = client.host().port();
         FrameReader reader = FrameReader.open(client.host().namespace(), port.interfaceName(), "arp", "arp-timer");
         ArpTimer timer = new ArpTimer(client, reader);
@@ -40,7 +40,7 @@ public final class ArpTimer implements AutoCloseable {
      * @param limit how long to wait
      * @return the latency, or empty if no reply arrived
      */
-    public synchronized Optional<Duration> ask(IpAddress ip, Duration limit) {
+    public synchronized Optional<Duration> measureLatency(IpAddress ip, Duration limit) {
         target = ip;
         sentNanos = 0;
         answeredNanos = 0;

@@ -58,9 +58,12 @@ public enum ClaimForm {
             case UNICAST_REPLY -> arp(station, claimant, ArpView.REPLY, ip, station, other);
             case REQUEST_FROM -> arp(MacAddress.BROADCAST, claimant, ArpView.REQUEST, ip, MacAddress.ZERO, other);
             case UNICAST_REQUEST_FROM -> arp(station, claimant, ArpView.REQUEST, ip, MacAddress.ZERO, other);
-            case UNSOLICITED_OVERRIDE -> Ndp.announcement(claimant, ip, true).encode();
-            case UNSOLICITED -> Ndp.announcement(claimant, ip, false).encode();
-            case SOLICITED -> Ndp.answer(claimant, ip, station, other).encode();
+            case UNSOLICITED_OVERRIDE ->
+                Ndp.unsolicitedAdvertisement(claimant, ip, true).encode();
+            case UNSOLICITED ->
+                Ndp.unsolicitedAdvertisement(claimant, ip, false).encode();
+            case SOLICITED ->
+                Ndp.solicitedAdvertisement(claimant, ip, station, other).encode();
         };
     }
 

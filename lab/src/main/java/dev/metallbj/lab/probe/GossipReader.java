@@ -20,7 +20,7 @@ public final class GossipReader {
     }
 
     /** Returns the messages in a frame, or none if it is not gossip over IPv4. */
-    public List<Message> messages(Frame frame) {
+    public List<Message> messages(CapturedFrame frame) {
         byte[] bytes = frame.bytes();
         int ip = EthernetFrame.HEADER_LENGTH;
         if (bytes.length < ip + MIN_IPV4_HEADER_LENGTH || EthernetFrame.etherType(bytes) != TYPE_IPV4) {

@@ -22,7 +22,7 @@ public record GratuitousArp(long nanoTime, ArpPacket packet) {
     }
 
     /** Decodes a frame. Returns empty if it is not a gratuitous ARP packet. */
-    public static Optional<GratuitousArp> of(Frame frame) {
+    public static Optional<GratuitousArp> of(CapturedFrame frame) {
         return frame.arp()
                 .filter(arp -> arp.senderIp().equals(arp.targetIp()))
                 .filter(arp -> arp.destination().isBroadcast())
@@ -31,7 +31,7 @@ public record GratuitousArp(long nanoTime, ArpPacket packet) {
     }
 
     /** Matches gratuitous ARP packets for this IP from any sender. */
-    public static Predicate<Frame> about(String ip) {
+    public static Predicate<CapturedFrame> about(String ip) {
         IpAddress address = IpAddress.parse(ip);
         return frame -> of(frame).filter(arp -> arp.ip().equals(address)).isPresent();
     }

@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
  * thread. Times are from {@link System#nanoTime}.
  */
 final class HeldConnection {
-    static final long PACE_NANOS = 1_000_000_000;
-    private static final long TIMEOUT_NANOS = HeldConnections.LIMIT.toNanos();
+    static final long REQUEST_INTERVAL_NANOS = 1_000_000_000;
+    private static final long TIMEOUT_NANOS = HeldConnections.RESPONSE_TIMEOUT.toNanos();
     private static final int MAX_RESPONSE_BYTES = 4_096;
     private static final byte[] REQUEST = "GET / HTTP/1.1\r\nHost: held\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
     private static final Pattern LENGTH = Pattern.compile("(?im)^content-length: *(\\d{1,4})");
@@ -92,13 +92,13 @@ final class HeldConnection {
     }
 
     /** Sends a request if one is due, and fails the connection if a response is overdue. */
-    void turn(long now) {
+    void tick(long now) {
         if (!failure.isEmpty()) {
             return;
         }
         if (waiting || !channel.isConnected()) {
             if (now - deadline > 0) {
-                end("no response for " + HeldConnections.LIMIT.toSeconds() + " s");
+                end("no response for " + HeldConnections.RESPONSE_TIMEOUT.toSeconds() + " s");
             }
         } else if (now - nextRequest >= 0) {
             send(now);
@@ -107,7 +107,7 @@ final class HeldConnection {
 
     private void send(long now) {
         waiting = true;
-        nextRequest = now + PACE_NANOS;
+        nextRequest = now + REQUEST_INTERVAL_NANOS;
         deadline = now + TIMEOUT_NANOS;
         try {
             channel.write(ByteBuffer.wrap(REQUEST)); // always fits into the send buffer

@@ -17,7 +17,7 @@ public final class HeldConnections implements AutoCloseable {
     /**
      * A connection without a response for this long counts as broken. TCP would retry for minutes, but users give up.
      */
-    public static final Duration LIMIT = Duration.ofSeconds(10);
+    public static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
 
     private static final long TICK_MILLIS = 20;
 
@@ -26,7 +26,7 @@ public final class HeldConnections implements AutoCloseable {
     private final Thread thread;
     private volatile boolean closed;
 
-    private HeldConnections(Client client, List<InetSocketAddress> targets) {
+    private HeldConnections(ClientHost client, List<InetSocketAddress> targets) {
         this.count = targets.size();
         this.thread = Thread.ofPlatform().daemon().name("held-connections").unstarted(() -> run(client, targets));
     }
@@ -37,7 +37,7 @@ public final class HeldConnections implements AutoCloseable {
      * @param ips the connections are spread evenly over these
      * @param port the port of a server that supports HTTP keep-alive
      */
-    public static HeldConnections open(Client client, List<String> ips, int port, int count) {
+    public static HeldConnections open(ClientHost client, List<String> ips, int port, int count) {
         List<InetSocketAddress> targets = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             targets.add(new InetSocketAddress(ips.get(i % ips.size()), port));
@@ -47,7 +47,7 @@ public final class HeldConnections implements AutoCloseable {
         return held;
     }
 
-    private void run(Client client, List<InetSocketAddress> targets) {
+    private void run(ClientHost client, List<InetSocketAddress> targets) {
         try {
             client.host().namespace().call(() -> {
                 hold(targets);
@@ -64,7 +64,7 @@ public final class HeldConnections implements AutoCloseable {
                 long now = System.nanoTime();
                 for (InetSocketAddress target : targets) {
                     // Spread the requests over each second.
-                    long first = now + HeldConnection.PACE_NANOS * connections.size() / count;
+                    long first = now + HeldConnection.REQUEST_INTERVAL_NANOS * connections.size() / count;
                     connections.add(new HeldConnection(target, selector, first));
                 }
             }
@@ -74,7 +74,7 @@ public final class HeldConnections implements AutoCloseable {
                     selector.selectedKeys().forEach(key -> ((HeldConnection) key.attachment()).progress(key));
                     selector.selectedKeys().clear();
                     long now = System.nanoTime();
-                    connections.forEach(connection -> connection.turn(now));
+                    connections.forEach(connection -> connection.tick(now));
                 }
             }
         } finally {
@@ -88,11 +88,11 @@ public final class HeldConnections implements AutoCloseable {
     }
 
     /**
-     * Waits until each connection gets another response or breaks, at most {@link #LIMIT} plus a second, then reports.
+     * Waits until each connection gets another response or breaks, at most {@link #RESPONSE_TIMEOUT} plus a second, then reports.
      */
     public HeldReport settledReport() {
         List<HeldReport.Held> before = report().connections();
-        Await.until(LIMIT.plusSeconds(1), () -> isSettled(before));
+        Await.until(RESPONSE_TIMEOUT.plusSeconds(1), () -> isSettled(before));
         return report();
     }
 

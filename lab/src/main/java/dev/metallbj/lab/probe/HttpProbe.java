@@ -26,7 +26,7 @@ import java.util.TreeSet;
  */
 public final class HttpProbe implements AutoCloseable {
     /** A response that takes longer counts as lost. This is just below the second after which a lost SYN is resent. */
-    public static final Duration LIMIT = Duration.ofMillis(900);
+    public static final Duration RESPONSE_TIMEOUT = Duration.ofMillis(900);
 
     /** The interval with which outages in the cluster tests are measured. */
     public static final Duration INTERVAL = Duration.ofMillis(10);
@@ -58,14 +58,14 @@ public final class HttpProbe implements AutoCloseable {
 
     private record Open(Request request, SocketChannel channel, ByteBuffer answer) {}
 
-    private HttpProbe(Client client, InetSocketAddress target) {
+    private HttpProbe(ClientHost client, InetSocketAddress target) {
         this.namespace = client.host().namespace();
         this.target = target;
         this.thread = Thread.ofPlatform().daemon().name("http-probe").unstarted(this::run);
     }
 
     /** Starts a probe that sends a request every 10 ms. */
-    public static HttpProbe start(Client client, String ip, int port) {
+    public static HttpProbe start(ClientHost client, String ip, int port) {
         HttpProbe probe = new HttpProbe(client, new InetSocketAddress(ip, port));
         probe.thread.start();
         return probe;
@@ -90,7 +90,7 @@ public final class HttpProbe implements AutoCloseable {
                 long now = System.nanoTime();
                 if (now - due >= 0) {
                     open.add(begin(selector));
-                    due = Metronome.next(due, now, INTERVAL.toNanos());
+                    due = FixedRateTimer.next(due, now, INTERVAL.toNanos());
                 }
                 selector.select(this::handle, Math.max(1, (due - System.nanoTime()) / 1_000_000));
                 expire(open);
@@ -166,9 +166,9 @@ public final class HttpProbe implements AutoCloseable {
         while (!open.isEmpty()) {
             Open oldest = open.peek();
             State state = oldest.request.state;
-            boolean over = now - oldest.request.at > LIMIT.toNanos();
+            boolean over = now - oldest.request.at > RESPONSE_TIMEOUT.toNanos();
             if (state == State.CONNECTING && over) {
-                end(oldest, State.LOST, "no connection within " + LIMIT.toMillis() + " ms");
+                end(oldest, State.LOST, "no connection within " + RESPONSE_TIMEOUT.toMillis() + " ms");
             } else if (state == State.CONNECTED && over) {
                 end(oldest, State.CUT);
             } else if (state == State.CONNECTING || state == State.CONNECTED) {

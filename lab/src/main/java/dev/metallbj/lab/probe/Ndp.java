@@ -65,13 +65,13 @@ public record Ndp(
     }
 
     /** Builds a multicast solicitation, as sent by a host without a cache entry. */
-    public static Ndp question(MacAddress sender, IpAddress senderIp, IpAddress target) {
+    public static Ndp solicitation(MacAddress sender, IpAddress senderIp, IpAddress target) {
         IpAddress group = solicitedNode(target);
         return new Ndp(multicastMac(group), sender, senderIp, group, SOLICITATION, 0, target, Optional.of(sender));
     }
 
     /** Builds an unsolicited advertisement to all nodes (RFC 4861 section 7.2.6). */
-    public static Ndp announcement(MacAddress owner, IpAddress target, boolean override) {
+    public static Ndp unsolicitedAdvertisement(MacAddress owner, IpAddress target, boolean override) {
         return new Ndp(
                 multicastMac(ALL_NODES),
                 owner,
@@ -84,7 +84,8 @@ public record Ndp(
     }
 
     /** Builds a solicited advertisement to one host. */
-    public static Ndp answer(MacAddress owner, IpAddress target, MacAddress sender, IpAddress senderIp) {
+    public static Ndp solicitedAdvertisement(
+            MacAddress owner, IpAddress target, MacAddress sender, IpAddress senderIp) {
         return new Ndp(
                 sender, owner, target, senderIp, ADVERTISEMENT, SOLICITED | OVERRIDE, target, Optional.of(owner));
     }

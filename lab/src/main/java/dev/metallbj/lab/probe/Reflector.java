@@ -21,7 +21,7 @@ public final class Reflector implements AutoCloseable {
      * @param of the source MAC of the frames to reflect
      * @param filter a pcap-filter(7) expression that selects frames, such as {@code arp}
      */
-    public static Reflector start(Client client, MacAddress of, String filter) {
+    public static Reflector start(ClientHost client, MacAddress of, String filter) {
         String received = "ether src " + of + " and ether multicast and (" + filter + ")";
         Reflector reflector = new Reflector(FrameReader.openReceived(
                 client.host().namespace(), client.host().port().interfaceName(), received, "reflector"));

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UdpProbe implements AutoCloseable {
     /** A reply that takes longer counts as lost. */
-    public static final Duration REPLY_LIMIT = Duration.ofSeconds(1);
+    public static final Duration REPLY_TIMEOUT = Duration.ofSeconds(1);
 
     /** The interval that the published benchmarks use. */
     public static final Duration INTERVAL = Duration.ofMillis(5);
@@ -33,7 +33,7 @@ public final class UdpProbe implements AutoCloseable {
     private final DatagramChannel channel;
     private final FrameReader reader;
     private final KernelClock clock = new KernelClock();
-    private final Metronome metronome;
+    private final FixedRateTimer metronome;
     private final Thread sender;
     private final List<Sent> probes = new ArrayList<>();
     private long lastReplyTo = -1;
@@ -55,12 +55,12 @@ public final class UdpProbe implements AutoCloseable {
     private UdpProbe(DatagramChannel channel, FrameReader reader, Duration interval) {
         this.channel = channel;
         this.reader = reader;
-        this.metronome = new Metronome(interval.toNanos());
+        this.metronome = new FixedRateTimer(interval.toNanos());
         this.sender = Thread.ofPlatform().daemon().name("udp-probe").unstarted(this::send);
     }
 
     /** Starts a probe that sends a datagram every 5 ms. */
-    public static UdpProbe start(Client client, String ip, int port) {
+    public static UdpProbe start(ClientHost client, String ip, int port) {
         return start(client, ip, port, INTERVAL);
     }
 
@@ -70,7 +70,7 @@ public final class UdpProbe implements AutoCloseable {
      * @param ip IPv4 or IPv6
      * @param port the UDP port of servers that reply with the node's name, a space and the request
      */
-    public static UdpProbe start(Client client, String ip, int port, Duration interval) {
+    public static UdpProbe start(ClientHost client, String ip, int port, Duration interval) {
         Host host = client.host();
         try {
             DatagramChannel channel = host.namespace().call(() -> open(new InetSocketAddress(ip, port)));
@@ -135,7 +135,7 @@ public final class UdpProbe implements AutoCloseable {
             return;
         }
         Sent probe = probes.get((int) number);
-        if (probe.answeredBy == null && at - probe.at <= REPLY_LIMIT.toNanos()) {
+        if (probe.answeredBy == null && at - probe.at <= REPLY_TIMEOUT.toNanos()) {
             probe.answeredBy = node.intern();
             lastReplyTo = Math.max(lastReplyTo, number);
             notifyAll();
@@ -148,18 +148,18 @@ public final class UdpProbe implements AutoCloseable {
         long now = System.nanoTime();
         while (end > 0
                 && probes.get(end - 1).answeredBy == null
-                && now - probes.get(end - 1).at < REPLY_LIMIT.toNanos()) {
+                && now - probes.get(end - 1).at < REPLY_TIMEOUT.toNanos()) {
             end--;
         }
         return new UdpReport(probes.subList(0, end).stream().map(Sent::toProbe).toList());
     }
 
     /**
-     * Waits up to {@link #REPLY_LIMIT} until every probe sent so far has a reply or is lost, then returns the results.
+     * Waits up to {@link #REPLY_TIMEOUT} until every probe sent so far has a reply or is lost, then returns the results.
      */
     public UdpReport settledReport() {
         long now = System.nanoTime();
-        Notified.await(this, REPLY_LIMIT, () -> lastReplyTo >= 0 && probes.get((int) lastReplyTo).at - now >= 0);
+        Notified.await(this, REPLY_TIMEOUT, () -> lastReplyTo >= 0 && probes.get((int) lastReplyTo).at - now >= 0);
         return report();
     }
 
@@ -171,7 +171,7 @@ public final class UdpProbe implements AutoCloseable {
      * @param inARow the number of consecutive replies
      * @return false if that takes longer than {@code limit}
      */
-    public boolean awaitAnswers(String node, long since, int inARow, Duration limit) {
+    public boolean awaitResponses(String node, long since, int inARow, Duration limit) {
         return Notified.await(this, limit, () -> answersInARow(node, since) >= inARow);
     }
 

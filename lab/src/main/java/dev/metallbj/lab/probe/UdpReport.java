@@ -89,14 +89,14 @@ public record UdpReport(List<Probe> probes) {
     }
 
     /** Returns the periods in which one node replied. Lost probes do not end a period. */
-    public List<Tenure<String>> owners() {
-        List<Tenure<String>> owners = new ArrayList<>();
+    public List<OwnershipPeriod<String>> owners() {
+        List<OwnershipPeriod<String>> owners = new ArrayList<>();
         for (Probe probe : probes) {
             probe.answeredBy.ifPresent(name -> {
                 if (!owners.isEmpty() && owners.getLast().owner().equals(name)) {
                     owners.set(owners.size() - 1, owners.getLast().extendedTo(probe.sentAt));
                 } else {
-                    owners.add(new Tenure<>(name, probe.sentAt, probe.sentAt, 1));
+                    owners.add(new OwnershipPeriod<>(name, probe.sentAt, probe.sentAt, 1));
                 }
             });
         }

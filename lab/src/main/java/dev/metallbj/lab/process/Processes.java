@@ -68,7 +68,7 @@ public final class Processes {
      * @throws UncheckedIOException if it cannot be started; a missing executable results in exit code 127 instead
      */
     public Child start(Command command) {
-        Path log = run.folder().resolve(command.name() + ".log");
+        Path log = run.directory().resolve(command.name() + ".log");
         ProcessBuilder builder = new ProcessBuilder(argv(command));
         builder.environment().putAll(command.environment());
         builder.redirectErrorStream(true);

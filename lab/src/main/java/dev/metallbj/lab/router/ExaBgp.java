@@ -33,7 +33,7 @@ public final class ExaBgp extends Router {
     @Override
     public Set<ReceivedRoute> routes(String prefix) {
         Set<ReceivedRoute> routes = Set.of();
-        String text = read(folder().resolve("received.json"));
+        String text = read(directory().resolve("received.json"));
         for (String line : text.substring(0, text.lastIndexOf('\n') + 1).lines().toList()) {
             JsonNode neighbor = json(line).path("neighbor");
             JsonNode update = neighbor.at("/message/update");

@@ -36,7 +36,7 @@ public final class Frr extends Router {
         List<String> argv = new ArrayList<>(List.of("sh", "-c", PRIVATE_TMP_SCRIPT, name, "/usr/lib/frr/" + name));
         argv.addAll(List.of("-u", "root", "-g", "frrvty", "-P", "0", "--log", "stdout"));
         argv.addAll(List.of("-f", write(name + ".conf", configuration), "-i", file(name + ".pid")));
-        argv.addAll(List.of("-z", file("zserv.api"), "--vty_socket", folder().toString()));
+        argv.addAll(List.of("-z", file("zserv.api"), "--vty_socket", directory().toString()));
         argv.addAll(List.of(more));
         daemon(name, argv.toArray(String[]::new));
         await(() -> run("ss", "-Hlx").contains(name + ".vty"));
@@ -44,7 +44,7 @@ public final class Frr extends Router {
 
     /** Returns the output of these vtysh commands. */
     public String vtysh(String... commands) {
-        return Commands.run("vtysh", "--vty_socket", folder().toString(), "-c", String.join("\n", commands));
+        return Commands.run("vtysh", "--vty_socket", directory().toString(), "-c", String.join("\n", commands));
     }
 
     /** Changes the running configuration below {@code router bgp}. */

@@ -46,7 +46,7 @@ public final class RoutedClient {
      * @param moved the number of flows that got replies from more than one node, which would have broken a connection
      * @param flowsByNode the number of flows whose last reply came from each node
      */
-    public record Seen(int sent, int lost, Duration outage, int moved, Map<String, Integer> flowsByNode) {}
+    public record Report(int sent, int lost, Duration outage, int moved, Map<String, Integer> flowsByNode) {}
 
     private final Namespace namespace;
 
@@ -82,7 +82,7 @@ public final class RoutedClient {
     }
 
     /** Sends on each flow every 20 ms while the action runs, for at most five minutes. */
-    public Seen during(String ip, int port, Runnable action) {
+    public Report during(String ip, int port, Runnable action) {
         InetSocketAddress target = new InetSocketAddress(InetAddress.ofLiteral(ip), port);
         List<Flow> flows = namespace.call(
                 () -> Stream.generate(() -> new Flow(target)).limit(FLOWS).toList());
@@ -114,13 +114,13 @@ public final class RoutedClient {
         }
     }
 
-    private static Seen sum(List<Flow> flows) {
+    private static Report sum(List<Flow> flows) {
         int sent = flows.stream().mapToInt(flow -> flow.sentAt.size()).sum();
         Map<String, Integer> last = new TreeMap<>();
         flows.stream()
                 .filter(flow -> !flow.nodes.isEmpty())
                 .forEach(flow -> last.merge(flow.nodes.getLast(), 1, Integer::sum));
-        return new Seen(
+        return new Report(
                 sent,
                 sent
                         - flows.stream()

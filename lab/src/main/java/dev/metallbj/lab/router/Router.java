@@ -115,17 +115,17 @@ public abstract sealed class Router permits Frr, Bird, GoBgp, ExaBgp {
                         .toArray(String[]::new));
     }
 
-    final Path folder() {
-        return processes.run().folder().resolve(host.name() + "-router");
+    final Path directory() {
+        return processes.run().directory().resolve(host.name() + "-router");
     }
 
     final String file(String name) {
-        return folder().resolve(name).toString();
+        return directory().resolve(name).toString();
     }
 
     final String write(String name, String text) {
         try {
-            return Files.writeString(Files.createDirectories(folder()).resolve(name), text)
+            return Files.writeString(Files.createDirectories(directory()).resolve(name), text)
                     .toString();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -26,7 +26,7 @@ public final class Records {
         Records records = new Records(directory);
         Files.writeString(directory.resolve("owner"), owner.pid() + " " + owner.startTime());
         for (Kind kind : Kind.values()) {
-            Files.createDirectory(records.folderOf(kind));
+            Files.createDirectory(records.directoryOf(kind));
         }
         return records;
     }
@@ -41,7 +41,7 @@ public final class Records {
         CGROUPS
     }
 
-    Path folder() {
+    Path directory() {
         return directory;
     }
 
@@ -50,7 +50,7 @@ public final class Records {
      * command. If the parent wrote the record, killing the parent at the wrong moment would lose it.
      */
     public Path processes() {
-        return folderOf(Kind.PROCESSES);
+        return directoryOf(Kind.PROCESSES);
     }
 
     /** Records a network namespace before {@code ip netns add} creates it. */
@@ -91,7 +91,7 @@ public final class Records {
         return read(Kind.CGROUPS).stream().map(Path::of).toList();
     }
 
-    private Path folderOf(Kind kind) {
+    private Path directoryOf(Kind kind) {
         return directory.resolve(
                 switch (kind) {
                     case PROCESSES -> "processes";
@@ -102,14 +102,14 @@ public final class Records {
 
     private void write(Kind kind, String name, String content) {
         try {
-            Files.writeString(folderOf(kind).resolve(name), content);
+            Files.writeString(directoryOf(kind).resolve(name), content);
         } catch (IOException e) {
             throw new UncheckedIOException("a record for " + content + " could not be written", e);
         }
     }
 
     private List<String> read(Kind kind) {
-        Path records = folderOf(kind);
+        Path records = directoryOf(kind);
         if (!Files.isDirectory(records)) {
             return List.of();
         }

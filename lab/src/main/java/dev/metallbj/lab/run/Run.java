@@ -66,8 +66,8 @@ public final class Run implements AutoCloseable {
     }
 
     /** Returns the run's directory for logs, keys and data, which is deleted at the end. */
-    public Path folder() {
-        return records.folder();
+    public Path directory() {
+        return records.directory();
     }
 
     /** Returns the records of the run's resources. */

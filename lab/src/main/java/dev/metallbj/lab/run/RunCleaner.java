@@ -58,7 +58,7 @@ final class RunCleaner {
             });
         }
         if (gone) {
-            retryUntilRemoved("directory " + records.folder(), () -> deleteDirectory(records.folder()));
+            retryUntilRemoved("directory " + records.directory(), () -> deleteDirectory(records.directory()));
         }
     }
 

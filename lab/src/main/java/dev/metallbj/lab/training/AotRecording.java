@@ -1,9 +1,9 @@
 package dev.metallbj.lab.training;
 
+import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.process.Child;
 import dev.metallbj.lab.process.Command;
 import dev.metallbj.lab.process.Processes;
-import dev.metallbj.lab.program.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -21,7 +21,7 @@ import java.util.OptionalInt;
  * @param cache the resulting cache file
  * @param inputs the inputs of the cache, which are stored next to it
  */
-record AotRecording(Program.Kind kind, Path classes, Path cache, AotInputs inputs) {
+record AotRecording(ComponentProcess.Kind kind, Path classes, Path cache, AotInputs inputs) {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /**
@@ -29,7 +29,7 @@ record AotRecording(Program.Kind kind, Path classes, Path cache, AotInputs input
      *
      * @param directory the directory for the recorded configuration
      */
-    static AotRecording of(Program.Kind kind, Path directory) {
+    static AotRecording of(ComponentProcess.Kind kind, Path directory) {
         String name = kind.name().toLowerCase(Locale.ROOT);
         return new AotRecording(
                 kind,
@@ -60,7 +60,7 @@ record AotRecording(Program.Kind kind, Path classes, Path cache, AotInputs input
     }
 
     /** Stops the recording component, which takes a few seconds to write its configuration. */
-    void end(Program component) {
+    void end(ComponentProcess component) {
         int code = component.process().stop(TIMEOUT);
         if (code != 0 || !Files.exists(classes)) {
             throw new IllegalStateException(component + " exited with " + code + " and recorded no classes:\n"

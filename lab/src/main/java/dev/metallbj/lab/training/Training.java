@@ -4,9 +4,9 @@ import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.Requirements;
 import dev.metallbj.lab.apiserver.Binaries;
 import dev.metallbj.lab.apiserver.ServiceAddresses;
-import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.component.ComponentProcess;
+import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.node.ServiceHome;
-import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.lab.webhook.LoopbackWebhook;
@@ -38,16 +38,16 @@ public final class Training {
 
     private Training(Lab lab) {
         this.lab = lab;
-        this.controllerClasses = ofController(lab.run().folder());
-        this.speakerClasses = ofSpeaker(lab.run().folder());
+        this.controllerClasses = ofController(lab.run().directory());
+        this.speakerClasses = ofSpeaker(lab.run().directory());
     }
 
     private static AotRecording ofController(Path directory) {
-        return AotRecording.of(Program.Kind.CONTROLLER, directory);
+        return AotRecording.of(ComponentProcess.Kind.CONTROLLER, directory);
     }
 
     private static AotRecording ofSpeaker(Path directory) {
-        return AotRecording.of(Program.Kind.SPEAKER, directory);
+        return AotRecording.of(ComponentProcess.Kind.SPEAKER, directory);
     }
 
     private static boolean isUpToDate() {
@@ -90,9 +90,9 @@ public final class Training {
         // Create the certificate without recording. Only the first start needs those classes, but every start loads the
         // whole cache.
         LoopbackWebhook.withCertificate(lab);
-        Node first = lab.nodes().getFirst();
-        Program controller = lab.startController(LoopbackWebhook.FLAGS, record, Optional.empty());
-        Program speaker = lab.startSpeaker(first, List.of(), speakerClasses.begin(), Optional.empty());
+        LabNode first = lab.nodes().getFirst();
+        ComponentProcess controller = lab.startController(LoopbackWebhook.FLAGS, record, Optional.empty());
+        ComponentProcess speaker = lab.startSpeaker(first, List.of(), speakerClasses.begin(), Optional.empty());
         controller.awaitReady(TIMEOUT);
         speaker.awaitReady(TIMEOUT);
         runWorkload(controller, speaker);
@@ -102,7 +102,7 @@ public final class Training {
         report(speakerClasses.buildCache(lab.processes()), speakerClasses);
     }
 
-    private void runWorkload(Program controller, Program speaker) {
+    private void runWorkload(ComponentProcess controller, ComponentProcess speaker) {
         apply("ipaddresspool.yaml", OPERATOR_NAMESPACE);
         apply("l2advertisement-minimal.yaml", OPERATOR_NAMESPACE);
         apply("services.yaml", SERVICE_NAMESPACE);
@@ -110,13 +110,13 @@ public final class Training {
         List<String> addresses = SERVICES.stream().map(this::awaitAddress).toList();
         addresses.forEach(ip ->
                 await("an ARP reply for " + ip, () -> !lab.client().arp(ip).isEmpty()));
-        Program other = lab.startSpeaker(lab.nodes().getLast());
+        ComponentProcess other = lab.startSpeaker(lab.nodes().getLast());
         await("two gossip members", () -> speaker.members("alive") == 2);
         apply("l2advertisement-full.yaml", OPERATOR_NAMESPACE);
         controller.metrics();
         speaker.metrics();
         exerciseStandIn(other, addresses.getLast());
-        Program next = lab.startSpeaker(lab.nodes().getLast());
+        ComponentProcess next = lab.startSpeaker(lab.nodes().getLast());
         next.awaitReady(TIMEOUT);
         next.stop();
         lab.kubernetes()
@@ -131,8 +131,8 @@ public final class Training {
     }
 
     /** Every rolling update uses a stand-in. Loading its classes then would take most of a second under a CPU limit. */
-    private void exerciseStandIn(Program other, String address) {
-        Node node = lab.nodes().getLast();
+    private void exerciseStandIn(ComponentProcess other, String address) {
+        LabNode node = lab.nodes().getLast();
         other.awaitReady(TIMEOUT);
         ServiceHome.set(lab.kubernetes(), SERVICE_NAMESPACE, SERVICES.getLast(), node);
         MacAddress mac = MacAddress.parse(node.host().addresses().mac());

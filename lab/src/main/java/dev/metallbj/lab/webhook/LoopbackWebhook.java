@@ -1,7 +1,7 @@
 package dev.metallbj.lab.webhook;
 
 import dev.metallbj.lab.Lab;
-import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.component.ComponentProcess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +57,7 @@ public final class LoopbackWebhook {
                 .manifests()
                 .applyText(
                         MANIFEST, lab.namespace(), Map.of("OPERATOR", lab.namespace(), "PORT", Integer.toString(PORT)));
-        Program controller = lab.startController(FLAGS, Map.of(), Optional.empty());
+        ComponentProcess controller = lab.startController(FLAGS, Map.of(), Optional.empty());
         controller.awaitReady(TIMEOUT);
         controller.stop();
     }

@@ -47,12 +47,12 @@ class ApiServerIT {
             """;
 
     @AutoClose
-    private static ApiServer server;
+    private static LocalApiServer server;
 
     @BeforeAll
     static void start() {
         long begin = System.nanoTime();
-        server = ApiServer.builder()
+        server = LocalApiServer.builder()
                 .user("guest")
                 .clusterIps("198.18.0.0/16,2001:db8:18::/112")
                 .startOnLoopback();
@@ -149,7 +149,7 @@ class ApiServerIT {
     void reportsWhyItFailedToStart() {
         var failure = assertThrows(
                 IllegalStateException.class,
-                () -> ApiServer.builder()
+                () -> LocalApiServer.builder()
                         .clusterIps("nonsense")
                         .startOnLoopback()
                         .close());

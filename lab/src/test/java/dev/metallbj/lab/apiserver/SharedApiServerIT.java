@@ -29,7 +29,7 @@ class SharedApiServerIT {
 
     @Test
     void nextBorrowerGetsTheSameServerWithoutEarlierChanges() {
-        ApiServer first;
+        LocalApiServer first;
         try (SharedApiServer shared = SharedApiServer.onLoopback()) {
             first = shared.server();
             first.manifests().applyText(OBJECTS, "shop", Map.of());
@@ -58,7 +58,7 @@ class SharedApiServerIT {
 
     @Test
     void serverThatIsDownIsReplaced() {
-        ApiServer first;
+        LocalApiServer first;
         try (SharedApiServer shared = SharedApiServer.onLoopback()) {
             first = shared.server();
             first.kill();

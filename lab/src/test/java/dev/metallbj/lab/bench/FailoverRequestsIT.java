@@ -9,11 +9,11 @@ import dev.metallbj.election.NodeOrder;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.apiserver.RequestKinds;
-import dev.metallbj.lab.crowd.Crowd;
-import dev.metallbj.lab.crowd.CrowdStatuses;
-import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.component.ComponentProcess;
+import dev.metallbj.lab.gossipnodes.GossipOnlyNodes;
+import dev.metallbj.lab.gossipnodes.L2StatusWriter;
+import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.node.ServiceHome;
-import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -72,17 +72,17 @@ class FailoverRequestsIT {
                 .audited()
                 .crds(ProjectFiles.get("crds/manifests"))
                 .start()) {
-            Crowd crowd = new Crowd(lab, 1);
-            Node survivor = lab.nodes().getFirst();
-            Node failing = crowd.nodes().getFirst();
+            GossipOnlyNodes crowd = new GossipOnlyNodes(lab, 1);
+            LabNode survivor = lab.nodes().getFirst();
+            LabNode failing = crowd.nodes().getFirst();
             Map<String, String> staying = addresses(survivor, failing, STAYING);
             Map<String, String> moving = addresses(failing, survivor, MOVING);
             lab.apiServer().manifests().applyText(CONFIGURATION, lab.namespace(), Map.of());
             staying.forEach((service, ip) -> create(lab, service, ip));
             moving.forEach((service, ip) -> create(lab, service, ip));
             crowd.startAll();
-            Program speaker = lab.startSpeaker(survivor);
-            CrowdStatuses statuses = new CrowdStatuses(lab.kubernetes(), lab.namespace());
+            ComponentProcess speaker = lab.startSpeaker(survivor);
+            L2StatusWriter statuses = new L2StatusWriter(lab.kubernetes(), lab.namespace());
             moving.keySet().forEach(service -> statuses.write(failing, "default", service));
             speaker.awaitReady(TIMEOUT);
             // A speaker that joins last takes over no IPs unless it is made their home node.
@@ -94,7 +94,7 @@ class FailoverRequestsIT {
                     "Events of the first announcements");
             RequestKinds before = speakerRequests(lab);
             crowd.cut(failing);
-            speaker.awaitLog(line -> line.tellsDeathOf(failing.name()), TIMEOUT);
+            speaker.awaitLog(line -> line.reportsDeathOf(failing.name()), TIMEOUT);
             await("statuses after the node failure", lab, STAYING + MOVING, 0);
             assertTrue(
                     Await.every(
@@ -117,7 +117,7 @@ class FailoverRequestsIT {
         }
     }
 
-    private static List<String> bursts(Program speaker) {
+    private static List<String> bursts(ComponentProcess speaker) {
         return speaker.log().stream()
                 .filter(line -> line.event().equals("gratuitousBurst"))
                 .map(line -> line.field("ip"))
@@ -126,11 +126,11 @@ class FailoverRequestsIT {
     }
 
     private static RequestKinds speakerRequests(Lab lab) {
-        return lab.apiServer().requestsOf(lab.user(Program.Kind.SPEAKER));
+        return lab.apiServer().requestsOf(lab.user(ComponentProcess.Kind.SPEAKER));
     }
 
     /** Returns {@code count} IPs for which {@code winner} wins the election, by Service name. */
-    private static Map<String, String> addresses(Node winner, Node other, int count) {
+    private static Map<String, String> addresses(LabNode winner, LabNode other, int count) {
         Map<String, String> addresses = new LinkedHashMap<>();
         IpAddress next = IpAddress.parse("192.0.2.1");
         while (addresses.size() < count) {

@@ -7,10 +7,15 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.apiserver.RequestKinds;
-import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.bench.fixture.AddressWatch;
+import dev.metallbj.lab.bench.fixture.AnnouncementCounter;
+import dev.metallbj.lab.bench.fixture.BenchLab;
+import dev.metallbj.lab.bench.fixture.ManyServices;
+import dev.metallbj.lab.bench.measure.Progress;
+import dev.metallbj.lab.component.ComponentProcess;
+import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.process.Cgroup;
 import dev.metallbj.lab.process.ProcessUsage;
-import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.run.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -75,21 +80,23 @@ class FootprintIT {
         ManyServices services = ManyServices.create(lab, SERVICES);
         Cgroup controllerLimits = Cgroup.create(lab.run(), "controller", STARTING_MILLI_CPU, MEMORY);
         Cgroup speakerLimits = Cgroup.create(lab.run(), "speaker", STARTING_MILLI_CPU, MEMORY);
-        Node node = lab.nodes().getFirst();
+        LabNode node = lab.nodes().getFirst();
 
         try (AddressWatch watch = new AddressWatch(lab.kubernetes(), ManyServices.NAMESPACE)) {
             progress.step("starting both components");
-            Program controller =
+            ComponentProcess controller =
                     lab.startController(List.of(), logClasses("controller"), Optional.of(controllerLimits));
-            Program speaker = lab.startSpeaker(node, List.of(), logClasses("speaker"), Optional.of(speakerLimits));
+            ComponentProcess speaker =
+                    lab.startSpeaker(node, List.of(), logClasses("speaker"), Optional.of(speakerLimits));
 
             await(controller, controllerLimits, () -> watch.count() == SERVICES);
             assertEquals(SERVICES, watch.count(), () -> "Services with an address; " + state(controller));
             progress.step("all addresses are assigned");
 
-            int share = Announced.share(node, lab.nodes(), watch.addresses().values());
-            await(speaker, speakerLimits, () -> Announced.count(speaker) == share);
-            assertEquals(share, Announced.count(speaker), () -> "Services announced; " + state(speaker));
+            int share = AnnouncementCounter.share(
+                    node, lab.nodes(), watch.addresses().values());
+            await(speaker, speakerLimits, () -> AnnouncementCounter.count(speaker) == share);
+            assertEquals(share, AnnouncementCounter.count(speaker), () -> "Services announced; " + state(speaker));
             progress.step("the speaker announces its share, " + share);
 
             controllerLimits.limitCpu(MILLI_CPU);
@@ -97,15 +104,15 @@ class FootprintIT {
             assertHandlesExtraServices(services, watch, controller, speaker);
             assertHealthy(controller, controllerLimits);
             assertHealthy(speaker, speakerLimits);
-            assertRequestCounts(
-                    Announced.share(node, lab.nodes(), watch.addresses().values()));
+            assertRequestCounts(AnnouncementCounter.share(
+                    node, lab.nodes(), watch.addresses().values()));
             assertClassAndThreadCounts(controller, "controller", CONTROLLER_CLASSES);
             assertClassAndThreadCounts(speaker, "speaker", SPEAKER_CLASSES);
         }
     }
 
     /** Checks the class and thread counts. Each class costs about 7 KiB of memory, and each thread 100 KiB. */
-    private void assertClassAndThreadCounts(Program component, String name, int classes) {
+    private void assertClassAndThreadCounts(ComponentProcess component, String name, int classes) {
         int loaded = loadedClasses(name);
         // The threads that write statuses and Events exit after ten idle seconds.
         Await.every(POLL_INTERVAL, TIMEOUT, () -> threads(component) <= MAX_THREADS);
@@ -117,7 +124,7 @@ class FootprintIT {
         assertTrue(threads <= MAX_THREADS, () -> name + " has " + threads + " threads, want at most " + MAX_THREADS);
     }
 
-    private static int threads(Program component) {
+    private static int threads(ComponentProcess component) {
         return ProcessUsage.of(component.process().pid()).threads();
     }
 
@@ -126,7 +133,7 @@ class FootprintIT {
     }
 
     private Path classLog(String name) {
-        return lab.run().folder().resolve(name + ".loaded");
+        return lab.run().directory().resolve(name + ".loaded");
     }
 
     private int loadedClasses(String name) {
@@ -146,42 +153,42 @@ class FootprintIT {
                 Await.every(
                         POLL_INTERVAL,
                         TIMEOUT,
-                        () -> requests(Program.Kind.SPEAKER).count("create", "events") >= share),
-                () -> "an Event for each of " + share + ": " + requests(Program.Kind.SPEAKER));
-        RequestKinds controller = requests(Program.Kind.CONTROLLER);
-        RequestKinds speaker = requests(Program.Kind.SPEAKER);
+                        () -> requests(ComponentProcess.Kind.SPEAKER).count("create", "events") >= share),
+                () -> "an Event for each of " + share + ": " + requests(ComponentProcess.Kind.SPEAKER));
+        RequestKinds controller = requests(ComponentProcess.Kind.CONTROLLER);
+        RequestKinds speaker = requests(ComponentProcess.Kind.SPEAKER);
         progress.step("requests of the controller " + controller.counts() + ", of the speaker " + speaker.counts());
         assertEquals(SERVICES + EXTRA_SERVICES, controller.count("patch", "services/status"), "statuses");
         assertTrue(controller.total() <= 2 * (SERVICES + EXTRA_SERVICES) + FIXED_REQUESTS, controller::toString);
         assertTrue(speaker.total() <= 3 * share + FIXED_REQUESTS, speaker::toString);
     }
 
-    private RequestKinds requests(Program.Kind kind) {
+    private RequestKinds requests(ComponentProcess.Kind kind) {
         return lab.apiServer().requestsOf(lab.user(kind));
     }
 
     /** Checks that 50 more Services are assigned and announced under the current limits. */
     private void assertHandlesExtraServices(
-            ManyServices services, AddressWatch watch, Program controller, Program speaker) {
+            ManyServices services, AddressWatch watch, ComponentProcess controller, ComponentProcess speaker) {
         services.grow(SERVICES + EXTRA_SERVICES);
         assertTrue(
                 watch.awaitCount(SERVICES + EXTRA_SERVICES, TIMEOUT), () -> "further Services; " + state(controller));
-        int share = Announced.share(
+        int share = AnnouncementCounter.share(
                 lab.nodes().getFirst(), lab.nodes(), watch.addresses().values());
         assertTrue(
-                Await.every(POLL_INTERVAL, TIMEOUT, () -> Announced.count(speaker) == share),
+                Await.every(POLL_INTERVAL, TIMEOUT, () -> AnnouncementCounter.count(speaker) == share),
                 () -> "further Services announced; " + state(speaker));
     }
 
     /** Waits until the condition is true, or the process has exited or been OOM-killed. */
-    private static void await(Program component, Cgroup limits, BooleanSupplier condition) {
+    private static void await(ComponentProcess component, Cgroup limits, BooleanSupplier condition) {
         Await.every(
                 POLL_INTERVAL,
                 TIMEOUT,
                 () -> condition.getAsBoolean() || !component.process().isAlive() || limits.oomKills() > 0);
     }
 
-    private void assertHealthy(Program component, Cgroup limits) {
+    private void assertHealthy(ComponentProcess component, Cgroup limits) {
         assertEquals(0, limits.oomKills(), () -> "OOM kills; " + state(component));
         assertTrue(component.process().isAlive(), () -> state(component));
         assertTrue(Await.every(POLL_INTERVAL, TIMEOUT, component::isReady), () -> "not ready; " + state(component));
@@ -197,7 +204,7 @@ class FootprintIT {
                         limits.memoryPeak() >> 20));
     }
 
-    private static String state(Program component) {
+    private static String state(ComponentProcess component) {
         return component + ", exit code " + component.process().exitCode() + "; its log ends with:\n"
                 + component.process().logTail(20);
     }

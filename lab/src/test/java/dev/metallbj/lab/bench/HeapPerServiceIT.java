@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.bench.fixture.BenchLab;
+import dev.metallbj.lab.bench.measure.Progress;
+import dev.metallbj.lab.bench.resources.HeapSampler;
+import dev.metallbj.lab.bench.resources.RetainedHeapBenchmark;
 import dev.metallbj.lab.process.LiveHeap;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +22,7 @@ class HeapPerServiceIT {
     private static final int MANY = 1_100;
     /**
      * The limit includes a margin: with so few Services, one temporary buffer in a sample adds 300 bytes per Service.
-     * {@link RetainedHeap} measures precisely and enforces the exact limits.
+     * {@link RetainedHeapBenchmark} measures precisely and enforces the exact limits.
      */
     private static final int CONTROLLER_BYTES = 1_600;
 
@@ -29,20 +33,20 @@ class HeapPerServiceIT {
     void heapPerServiceStaysBelowTheLimit() {
         Progress progress = new Progress(System.out);
         try (Lab lab = BenchLab.start(3, BenchLab.LARGE_POOL, progress);
-                HeapPerService heap = new HeapPerService(lab, progress)) {
-            HeapPerService.Count few = heap.count(FEW);
-            HeapPerService.Count many = heap.count(MANY);
+                HeapSampler heap = new HeapSampler(lab, progress)) {
+            HeapSampler.Count few = heap.count(FEW);
+            HeapSampler.Count many = heap.count(MANY);
             assertBelow("controller", few.controller(), many.controller(), CONTROLLER_BYTES);
             assertBelow("speaker", few.speaker(), many.speaker(), SPEAKER_BYTES);
         }
     }
 
     private static void assertBelow(String component, LiveHeap few, LiveHeap many, int limit) {
-        double bytes = HeapPerService.bytes(few, many, MANY - FEW);
+        double bytes = HeapSampler.bytes(few, many, MANY - FEW);
         System.out.printf("%s: %.0f bytes for one Service%n", component, bytes);
         assertTrue(
                 bytes <= limit,
                 () -> component + ": " + bytes + " bytes for one Service, more than " + limit + "; by class:\n  "
-                        + String.join("\n  ", HeapPerService.byClass(few, many, MANY - FEW)));
+                        + String.join("\n  ", HeapSampler.byClass(few, many, MANY - FEW)));
     }
 }

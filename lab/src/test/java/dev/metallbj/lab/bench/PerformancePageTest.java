@@ -7,6 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.metallbj.lab.bench.measure.Effort;
+import dev.metallbj.lab.bench.measure.MarkdownTable;
+import dev.metallbj.lab.bench.measure.Measure;
+import dev.metallbj.lab.bench.measure.Row;
+import dev.metallbj.lab.bench.reply.ArpLatencyBenchmark;
+import dev.metallbj.lab.bench.reply.ArpNoiseBenchmark;
 import dev.metallbj.lab.project.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -98,7 +104,7 @@ class PerformancePageTest {
     void everyBenchmarkIsPublishedAndListed() throws IOException {
         String page = Files.readString(ProjectFiles.get("docs/development/benchmarks.md"));
         Set<String> published = JsonReport.read(ProjectFiles.get(RESULTS)).stream()
-                .map(PublishedFigure::name)
+                .map(PublishedResult::name)
                 .collect(Collectors.toSet());
         for (String name : Bench.names()) {
             assertTrue(published.contains(name), name);
@@ -117,7 +123,7 @@ class PerformancePageTest {
                 .map(row -> row.group(1))
                 .toList();
         assertTrue(names.size() > 5, names.toString());
-        for (PublishedFigure figure : JsonReport.read(ProjectFiles.get(RESULTS))) {
+        for (PublishedResult figure : JsonReport.read(ProjectFiles.get(RESULTS))) {
             if (names.contains(figure.name())) {
                 List<Measure> limited = figure.rows().stream()
                         .flatMap(row -> row.measures().stream())
@@ -142,7 +148,7 @@ class PerformancePageTest {
 
     @Test
     void onlyTimesAndRatesAreNormalizedByTheCalibration() {
-        Surroundings slow = new Surroundings(0, 200);
+        MachineState slow = new MachineState(0, 200);
         assertEquals(OptionalDouble.of(5), slow.ratio(Measure.of("start", 1, "s")));
         assertEquals(OptionalDouble.of(0.01), slow.ratio(Measure.of("p50", 2, "ms")));
         assertEquals(OptionalDouble.of(10_000), slow.ratio(Measure.of("answers", 50_000, "1/s")));
@@ -152,7 +158,7 @@ class PerformancePageTest {
 
     @Test
     void theCalibrationLoopIsUnchanged() {
-        assertEquals(PureWork.RESULT, PureWork.loop());
+        assertEquals(CalibrationLoop.RESULT, CalibrationLoop.loop());
     }
 
     @Test
@@ -167,22 +173,22 @@ class PerformancePageTest {
         assertEquals(0.02, measure.path("perPureWork").asDouble());
         assertFalse(measure.path("held").asBoolean());
         assertFalse(figure.at("/rows/1/measures/1").has("perPureWork"));
-        var expected = new PublishedFigure("arp", Instant.EPOCH, MACHINE, Effort.QUICK, 0.5, ROWS);
+        var expected = new PublishedResult("arp", Instant.EPOCH, MACHINE, Effort.QUICK, 0.5, ROWS);
         assertEquals(List.of(expected), JsonReport.read(file));
     }
 
-    private static PublishedFigure published(String name) {
-        return new PublishedFigure(name, Instant.EPOCH, MACHINE, Effort.FULL, 0.5, ROWS);
+    private static PublishedResult published(String name) {
+        return new PublishedResult(name, Instant.EPOCH, MACHINE, Effort.FULL, 0.5, ROWS);
     }
 
-    private static FigureResult result(double load) {
-        return new FigureResult("arp", "ARP", ROWS, new Surroundings(load, 100), Duration.ofMillis(12_500));
+    private static BenchmarkResult result(double load) {
+        return new BenchmarkResult("arp", "ARP", ROWS, new MachineState(load, 100), Duration.ofMillis(12_500));
     }
 
     @Test
     void optionsSelectBenchmarksAndRejectUnknownNames() {
-        Figure arp = Figure.quick("arp", "ARP", 15, new ArpLatency());
-        Figure noise = Figure.of("noise", "requests for others", new ArpNoise());
+        BenchmarkDefinition arp = BenchmarkDefinition.quick("arp", "ARP", 15, new ArpLatencyBenchmark());
+        BenchmarkDefinition noise = BenchmarkDefinition.of("noise", "requests for others", new ArpNoiseBenchmark());
         var names = List.of("arp", "noise");
         assertEquals(Effort.QUICK, Options.parse(List.of("--quick"), names).effort());
         assertTrue(Options.parse(List.of(), names).wants(noise));

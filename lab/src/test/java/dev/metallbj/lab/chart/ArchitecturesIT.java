@@ -58,7 +58,7 @@ class ArchitecturesIT {
 
     @Test
     void podsRequireASupportedArchitecture() {
-        Rendered rendered = render("");
+        RenderedObjects rendered = render("");
         for (String pod : List.of(DEPLOYMENT, DAEMON_SET)) {
             assertEquals(terms("{matchExpressions: [MADE]}"), rendered.pod(pod).at("/spec/affinity"));
         }
@@ -110,7 +110,7 @@ class ArchitecturesIT {
             speaker: {nodeSelector: {a: b}}                         | true  | true
             """)
     void aCustomImageRemovesTheArchitectureRequirement(String values, boolean controllerStays, boolean speakerStays) {
-        Rendered rendered = render(values);
+        RenderedObjects rendered = render(values);
         assertEquals(controllerStays, rendered.pod(DEPLOYMENT).at("/spec").has("affinity"));
         assertEquals(speakerStays, rendered.pod(DAEMON_SET).at("/spec").has("affinity"));
         assertEquals(speakerStays, configuredArchitectures(rendered).isPresent());
@@ -120,7 +120,7 @@ class ArchitecturesIT {
     void aChartWithoutArchitecturesMatchesTheSource() {
         Path plain = directory.resolve("plain");
         Commands.run(ProjectFiles.get("lab/helm/repository.sh").toString(), plain.toString(), IMAGE);
-        Rendered rendered = render(plain.resolve(CHART_FILE).toString(), "");
+        RenderedObjects rendered = render(plain.resolve(CHART_FILE).toString(), "");
         assertEquals(
                 Charts.render(
                                 cluster.helm(),
@@ -136,7 +136,7 @@ class ArchitecturesIT {
         String image = "registry.example:5000/you/metallb-java@sha256:" + "0123456789abcdef".repeat(4);
         Path pinned = directory.resolve("pinned");
         Commands.run(ProjectFiles.get("lab/helm/repository.sh").toString(), pinned.toString(), image);
-        Rendered rendered = render(pinned.resolve(CHART_FILE).toString(), "");
+        RenderedObjects rendered = render(pinned.resolve(CHART_FILE).toString(), "");
         assertEquals(image, rendered.container(DAEMON_SET).path("image").asText());
     }
 
@@ -208,17 +208,17 @@ class ArchitecturesIT {
                 .getMessage());
     }
 
-    private static Rendered render(String values) {
+    private static RenderedObjects render(String values) {
         return render(release, values);
     }
 
-    private static Rendered render(String chart, String values) {
-        return Rendered.of(
+    private static RenderedObjects render(String chart, String values) {
+        return RenderedObjects.of(
                 cluster.helm().run("template", "metallb", chart, "-n", SYSTEM, "-f", Charts.file(directory, values)));
     }
 
     /** Returns the speaker architectures that the chart passes to the controller. */
-    private static Optional<String> configuredArchitectures(Rendered rendered) {
+    private static Optional<String> configuredArchitectures(RenderedObjects rendered) {
         for (JsonNode variable : rendered.container(DEPLOYMENT).path("env")) {
             if (variable.path("name").asText().equals("METALLB_PROCESSORS")) {
                 return Optional.of(variable.path("value").asText());

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.metallbj.controller.Controller;
-import dev.metallbj.lab.apiserver.ApiServer;
 import dev.metallbj.lab.apiserver.Binaries;
+import dev.metallbj.lab.apiserver.LocalApiServer;
 import dev.metallbj.lab.cluster.Kubectl;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
@@ -40,7 +40,7 @@ final class ChartCluster implements AutoCloseable {
     static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final String IMAGE = "localhost/metallb-java:" + ProjectFiles.version();
 
-    private final ApiServer server = ApiServer.builder().startOnLoopback();
+    private final LocalApiServer server = LocalApiServer.builder().startOnLoopback();
     private final Helm helm;
     private final Path folder;
     private Optional<Helm> helm4 = Optional.empty();
@@ -64,7 +64,7 @@ final class ChartCluster implements AutoCloseable {
             return helm;
         }
         if (helm4.isEmpty()) {
-            helm4 = Optional.of(Helm.four(folder, server.kubeconfig()));
+            helm4 = Optional.of(Helm.version4(folder, server.kubeconfig()));
         }
         return helm4.get();
     }
@@ -78,7 +78,7 @@ final class ChartCluster implements AutoCloseable {
         return Binaries.find().kubectl();
     }
 
-    ApiServer server() {
+    LocalApiServer server() {
         return server;
     }
 
@@ -192,8 +192,8 @@ final class ChartCluster implements AutoCloseable {
     Controller runController() {
         Controller controller = startController();
         await(
-                () -> "ready, but " + controller.health().missing(),
-                () -> controller.health().missing().isEmpty() && controller.leads());
+                () -> "ready, but " + controller.health().readinessFailures(),
+                () -> controller.health().readinessFailures().isEmpty() && controller.leads());
         return controller;
     }
 
@@ -201,8 +201,8 @@ final class ChartCluster implements AutoCloseable {
     void runControllerOnce() {
         try (Controller controller = startController()) {
             await(
-                    () -> "webhooks, but " + controller.health().missing(),
-                    () -> controller.health().missing().stream()
+                    () -> "webhooks, but " + controller.health().readinessFailures(),
+                    () -> controller.health().readinessFailures().stream()
                             .noneMatch(condition -> condition.startsWith("webhooks")));
         }
     }

@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.fail;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.metallbj.speaker.link.ExcludeFile;
-import dev.metallbj.speaker.link.InterfaceExcludes;
+import dev.metallbj.speaker.netlink.ExcludeFile;
+import dev.metallbj.speaker.netlink.InterfaceExcludes;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,11 +37,11 @@ class ChartIT {
     static Path directory = Path.of("");
 
     private static Helm helm;
-    private static Rendered plain;
+    private static RenderedObjects plain;
 
     @BeforeAll
     static void render() {
-        helm = Helm.without(directory);
+        helm = Helm.withoutCluster(directory);
         plain = Charts.render(helm, directory, "");
     }
 
@@ -118,7 +118,7 @@ class ChartIT {
         assertEquals(
                 plain.text(),
                 Charts.render(helm, directory, "speaker: {bgp: null}").text());
-        Rendered set = Charts.render(
+        RenderedObjects set = Charts.render(
                 helm, directory, "speaker: {bgp: {enabled: false, cordon: ignore, drainTime: 0, localDelay: 1s}}");
         assertTrue(args(set, DAEMON_SET)
                 .containsAll(
@@ -131,7 +131,7 @@ class ChartIT {
     @ParameterizedTest
     @CsvSource({"0, 5", "2500ms, 6", "10s, 13", "1m0.5s, 64"})
     void theSpeakersGracePeriodCoversTheDrainTime(String drainTime, int seconds) {
-        Rendered rendered = Charts.render(helm, directory, "speaker: {bgp: {drainTime: " + drainTime + "}}");
+        RenderedObjects rendered = Charts.render(helm, directory, "speaker: {bgp: {drainTime: " + drainTime + "}}");
         assertEquals(
                 seconds,
                 rendered.pod(DAEMON_SET)
@@ -193,7 +193,7 @@ class ChartIT {
 
     @Test
     void twoReplicasGetARollingUpdateAndADisruptionBudget() {
-        Rendered two = Charts.render(helm, directory, "controller: {replicas: 2}");
+        RenderedObjects two = Charts.render(helm, directory, "controller: {replicas: 2}");
         assertEquals(
                 "RollingUpdate", two.get(DEPLOYMENT).at("/spec/strategy/type").asText());
         assertEquals(
@@ -205,16 +205,16 @@ class ChartIT {
 
     @Test
     void namesFollowTheReleaseAndFixedOnesDoNot() {
-        Rendered other = Rendered.of(helm.run("template", "lb", Charts.CHART, "-n", "elsewhere"));
+        RenderedObjects other = RenderedObjects.of(helm.run("template", "lb", Charts.CHART, "-n", "elsewhere"));
         other.get("Deployment/lb-metallb-controller");
         other.get("Service/metallb-webhook-service");
         other.get("ValidatingWebhookConfiguration/metallb-webhook-configuration");
         other.get("ConfigMap/metallb-excludel2");
         assertTrue(other.container("DaemonSet/lb-metallb-speaker").toString().contains("METALLB_ML_SECRET_KEY_PATH"));
         assertTrue(other.pod("DaemonSet/lb-metallb-speaker").toString().contains("\"lb-metallb-memberlist\""));
-        Rendered contained = Rendered.of(helm.run("template", "my-metallb-2", Charts.CHART));
+        RenderedObjects contained = RenderedObjects.of(helm.run("template", "my-metallb-2", Charts.CHART));
         contained.get("Deployment/my-metallb-2-controller");
-        Rendered overridden = Charts.render(helm, directory, "{fullnameOverride: x, nameOverride: why}");
+        RenderedObjects overridden = Charts.render(helm, directory, "{fullnameOverride: x, nameOverride: why}");
         JsonNode selector = overridden.get("Deployment/x-controller").at("/spec/selector/matchLabels");
         assertEquals("why", selector.path("app.kubernetes.io/name").asText());
     }
@@ -232,7 +232,7 @@ class ChartIT {
     /** Without the file, the speaker uses its default list. It reads the file once, so a new name forces a restart. */
     @Test
     void disablingExcludeInterfacesExcludesNothing() {
-        Rendered rendered = Charts.render(helm, directory, "speaker: {excludeInterfaces: {enabled: false}}");
+        RenderedObjects rendered = Charts.render(helm, directory, "speaker: {excludeInterfaces: {enabled: false}}");
         JsonNode volume = rendered.pod(DAEMON_SET).at("/spec/volumes/2");
         assertEquals("metallb-excludel2", volume.path("name").asText());
         String map = volume.at("/configMap/name").asText();
@@ -245,7 +245,7 @@ class ChartIT {
 
     @Test
     void theSpeakerSelectorIsSetEvenWithoutGossip() {
-        Rendered rendered = Charts.render(helm, directory, "speaker: {memberlist: {enabled: false}}");
+        RenderedObjects rendered = Charts.render(helm, directory, "speaker: {memberlist: {enabled: false}}");
         List<String> names = rendered.container(DAEMON_SET).path("env").findValuesAsText("name");
         assertEquals(
                 List.of("METALLB_ML_LABELS"),
@@ -255,7 +255,7 @@ class ChartIT {
 
     @Test
     void aCustomProbePortSetsTheFlagAndTheContainerPort() {
-        Rendered rendered = Charts.render(helm, directory, "speaker: {livenessProbe: {port: 18000}}");
+        RenderedObjects rendered = Charts.render(helm, directory, "speaker: {livenessProbe: {port: 18000}}");
         assertTrue(args(rendered, DAEMON_SET).contains("--health-probe-port=18000"));
         assertEquals(
                 18000,
@@ -295,7 +295,7 @@ class ChartIT {
 
     @Test
     void omitsEmptyPoolFields() {
-        Rendered rendered = Charts.render(helm, directory, """
+        RenderedObjects rendered = Charts.render(helm, directory, """
                 ipAddressPools:
                 - name: 7
                   labels:
@@ -315,7 +315,7 @@ class ChartIT {
 
     @Test
     void convertsNumbersWhereStringsAreRequired() {
-        Rendered rendered = Charts.render(helm, directory, """
+        RenderedObjects rendered = Charts.render(helm, directory, """
                 image: {tag: 20250101}
                 tls: {curvePreferences: 29}
                 speaker: {nodeSelector: {rack: 12345678, lb: true}, podAnnotations: {since: 2025}}
@@ -333,7 +333,7 @@ class ChartIT {
 
     @Test
     void passesTheLoadBalancerClassToBothComponents() {
-        Rendered rendered = Charts.render(helm, directory, "loadBalancerClass: metallb");
+        RenderedObjects rendered = Charts.render(helm, directory, "loadBalancerClass: metallb");
         for (String workload : List.of(DEPLOYMENT, DAEMON_SET)) {
             assertTrue(args(rendered, workload).contains("--lb-class=metallb"));
             assertFalse(args(plain, workload).toString().contains("lb-class"));
@@ -342,17 +342,18 @@ class ChartIT {
 
     @Test
     void userTolerationsFollowTheControlPlaneOnes() {
-        Rendered rendered = Charts.render(helm, directory, "speaker: {tolerations: [{key: mine, operator: Exists}]}");
+        RenderedObjects rendered =
+                Charts.render(helm, directory, "speaker: {tolerations: [{key: mine, operator: Exists}]}");
         assertEquals(
                 List.of("node-role.kubernetes.io/master", "node-role.kubernetes.io/control-plane", "mine"),
                 keys(rendered.pod(DAEMON_SET).path("spec")));
-        Rendered none = Charts.render(helm, directory, "speaker: {tolerateMaster: false}");
+        RenderedObjects none = Charts.render(helm, directory, "speaker: {tolerateMaster: false}");
         assertEquals(List.of(), keys(none.pod(DAEMON_SET).path("spec")));
     }
 
     @Test
     void inlinePoolsAndAdvertisementsBecomeOneConfigMap() throws Exception {
-        Rendered rendered = Charts.render(helm, directory, """
+        RenderedObjects rendered = Charts.render(helm, directory, """
                 ipAddressPools: [{name: a, addresses: [192.0.2.0/28], labels: {zone: one}, serviceAllocation: {priority: 50}}]
                 spec:
                   bgpPeers: []
@@ -397,7 +398,7 @@ class ChartIT {
 
     @Test
     void monitorsFindTheServicesPort() {
-        Rendered rendered = Charts.render(helm, directory, """
+        RenderedObjects rendered = Charts.render(helm, directory, """
                 prometheus:
                   scrapeAnnotations: true
                   serviceAccount: prometheus
@@ -432,12 +433,12 @@ class ChartIT {
 
     @Test
     void aCertificateEnablesAuthenticatedHttpsMetrics() {
-        Rendered old = Charts.render(helm, directory, """
+        RenderedObjects old = Charts.render(helm, directory, """
                 prometheus: {secureMetricsPort: 9120, controllerMetricsTLSSecret: c, speakerMetricsTLSSecret: s}
                 """);
-        Rendered recent =
+        RenderedObjects recent =
                 Charts.render(helm, directory, "tls: {controllerMetricsTLSSecret: c, speakerMetricsTLSSecret: s}");
-        for (Rendered one : List.of(old, recent)) {
+        for (RenderedObjects one : List.of(old, recent)) {
             assertTrue(args(one, DAEMON_SET).contains("--metrics-cert-dir=/etc/metrics"));
             assertFalse(args(one, DAEMON_SET).contains("--metrics-secure"));
             assertTrue(one.pod(DAEMON_SET).toString().contains("\"secretName\":\"s\""));
@@ -455,7 +456,7 @@ class ChartIT {
             {secureMetrics: true, secureMetricsPort: 9443} | 9443
             """)
     void secureMetricsNeedNoCertificate(String values, String port) {
-        Rendered rendered = Charts.render(helm, directory, "prometheus: " + values);
+        RenderedObjects rendered = Charts.render(helm, directory, "prometheus: " + values);
         for (String workload : List.of(DEPLOYMENT, DAEMON_SET)) {
             assertTrue(args(rendered, workload).containsAll(List.of("--port=" + port, "--metrics-secure")));
             assertEquals(
@@ -469,7 +470,7 @@ class ChartIT {
     /** As with MetalLB, users select HTTPS endpoints by the port name. */
     @Test
     void httpsScrapesUseTheHttpsPortName() {
-        Rendered rendered = Charts.render(helm, directory, """
+        RenderedObjects rendered = Charts.render(helm, directory, """
                 prometheus:
                   secureMetrics: true
                   scrapeAnnotations: true
@@ -515,7 +516,7 @@ class ChartIT {
 
     @Test
     void networkPoliciesAllowTheWebhookAndTheApiServer() {
-        Rendered rendered =
+        RenderedObjects rendered =
                 Charts.render(helm, directory, "networkpolicies: {enabled: true, defaultDeny: true, apiPort: 443}");
         String controller = rendered.get("NetworkPolicy/controller").toString();
         assertTrue(controller.contains("webhook-server") && controller.contains("\"port\":443"), controller);
@@ -525,7 +526,7 @@ class ChartIT {
 
     @Test
     void disablingWebhooksRemovesTheirObjects() {
-        Rendered rendered = Charts.render(helm, directory, "controller: {webhookMode: disabled}");
+        RenderedObjects rendered = Charts.render(helm, directory, "controller: {webhookMode: disabled}");
         assertTrue(rendered.find("ValidatingWebhookConfiguration/metallb-webhook-configuration")
                 .isEmpty());
         assertFalse(rendered.get("Role/metallb-controller").toString().contains("metallb-webhook-cert"));
@@ -583,7 +584,7 @@ class ChartIT {
         assertTrue(output.contains("0 chart(s) failed"), output);
     }
 
-    private static List<String> args(Rendered rendered, String workload) {
+    private static List<String> args(RenderedObjects rendered, String workload) {
         return texts(rendered.container(workload).path("args"));
     }
 

@@ -17,13 +17,13 @@ final class Charts {
     private Charts() {}
 
     /** Renders the release {@code metallb} in {@code metallb-system}, which takes about 0.1 s. */
-    static Rendered render(Helm helm, Path directory, String values, String... arguments) {
-        return Rendered.of(helm.run(withValues(directory, values, arguments)));
+    static RenderedObjects render(Helm helm, Path directory, String values, String... arguments) {
+        return RenderedObjects.of(helm.run(withValues(directory, values, arguments)));
     }
 
     /** Returns Helm's error message for invalid values. */
     static String renderError(Helm helm, Path directory, String values) {
-        Helm.Answer answer = helm.ask(withValues(directory, values));
+        Helm.Result answer = helm.tryRun(withValues(directory, values));
         if (answer.code() == 0) {
             throw new AssertionError("accepted: " + values);
         }

@@ -131,7 +131,7 @@ class CopiedValuesIT {
 
     @BeforeAll
     static void read() throws Exception {
-        helm = Helm.without(directory);
+        helm = Helm.withoutCluster(directory);
         schema = ValuesSchema.read(ProjectFiles.get("helm/metallb/values.schema.json"));
         chartDefaults = new ObjectMapper()
                 .valueToTree(Serialization.unmarshal(
@@ -146,7 +146,7 @@ class CopiedValuesIT {
     @MethodSource("versions")
     void everyMetalLbDefaultKeepsItsEffect(String version) {
         String copy = MetalLbDefaults.file(version);
-        Rendered rendered = Charts.render(helm, directory, copy);
+        RenderedObjects rendered = Charts.render(helm, directory, copy);
         ObjectNode view = view(rendered);
         view.set("on", view(Charts.render(helm, directory, copy, "-f", Charts.file(directory, ALL_ON))));
         Map<String, String> wrong = new TreeMap<>();
@@ -189,7 +189,7 @@ class CopiedValuesIT {
                 .text()
                 .contains("metricshttps"));
         String off = Charts.file(directory, "prometheus: {secureMetrics: false}");
-        Rendered plain = Charts.render(helm, directory, MetalLbDefaults.file("0.16.1"), "-f", off);
+        RenderedObjects plain = Charts.render(helm, directory, MetalLbDefaults.file("0.16.1"), "-f", off);
         assertFalse(plain.text().contains("metricshttps"));
         assertTrue(plain.text().contains("--port=9120"));
     }
@@ -245,7 +245,7 @@ class CopiedValuesIT {
     }
 
     /** Arranges the rendered objects for lookup by JSON pointer. Under "has", everything that exists maps to true. */
-    private static ObjectNode view(Rendered rendered) {
+    private static ObjectNode view(RenderedObjects rendered) {
         ObjectNode view = new ObjectMapper().createObjectNode();
         rendered.objects().forEach((name, object) -> {
             view.withObject("/objects").set(name, object);

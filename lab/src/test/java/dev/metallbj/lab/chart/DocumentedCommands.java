@@ -59,7 +59,7 @@ final class DocumentedCommands {
         shell.environment()
                 .merge(
                         "PATH",
-                        cluster.helm(helm).program().getParent() + ":"
+                        cluster.helm(helm).executable().getParent() + ":"
                                 + ChartCluster.kubectlPath().getParent(),
                         (path, own) -> own + ":" + path);
         try {

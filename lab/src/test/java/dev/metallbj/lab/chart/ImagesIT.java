@@ -23,7 +23,7 @@ class ImagesIT {
 
     @BeforeAll
     static void find() {
-        helm = Helm.without(directory);
+        helm = Helm.withoutCluster(directory);
     }
 
     /** MetalLB's default image values are treated as a request for the chart's own image. */

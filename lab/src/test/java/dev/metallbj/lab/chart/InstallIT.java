@@ -52,7 +52,7 @@ class InstallIT {
 
     @AfterEach
     void remove() {
-        cluster.helm().ask("uninstall", "metallb", "-n", SYSTEM);
+        cluster.helm().tryRun("uninstall", "metallb", "-n", SYSTEM);
         cluster.client().services().inNamespace("default").withName("web").delete();
         cluster.deletePools();
     }
@@ -127,13 +127,17 @@ class InstallIT {
         try (Controller controller = cluster.startController()) {
             await(() -> "the good pool", () -> cluster.uids().keySet().equals(Set.of("IPAddressPool/good")));
             await(
-                    () -> "the reason: " + controller.health().missing(),
-                    () -> controller.health().missing().toString().contains("values: IPAddressPool bad:")
-                            && controller.health().missing().toString().contains("avoidBuggyIP"));
+                    () -> "the reason: " + controller.health().readinessFailures(),
+                    () -> controller.health().readinessFailures().toString().contains("values: IPAddressPool bad:")
+                            && controller
+                                    .health()
+                                    .readinessFailures()
+                                    .toString()
+                                    .contains("avoidBuggyIP"));
             cluster.upgrade(Charts.CHART, ONE_POOL);
             await(
-                    () -> "ready: " + controller.health().missing(),
-                    () -> controller.health().missing().isEmpty());
+                    () -> "ready: " + controller.health().readinessFailures(),
+                    () -> controller.health().readinessFailures().isEmpty());
             assertEquals(
                     Set.of("IPAddressPool/primary", "L2Advertisement/primary"),
                     cluster.uids().keySet());
@@ -217,7 +221,7 @@ class InstallIT {
     private static Map<String, String> versions() {
         Map<String, String> versions = new TreeMap<>();
         String manifest = cluster.helm().run("get", "manifest", "metallb", "-n", SYSTEM);
-        for (var object : Rendered.of(manifest).objects().values()) {
+        for (var object : RenderedObjects.of(manifest).objects().values()) {
             HasMetadata live = cluster.live(object);
             versions.put(
                     live.getKind() + "/" + live.getMetadata().getName(),

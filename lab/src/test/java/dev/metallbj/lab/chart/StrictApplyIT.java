@@ -137,7 +137,7 @@ class StrictApplyIT {
         assertEquals(
                 wanted,
                 appliedFrom(cluster.helm()
-                        .ask(
+                        .tryRun(
                                 "template",
                                 "metallb",
                                 Charts.CHART,
@@ -146,8 +146,15 @@ class StrictApplyIT {
                                 "--set-file",
                                 "configInline=" + manifest)
                         .errors()));
-        Helm.Answer answer = cluster.helm()
-                .ask("install", "metallb", Charts.CHART, "-n", ChartCluster.SYSTEM, "--set", "existingConfigMap=old");
+        Helm.Result answer = cluster.helm()
+                .tryRun(
+                        "install",
+                        "metallb",
+                        Charts.CHART,
+                        "-n",
+                        ChartCluster.SYSTEM,
+                        "--set",
+                        "existingConfigMap=old");
         assertFalse(answer.code() == 0);
         assertEquals(wanted, appliedFrom(answer.errors()));
     }

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.lab.chart.Helm;
-import dev.metallbj.lab.cluster.product.Disturbance;
-import dev.metallbj.lab.cluster.product.Disturbances;
+import dev.metallbj.lab.cluster.product.DisruptionReport;
+import dev.metallbj.lab.cluster.product.Disruptions;
 import dev.metallbj.lab.cluster.product.Installation;
 import dev.metallbj.lab.cluster.product.LongLivedClients;
 import dev.metallbj.lab.process.CgroupHierarchy;
@@ -55,7 +55,7 @@ class ClusterE2eIT {
      */
     private static final int MAX_UNANSWERED_ARP_REQUESTS = 100;
 
-    private Optional<Cluster> started = Optional.empty();
+    private Optional<LocalCluster> started = Optional.empty();
     private Optional<Installation> installed = Optional.empty();
     private Optional<LongLivedClients> clients = Optional.empty();
     private String ip = "";
@@ -64,10 +64,10 @@ class ClusterE2eIT {
     @AfterAll
     void takeDown() {
         clients.ifPresent(LongLivedClients::close);
-        started.ifPresent(Cluster::close);
+        started.ifPresent(LocalCluster::close);
     }
 
-    private Cluster cluster() {
+    private LocalCluster cluster() {
         return started.orElseThrow(() -> new IllegalStateException("the cluster did not start"));
     }
 
@@ -75,12 +75,12 @@ class ClusterE2eIT {
         return installed.orElseThrow(() -> new IllegalStateException("the installation failed"));
     }
 
-    private Disturbances disturbances() {
-        return new Disturbances(cluster(), installation(), ip);
+    private Disruptions disturbances() {
+        return new Disruptions(cluster(), installation(), ip);
     }
 
     private AnnouncementScenario scenario() {
-        Helm helm = Helm.of(cluster().run().folder(), cluster().apiServer().kubeconfig());
+        Helm helm = Helm.of(cluster().run().directory(), cluster().apiServer().kubeconfig());
         return new AnnouncementScenario(
                 helm,
                 cluster().kubernetes(),
@@ -96,7 +96,7 @@ class ClusterE2eIT {
     void threeNodesBecomeReadyAndHostSysctlsAreUnchanged() throws IOException {
         settingsBefore = machineSettings();
         long begin = System.nanoTime();
-        started = Optional.of(Cluster.start(3, List.of(Installation.image()), step -> {}));
+        started = Optional.of(LocalCluster.start(3, List.of(Installation.image()), step -> {}));
         System.out.println("cluster up in " + seconds(begin));
         cluster().nodes().forEach(node -> assertTrue(cluster().isReady(node), node.name()));
         assertEquals(settingsBefore, machineSettings(), "kubelet must not change the machine's settings");
@@ -126,7 +126,7 @@ class ClusterE2eIT {
     @Order(3)
     void anUpgradeLosesNoRequestAndBreaksNoConnection() {
         clients = Optional.of(LongLivedClients.connect(cluster(), installation()));
-        Disturbance seen = disturbances().upgrade(disturbances().announcer());
+        DisruptionReport seen = disturbances().upgrade(disturbances().announcer());
         System.out.println("helm upgrade: " + seen);
         assertTrue(seen.lostNothing(), seen.toString());
         assertTrue(seen.outage().compareTo(Duration.ofSeconds(10)) < 0, seen.toString());
@@ -176,7 +176,7 @@ class ClusterE2eIT {
     @Test
     @Order(8)
     void killingEachSpeakerBreaksNothing() {
-        Disturbance seen = disturbances().killSpeakers(disturbances().announcer());
+        DisruptionReport seen = disturbances().killSpeakers(disturbances().announcer());
         System.out.println("each speaker killed: " + seen);
         assertTrue(seen.lostNothing(), seen.toString());
         assertConnectionsSurvive();
@@ -206,9 +206,9 @@ class ClusterE2eIT {
     @Test
     @Order(11)
     void restartingTheApplicationLosesNothingWithLocalTraffic() {
-        Disturbances local =
-                new Disturbances(cluster(), installation(), installation().applyLocalService());
-        Disturbance seen = local.restartApplication();
+        Disruptions local =
+                new Disruptions(cluster(), installation(), installation().applyLocalService());
+        DisruptionReport seen = local.restartApplication();
         System.out.println("application restarted, Local: " + seen);
         assertTrue(seen.lostNothing(), seen.toString());
     }
@@ -230,18 +230,18 @@ class ClusterE2eIT {
      * Checks only the ARP outage. HTTP requests do fail, because Kubernetes routes some to dead Pods until it notices
      * the failure, and later to Pods that are not running yet.
      */
-    private static void assertBrief(Disturbance seen) {
+    private static void assertBrief(DisruptionReport seen) {
         assertTrue(seen.outage().compareTo(Duration.ofSeconds(10)) < 0, seen.toString());
     }
 
     /** Stops the announcing node and starts it again, which must not move any IP back. */
-    private Disturbance stopAndRestartNode(String what, Function<ClusterNode, Disturbance> stop) {
+    private DisruptionReport stopAndRestartNode(String what, Function<ClusterNode, DisruptionReport> stop) {
         ClusterNode node = disturbances().announcer();
         try (LongLivedClients connections = LongLivedClients.connect(cluster(), installation())) {
-            Disturbance seen = stop.apply(node);
+            DisruptionReport seen = stop.apply(node);
             System.out.println(what + ": " + seen);
             Map<String, ClusterNode> announcers = connections.announcers();
-            Disturbance back = disturbances().powerOn(node);
+            DisruptionReport back = disturbances().powerOn(node);
             System.out.println("power again: " + back);
             assertTrue(back.arp().unanswered() < MAX_UNANSWERED_ARP_REQUESTS, back.toString());
             System.out.println(what + " of " + node + ": " + connections);
@@ -282,7 +282,7 @@ class ClusterE2eIT {
     @Order(16)
     void closingTheClusterLeavesNothingOnTheHost() throws IOException {
         String id = cluster().run().id();
-        Path folder = cluster().run().folder();
+        Path folder = cluster().run().directory();
         cluster().close();
         assertTrue(Files.notExists(folder), folder.toString());
         assertEquals(List.of(), namedAfter(id, Path.of("/run/netns")), "network namespaces");
@@ -293,7 +293,7 @@ class ClusterE2eIT {
         assertEquals(settingsBefore, machineSettings());
     }
 
-    private static void assertNothingLost(String what, Disturbance seen) {
+    private static void assertNothingLost(String what, DisruptionReport seen) {
         System.out.println(what + ": " + seen);
         assertTrue(
                 seen.lostNothing() && seen.arp().unanswered() < MAX_UNANSWERED_ARP_REQUESTS, () -> what + ": " + seen);

@@ -2,7 +2,7 @@ package dev.metallbj.lab.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.lab.cluster.product.Disturbance;
+import dev.metallbj.lab.cluster.product.DisruptionReport;
 import dev.metallbj.lab.cluster.product.Installation;
 import dev.metallbj.lab.cluster.product.MigrationRunner;
 import java.time.Duration;
@@ -25,13 +25,13 @@ class MigrationE2eIT {
     private static final Duration MAX_RESTART_OUTAGE = Duration.ofSeconds(20);
 
     @AutoClose
-    private static Cluster cluster;
+    private static LocalCluster cluster;
 
     private static MigrationRunner migrations;
 
     @BeforeAll
     static void start() {
-        cluster = Cluster.start(3, List.of(Installation.image()), step -> {});
+        cluster = LocalCluster.start(3, List.of(Installation.image()), step -> {});
         Installation installation = new Installation(cluster);
         installation.applyService();
         migrations = new MigrationRunner(cluster, installation);
@@ -52,7 +52,7 @@ class MigrationE2eIT {
         assertNothingLost("manifests, node by node", migrations.nodeByNode(), MAX_BRIEF_OUTAGE);
     }
 
-    private static void assertNothingLost(String procedure, Disturbance seen, Duration maxOutage) {
+    private static void assertNothingLost(String procedure, DisruptionReport seen, Duration maxOutage) {
         System.out.println(procedure + ": " + seen + "; took " + seen.took().toSeconds() + " s");
         assertTrue(seen.lostNothing() && seen.outage().compareTo(maxOutage) < 0, () -> procedure + ": " + seen);
     }

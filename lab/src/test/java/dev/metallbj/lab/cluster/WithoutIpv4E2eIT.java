@@ -3,8 +3,8 @@ package dev.metallbj.lab.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.lab.cluster.product.Disturbance;
-import dev.metallbj.lab.cluster.product.Disturbances;
+import dev.metallbj.lab.cluster.product.DisruptionReport;
+import dev.metallbj.lab.cluster.product.Disruptions;
 import dev.metallbj.lab.cluster.product.Installation;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ class WithoutIpv4E2eIT {
 
     @Test
     void installsAnnouncesAndFailsOverWithIpv6Only() {
-        try (Cluster cluster = Cluster.startWithoutV4(3, List.of(Installation.image()), step -> {})) {
+        try (LocalCluster cluster = LocalCluster.startWithoutV4(3, List.of(Installation.image()), step -> {})) {
             Installation installation = new Installation(cluster);
             installation.applyService();
             installation.install();
@@ -39,8 +39,8 @@ class WithoutIpv4E2eIT {
             installation.get(ip);
             installation.test();
 
-            Disturbances disturbances = new Disturbances(cluster, installation, ip);
-            Disturbance seen = disturbances.roll(node);
+            Disruptions disturbances = new Disruptions(cluster, installation, ip);
+            DisruptionReport seen = disturbances.roll(node);
             System.out.println("speakers replaced: " + seen);
             assertTrue(seen.lostNothing(), seen::toString);
             disturbances.powerOff(node);

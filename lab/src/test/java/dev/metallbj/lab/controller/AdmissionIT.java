@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
-import dev.metallbj.controller.webhook.admission.Admission;
+import dev.metallbj.controller.webhook.admission.AdmissionWebhooks;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -35,7 +35,7 @@ class AdmissionIT {
         cluster = ControllerCluster.start();
         client = HttpClient.newHttpClient();
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 10);
-        new Admission(cluster.client(), SYSTEM, "", List::of, Map::of)
+        new AdmissionWebhooks(cluster.client(), SYSTEM, "", List::of, Map::of)
                 .handlers()
                 .forEach(server::createContext);
         server.start();
@@ -52,7 +52,7 @@ class AdmissionIT {
     @Test
     void validationSeesEveryStoredPool() throws Exception {
         for (int i = 0; i < 260; i++) {
-            cluster.pool("p" + i, "2001:db8:0:%x::/64".formatted(i));
+            cluster.applyPool("p" + i, "2001:db8:0:%x::/64".formatted(i));
         }
         for (int i : new int[] {0, 99, 259}) {
             String spec = "{\"addresses\": [\"2001:db8:0:%x::7/128\"]}".formatted(i);
@@ -65,7 +65,7 @@ class AdmissionIT {
         assertTrue(review("ipaddresspool", "IPAddressPool", "new", free)
                 .get("allowed")
                 .asBoolean());
-        cluster.pool("latest", "2001:db8:1::/48");
+        cluster.applyPool("latest", "2001:db8:1::/48");
         assertTrue(review("ipaddresspool", "IPAddressPool", "new", free)
                 .at("/status/message")
                 .asText()

@@ -10,10 +10,10 @@ import ch.qos.logback.core.AppenderBase;
 import dev.metallbj.controller.Controller;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.runtime.kubernetes.Clients;
-import dev.metallbj.runtime.kubernetes.Informers;
-import dev.metallbj.runtime.kubernetes.ObjectCache;
-import dev.metallbj.runtime.kubernetes.Selection;
 import dev.metallbj.runtime.kubernetes.http.ApiTimeouts;
+import dev.metallbj.runtime.kubernetes.informer.Informers;
+import dev.metallbj.runtime.kubernetes.informer.ObjectCache;
+import dev.metallbj.runtime.kubernetes.informer.Selection;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import dev.metallbj.runtime.kubernetes.watch.StaleCacheReporter;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -78,11 +78,13 @@ class ApiRecoveryIT {
     @Test
     void cachesRecoverFromStalledListsAndACaRotation(@TempDir Path directory) throws IOException {
         try (ControllerCluster cluster = ControllerCluster.startDedicated();
-                HoldingRelay controllerRelay = new HoldingRelay(cluster.server().url());
-                HoldingRelay informerRelay = new HoldingRelay(cluster.server().url())) {
-            List<HoldingRelay> relays = List.of(controllerRelay, informerRelay);
-            cluster.namespace("shop");
-            cluster.pool("green", "192.0.2.0/28");
+                FaultInjectingRelay controllerRelay =
+                        new FaultInjectingRelay(cluster.server().url());
+                FaultInjectingRelay informerRelay =
+                        new FaultInjectingRelay(cluster.server().url())) {
+            List<FaultInjectingRelay> relays = List.of(controllerRelay, informerRelay);
+            cluster.createNamespace("shop");
+            cluster.applyPool("green", "192.0.2.0/28");
             cluster.create("shop", "large", ApiRecoveryIT::padded);
             Path caFile = Files.copy(cluster.server().certificateFile(), directory.resolve("ca.crt"));
 
@@ -98,14 +100,14 @@ class ApiRecoveryIT {
                 assertEquals(Optional.of(0L), ControllerCluster.metric(controller, STALE));
 
                 // After the restart, the old resourceVersion has expired, so the informers have to relist.
-                for (HoldingRelay relay : relays) {
+                for (FaultInjectingRelay relay : relays) {
                     relay.cut();
                 }
                 cluster.create("shop", "web");
                 cluster.server().kill();
                 cluster.server().rotateCa();
                 cluster.server().start();
-                relays.forEach(HoldingRelay::mend);
+                relays.forEach(FaultInjectingRelay::restore);
                 awaitStale(controller, 1);
                 assertTrue(services.get("shop/large").isPresent(), "a stale cache keeps its objects");
                 assertTrue(services.get("shop/web").isEmpty(), "the new CA is not trusted yet");
@@ -155,7 +157,7 @@ class ApiRecoveryIT {
                 .endMetadata();
     }
 
-    private static KubernetesClient connect(ControllerCluster cluster, HoldingRelay relay, Path caFile) {
+    private static KubernetesClient connect(ControllerCluster cluster, FaultInjectingRelay relay, Path caFile) {
         Config config = new ConfigBuilder(
                         Config.fromKubeconfig(cluster.server().kubeconfig().toFile()))
                 .withMasterUrl(relay.url())

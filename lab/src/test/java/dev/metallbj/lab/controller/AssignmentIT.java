@@ -47,8 +47,8 @@ class AssignmentIT {
 
     @BeforeEach
     void startController() {
-        shop = cluster.namespace("shop-" + ++number);
-        cluster.pool("green", "192.0.2.8/30");
+        shop = cluster.createNamespace("shop-" + ++number);
+        cluster.applyPool("green", "192.0.2.8/30");
         if (!controllerReusable) {
             cluster.stopController();
             cluster.runController();
@@ -88,7 +88,7 @@ class AssignmentIT {
 
         Service written = cluster.get(shop, "web");
         assertEquals("green", cluster.poolOf(shop, "web"));
-        assertTrue(cluster.hasUsualIpMode(shop, "web"));
+        assertTrue(cluster.hasDefaultIpMode(shop, "web"));
         assertEquals(created.getSpec(), written.getSpec());
         cluster.awaitEvent(shop, "web", "Normal IPAllocated: Assigned IP [\"192.0.2.8\"]");
         cluster.awaitMetric("metallb_allocator_addresses_in_use_total{pool=\"green\"}", 1);
@@ -167,7 +167,7 @@ class AssignmentIT {
 
         cluster.awaitIps(shop, "z-first", "192.0.2.9");
         assertEquals(List.of(), cluster.ips(shop, "a-second"));
-        cluster.pool("blue", "198.51.100.1/32");
+        cluster.applyPool("blue", "198.51.100.1/32");
         cluster.awaitIps(shop, "a-second", "198.51.100.1");
         await(
                 "no Service is pending",
@@ -180,7 +180,7 @@ class AssignmentIT {
         cluster.create(shop, "web");
         cluster.create(shop, "pinned", annotated("address-pool", "green"));
         cluster.awaitIps(shop, "pinned", "192.0.2.9");
-        cluster.pool("blue", "198.51.100.0/30");
+        cluster.applyPool("blue", "198.51.100.0/30");
         cluster.awaitMetric("metallb_allocator_addresses_total{pool=\"blue\"}", 4);
 
         cluster.deletePool("green");
@@ -201,7 +201,7 @@ class AssignmentIT {
 
     @Test
     void unsatisfiableRequestsAreReportedAndDoNotAffectOtherServices() {
-        cluster.pool("six", "2001:db8::/120");
+        cluster.applyPool("six", "2001:db8::/120");
         cluster.create(shop, "has", annotated("loadBalancerIPs", "192.0.2.8"));
         cluster.awaitIps(shop, "has", "192.0.2.8");
 
@@ -263,7 +263,7 @@ class AssignmentIT {
         cluster.create(shop, "web");
         cluster.awaitIps(shop, "web", "192.0.2.8");
 
-        cluster.becomeClusterIp(shop, "web");
+        cluster.changeToClusterIp(shop, "web");
 
         await("the annotation is gone", () -> cluster.poolOf(shop, "web").isEmpty());
         assertEquals(List.of(), cluster.ips(shop, "web"));
@@ -315,7 +315,7 @@ class AssignmentIT {
         cluster.create(shop, "web");
         cluster.awaitIps(shop, "web", "192.0.2.8");
 
-        cluster.pool("blue", "192.0.2.0/24");
+        cluster.applyPool("blue", "192.0.2.0/24");
         cluster.awaitMetric("metallb_k8s_client_config_stale_bool", 1);
 
         cluster.create(shop, "next");
@@ -334,7 +334,7 @@ class AssignmentIT {
         cluster.awaitIps(shop, "s3", "192.0.2.11");
         var before = cluster.resourceVersions();
 
-        cluster.pool("green", "192.0.2.8/30", "192.0.2.32/28");
+        cluster.applyPool("green", "192.0.2.8/30", "192.0.2.32/28");
         cluster.awaitMetric("metallb_allocator_addresses_total{pool=\"green\"}", 20);
 
         assertEquals(before, cluster.resourceVersions());

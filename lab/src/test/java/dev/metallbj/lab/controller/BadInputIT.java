@@ -47,8 +47,8 @@ class BadInputIT {
 
     @BeforeEach
     void createPool() {
-        shop = cluster.namespace("bad-" + ++number);
-        cluster.pool("green", "192.0.2.8/29");
+        shop = cluster.createNamespace("bad-" + ++number);
+        cluster.applyPool("green", "192.0.2.8/29");
         cluster.awaitMetric("metallb_allocator_addresses_total{pool=\"green\"}", 8);
     }
 
@@ -76,7 +76,7 @@ class BadInputIT {
         cluster.create(shop, "six", spec(s -> s.withIpFamilies("IPv6")));
         cluster.awaitEvent(shop, "six", "AllocationFailed");
         long begin = System.nanoTime();
-        cluster.pool("long", entries);
+        cluster.applyPool("long", entries);
         cluster.awaitIps(shop, "six", "2001:db8:1::");
         long took = (System.nanoTime() - begin) / 1_000_000;
         await(
@@ -87,7 +87,7 @@ class BadInputIT {
         assertTrue(took < 5000, took + " ms");
         // Change only the last entry.
         entries[ENTRIES - 1] = "2001:db8:ffff::/128";
-        cluster.pool("long", entries);
+        cluster.applyPool("long", entries);
         await(
                 "the pool counts are updated",
                 () -> cluster.row("ipaddresspools", "long").endsWith("1,9998,0,0,1,9998]"));
@@ -96,9 +96,9 @@ class BadInputIT {
 
     @Test
     void poolsThatDifferOnlyInWhitespaceOverlap() {
-        cluster.pool("first", "198.51.100.1-198.51.100.5");
+        cluster.applyPool("first", "198.51.100.1-198.51.100.5");
         cluster.awaitMetric("metallb_allocator_addresses_total{pool=\"first\"}", 5);
-        cluster.pool("second", " 198.51.100.1  -  198.51.100.5 ");
+        cluster.applyPool("second", " 198.51.100.1  -  198.51.100.5 ");
         awaitProblem(
                 "IPAddressPool metallb-system/first",
                 "IPAddressPool metallb-system/second",
@@ -106,7 +106,7 @@ class BadInputIT {
                 "198.51.100.1-198.51.100.5");
         cluster.deletePool("first");
         cluster.awaitMetric("metallb_allocator_addresses_total{pool=\"second\"}", 5);
-        cluster.pool("second", " 198.51.100.0/30");
+        cluster.applyPool("second", " 198.51.100.0/30");
         cluster.awaitMetric("metallb_allocator_addresses_total{pool=\"second\"}", 4);
     }
 
@@ -129,7 +129,7 @@ class BadInputIT {
     @Test
     void handlesUnicodeAndMaximumLengthNames() {
         String longest = "n".repeat(63);
-        String namespace = cluster.namespace("n".repeat(63 - shop.length()) + shop);
+        String namespace = cluster.createNamespace("n".repeat(63 - shop.length()) + shop);
         cluster.create(
                 namespace,
                 longest,
@@ -150,7 +150,7 @@ class BadInputIT {
 
     @Test
     void handlesEmptyAndHugeLists() {
-        KubernetesClientException none = assertThrows(KubernetesClientException.class, () -> cluster.pool("none"));
+        KubernetesClientException none = assertThrows(KubernetesClientException.class, () -> cluster.applyPool("none"));
         assertTrue(requireNonNull(none.getMessage()).contains("spec.addresses"), none::getMessage);
         patchPool(
                 "{\"spec\": {\"serviceAllocation\": {\"namespaces\": [], \"serviceSelectors\": [], \"priority\": 0}}}");

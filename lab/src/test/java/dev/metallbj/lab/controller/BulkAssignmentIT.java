@@ -43,7 +43,7 @@ class BulkAssignmentIT {
     @BeforeEach
     void createServices() {
         cluster = ControllerCluster.start();
-        cluster.namespace(NAMESPACE);
+        cluster.createNamespace(NAMESPACE);
         try (ExecutorService threads = Executors.newFixedThreadPool(4)) {
             for (int i = 0; i < SERVICES; i++) {
                 String name = "s" + i;
@@ -60,7 +60,7 @@ class BulkAssignmentIT {
     /** The scenarios share one test, because creating the Services takes most of the time. */
     @Test
     void eachServiceIsWrittenOnceAndAgainOnlyIfItsIpChanges() {
-        cluster.pool("green", "192.0.2.0/27", "198.51.100.0/24", "203.0.113.0/26");
+        cluster.applyPool("green", "192.0.2.0/27", "198.51.100.0/24", "203.0.113.0/26");
         RequestCounts before = cluster.server().requests();
 
         cluster.runController();
@@ -80,12 +80,12 @@ class BulkAssignmentIT {
         assertEquals(1, statusWrites(before), "status writes after a restart: the marker's");
 
         before = cluster.server().requests();
-        cluster.pool("green", "192.0.2.0/27", "198.51.100.0/24", "203.0.113.0/25");
+        cluster.applyPool("green", "192.0.2.0/27", "198.51.100.0/24", "203.0.113.0/25");
         awaitMarker("203.0.113.100");
         assertEquals(1, statusWrites(before), "status writes after an edit that moves none: the marker's");
 
         before = cluster.server().requests();
-        cluster.pool("green", "192.0.2.32/27", "198.51.100.0/24", "203.0.113.0/25");
+        cluster.applyPool("green", "192.0.2.32/27", "198.51.100.0/24", "203.0.113.0/25");
         await(
                 "no Service uses the first range",
                 () -> addresses().stream().noneMatch(BulkAssignmentIT::isInFirstRange));

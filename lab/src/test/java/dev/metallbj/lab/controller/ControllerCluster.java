@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.metallbj.controller.Controller;
 import dev.metallbj.controller.ControllerTimers;
-import dev.metallbj.lab.apiserver.ApiServer;
+import dev.metallbj.lab.apiserver.LocalApiServer;
 import dev.metallbj.lab.apiserver.ServiceAddresses;
 import dev.metallbj.lab.apiserver.SharedApiServer;
 import dev.metallbj.lab.project.ProjectFiles;
@@ -45,7 +45,7 @@ import java.util.stream.Collectors;
 final class ControllerCluster implements AutoCloseable {
 
     static final String SYSTEM = "metallb-system";
-    static final Duration LIMIT = Duration.ofSeconds(10);
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** Short leader election timings, so that tests need not wait long. */
     static final String[] SHORT_LEASE = {
@@ -56,12 +56,12 @@ final class ControllerCluster implements AutoCloseable {
 
     private static final String POOL = "metallb.io/ip-allocated-from-pool";
 
-    private final ApiServer server;
+    private final LocalApiServer server;
     private final Runnable releaseServer;
     private Optional<Controller> controller = Optional.empty();
     private ControllerTimers timers = ControllerTimers.DEFAULT;
 
-    private ControllerCluster(ApiServer server, Runnable releaseServer) {
+    private ControllerCluster(LocalApiServer server, Runnable releaseServer) {
         this.server = server;
         this.releaseServer = releaseServer;
         server.manifests().createNamespace(SYSTEM);
@@ -75,12 +75,12 @@ final class ControllerCluster implements AutoCloseable {
 
     /** As {@link #start}, with an API server that no other test uses afterwards. */
     static ControllerCluster startDedicated() {
-        ApiServer server = ApiServer.builder().startOnLoopback();
+        LocalApiServer server = LocalApiServer.builder().startOnLoopback();
         server.manifests().installCrds(ProjectFiles.get("crds/manifests"));
         return new ControllerCluster(server, server::close);
     }
 
-    ApiServer server() {
+    LocalApiServer server() {
         return server;
     }
 
@@ -159,7 +159,7 @@ final class ControllerCluster implements AutoCloseable {
     }
 
     static void awaitLeading(Controller started) {
-        await("ready", () -> started.health().missing().isEmpty() && started.leads());
+        await("ready", () -> started.health().readinessFailures().isEmpty() && started.leads());
     }
 
     void stopController() {
@@ -168,7 +168,7 @@ final class ControllerCluster implements AutoCloseable {
     }
 
     /** Creates or updates a pool. */
-    void pool(String name, String... addresses) {
+    void applyPool(String name, String... addresses) {
         server.manifests().applyText("""
                         apiVersion: metallb.io/v1beta1
                         kind: IPAddressPool
@@ -185,7 +185,7 @@ final class ControllerCluster implements AutoCloseable {
     }
 
     /** Creates a namespace and returns its name. Tests that share an API server each use their own namespace. */
-    String namespace(String name) {
+    String createNamespace(String name) {
         server.manifests().createNamespace(name);
         return name;
     }
@@ -242,7 +242,7 @@ final class ControllerCluster implements AutoCloseable {
     }
 
     /** Changes a Service's type to ClusterIP, and clears the fields that the API server rejects for that type. */
-    void becomeClusterIp(String namespace, String name) {
+    void changeToClusterIp(String namespace, String name) {
         client().services()
                 .inNamespace(namespace)
                 .withName(name)
@@ -256,9 +256,9 @@ final class ControllerCluster implements AutoCloseable {
     }
 
     /** Returns whether the Service's first IP has the API server's default {@code ipMode}. */
-    boolean hasUsualIpMode(String namespace, String name) {
+    boolean hasDefaultIpMode(String namespace, String name) {
         var ingress = get(namespace, name).getStatus().getLoadBalancer().getIngress();
-        return Objects.requireNonNullElse(ingress.getFirst().getIpMode(), "").equals(server.usualIpMode());
+        return Objects.requireNonNullElse(ingress.getFirst().getIpMode(), "").equals(server.defaultIpMode());
     }
 
     void delete(String namespace, String name) {
@@ -320,9 +320,9 @@ final class ControllerCluster implements AutoCloseable {
     }
 
     void awaitIps(String namespace, String name, String... ips) {
-        if (!Await.until(LIMIT, () -> ips(namespace, name).equals(List.of(ips)))) {
-            fail("not within " + LIMIT.toSeconds() + " s: " + namespace + "/" + name + " has " + List.of(ips) + ", but "
-                    + ips(namespace, name) + "; " + events(namespace, name));
+        if (!Await.until(TIMEOUT, () -> ips(namespace, name).equals(List.of(ips)))) {
+            fail("not within " + TIMEOUT.toSeconds() + " s: " + namespace + "/" + name + " has " + List.of(ips)
+                    + ", but " + ips(namespace, name) + "; " + events(namespace, name));
         }
     }
 
@@ -402,8 +402,8 @@ final class ControllerCluster implements AutoCloseable {
     }
 
     static void await(String what, BooleanSupplier condition) {
-        if (!Await.until(LIMIT, condition)) {
-            fail("not within " + LIMIT.toSeconds() + " s: " + what);
+        if (!Await.until(TIMEOUT, condition)) {
+            fail("not within " + TIMEOUT.toSeconds() + " s: " + what);
         }
     }
 

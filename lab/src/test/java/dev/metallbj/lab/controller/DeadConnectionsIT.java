@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.controller.Controller;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.runtime.kubernetes.Clients;
-import dev.metallbj.runtime.kubernetes.Informers;
 import dev.metallbj.runtime.kubernetes.Listings;
-import dev.metallbj.runtime.kubernetes.ObjectCache;
-import dev.metallbj.runtime.kubernetes.Selection;
 import dev.metallbj.runtime.kubernetes.http.ApiTimeouts;
+import dev.metallbj.runtime.kubernetes.informer.Informers;
+import dev.metallbj.runtime.kubernetes.informer.ObjectCache;
+import dev.metallbj.runtime.kubernetes.informer.Selection;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.Config;
@@ -42,8 +42,8 @@ class DeadConnectionsIT {
     @BeforeAll
     static void start() {
         cluster = ControllerCluster.start();
-        cluster.namespace("shop");
-        cluster.pool("green", "192.0.2.0/28");
+        cluster.createNamespace("shop");
+        cluster.applyPool("green", "192.0.2.0/28");
     }
 
     @AfterAll
@@ -53,7 +53,8 @@ class DeadConnectionsIT {
 
     @Test
     void anIdleWatchResumesFromItsLastResourceVersion() throws IOException, InterruptedException {
-        try (HoldingRelay relay = new HoldingRelay(cluster.server().url());
+        try (FaultInjectingRelay relay =
+                        new FaultInjectingRelay(cluster.server().url());
                 KubernetesClient client = connect(relay);
                 Informers informers = new Informers(client)) {
             AtomicInteger pages = new AtomicInteger();
@@ -81,14 +82,14 @@ class DeadConnectionsIT {
             });
             ObjectCache<Service> services = informers.add(Selection.everywhere(Service.class), change -> {});
             informers.start();
-            assertTrue(Await.until(ControllerCluster.LIMIT, informers::synced));
+            assertTrue(Await.until(ControllerCluster.TIMEOUT, informers::synced));
 
-            relay.die();
+            relay.blackholeConnections();
             cluster.client().resource(plain("unseen")).create();
 
             // The first retry reuses the list's idle connection, which is also dead.
             assertTrue(Await.until(
-                    IDLE_TIMEOUT.multipliedBy(2).plus(ControllerCluster.LIMIT),
+                    IDLE_TIMEOUT.multipliedBy(2).plus(ControllerCluster.TIMEOUT),
                     () -> services.get("shop/unseen").isPresent()));
             assertEquals(1, pages.get(), "listed once");
             // A watch that receives events is not restarted.
@@ -112,10 +113,10 @@ class DeadConnectionsIT {
                 previousComparisons = comparisons.get();
                 String name = "later-" + attempts++;
                 relay.cut();
-                relay.mend();
+                relay.restore();
                 cluster.client().resource(plain(name)).create();
                 assertTrue(Await.until(
-                        ControllerCluster.LIMIT,
+                        ControllerCluster.TIMEOUT,
                         () -> services.get("shop/" + name).isPresent()));
             } while (comparisons.get() > previousComparisons && attempts < 5);
             assertEquals(previousComparisons, comparisons.get());
@@ -126,22 +127,23 @@ class DeadConnectionsIT {
     /** A controller detects dead connections sooner, because its Lease renewals time out. */
     @Test
     void theControllerRecoversWithinSeconds() throws IOException {
-        try (HoldingRelay relay = new HoldingRelay(cluster.server().url())) {
+        try (FaultInjectingRelay relay =
+                new FaultInjectingRelay(cluster.server().url())) {
             Controller controller = cluster.startControllerThrough(relay.url(), ControllerCluster.SHORT_LEASE);
             ControllerCluster.awaitLeading(controller);
             awaitLeaseRenewalsOnExistingConnection(relay);
 
-            relay.die();
+            relay.blackholeConnections();
             cluster.create("shop", "web");
 
             cluster.awaitIps("shop", "web", "192.0.2.0");
-            assertTrue(controller.health().missing().isEmpty(), "the controller stays ready");
+            assertTrue(controller.health().readinessFailures().isEmpty(), "the controller stays ready");
             cluster.stopController();
         }
     }
 
     /** At startup, new watches take over the idle connections. The Lease must be using one that can die. */
-    private static void awaitLeaseRenewalsOnExistingConnection(HoldingRelay relay) {
+    private static void awaitLeaseRenewalsOnExistingConnection(FaultInjectingRelay relay) {
         ControllerCluster.await("two Lease renewals without a new connection", () -> {
             int connections = relay.connections();
             awaitLeaseRenewal();
@@ -156,7 +158,7 @@ class DeadConnectionsIT {
                 "a Lease renewal", () -> !cluster.lease().orElseThrow().equals(before));
     }
 
-    private static KubernetesClient connect(HoldingRelay relay) throws IOException {
+    private static KubernetesClient connect(FaultInjectingRelay relay) throws IOException {
         String kubeconfig = Files.readString(cluster.server().kubeconfig())
                 .replace(cluster.server().url(), relay.url());
         return Clients.connect(Config.fromKubeconfig(kubeconfig), "test", TIMEOUTS);

@@ -9,14 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.metallbj.crd.IPAddressPool;
-import dev.metallbj.lab.apiserver.ApiServer;
+import dev.metallbj.lab.apiserver.LocalApiServer;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.runtime.kubernetes.Causes;
 import dev.metallbj.runtime.kubernetes.Clients;
-import dev.metallbj.runtime.kubernetes.Informers;
-import dev.metallbj.runtime.kubernetes.ObjectCache;
-import dev.metallbj.runtime.kubernetes.Selection;
+import dev.metallbj.runtime.kubernetes.informer.Informers;
+import dev.metallbj.runtime.kubernetes.informer.ObjectCache;
+import dev.metallbj.runtime.kubernetes.informer.Selection;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBindingBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -52,7 +52,7 @@ class IncompleteInstallationIT {
 
     @Test
     void missingCrdsAndRolesAreLoggedAndAwaited() throws Exception {
-        try (ApiServer server = ApiServer.builder().user(ACCOUNT).startOnLoopback()) {
+        try (LocalApiServer server = LocalApiServer.builder().user(ACCOUNT).startOnLoopback()) {
             server.manifests().createNamespace(SYSTEM);
             int firstPort = freePort();
             int secondPort = freePort();
@@ -89,7 +89,7 @@ class IncompleteInstallationIT {
         }
     }
 
-    private static void assertErrorMessages(KubernetesClient client, ApiServer server) {
+    private static void assertErrorMessages(KubernetesClient client, LocalApiServer server) {
         KubernetesClientException created = assertThrows(
                 KubernetesClientException.class,
                 () -> client.resource(new IPAddressPool()).inNamespace(SYSTEM).create());

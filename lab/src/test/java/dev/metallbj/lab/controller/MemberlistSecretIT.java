@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.controller.Controller;
-import dev.metallbj.speaker.memberlist.config.GroupKey;
+import dev.metallbj.speaker.membership.config.GossipKeyDerivation;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -77,7 +77,7 @@ class MemberlistSecretIT {
         String text = key(created);
         assertEquals(22, text.length(), text);
         assertEquals(16, Base64.getDecoder().decode(text).length);
-        assertTrue(GroupKey.of(text.getBytes(UTF_8)).isPresent());
+        assertTrue(GossipKeyDerivation.of(text.getBytes(UTF_8)).isPresent());
         List<OwnerReference> owners = created.getMetadata().getOwnerReferences();
         assertEquals(1, owners.size());
         assertEquals(
@@ -98,7 +98,7 @@ class MemberlistSecretIT {
         try {
             cluster.startController("--ml-secret-name=raced", "--deployment=" + DEPLOYMENT);
             Secret created = awaitSecret("raced");
-            await("both are ready", () -> first.health().missing().isEmpty());
+            await("both are ready", () -> first.health().readinessFailures().isEmpty());
             assertEquals(created, awaitSecret("raced"));
         } finally {
             first.close();
@@ -138,7 +138,7 @@ class MemberlistSecretIT {
     void theSecretIsCreatedOnceTheApiServerIsReachable() {
         cluster.server().stop();
         Controller controller = cluster.startController("--ml-secret-name=late", "--deployment=" + DEPLOYMENT);
-        assertFalse(controller.health().missing().isEmpty());
+        assertFalse(controller.health().readinessFailures().isEmpty());
         cluster.server().start();
         assertFalse(key(awaitSecret("late")).isEmpty());
     }

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.controller.Controller;
-import dev.metallbj.lab.controller.ApiRequests.Answer;
+import dev.metallbj.lab.controller.RawApiClient.Response;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import java.util.List;
 import java.util.Map;
@@ -25,16 +25,16 @@ import org.junit.jupiter.api.Test;
 class PastedManifestsIT {
 
     private static ControllerCluster cluster;
-    private static Registration registration;
-    private static ApiRequests requests;
+    private static WebhookRegistration registration;
+    private static RawApiClient requests;
     private static int number;
     private String shop = "";
 
     @BeforeAll
     static void startCluster() throws Exception {
         cluster = ControllerCluster.start();
-        registration = new Registration(cluster);
-        requests = new ApiRequests(cluster.server());
+        registration = new WebhookRegistration(cluster);
+        requests = new RawApiClient(cluster.server());
     }
 
     @AfterAll
@@ -45,7 +45,7 @@ class PastedManifestsIT {
 
     @BeforeEach
     void createNamespace() {
-        shop = cluster.namespace("pasted-" + ++number);
+        shop = cluster.createNamespace("pasted-" + ++number);
     }
 
     @AfterEach
@@ -68,7 +68,7 @@ class PastedManifestsIT {
     @Test
     void copiedWhitespaceIsIgnored() throws Exception {
         start();
-        Answer pasted = pool("pasted", "\"192.0.2.8\\u00a0-\\u00a0192.0.2.15\", \"192.0.2.64/30 \"");
+        Response pasted = pool("pasted", "\"192.0.2.8\\u00a0-\\u00a0192.0.2.15\", \"192.0.2.64/30 \"");
         assertTrue(pasted.accepted(), pasted::toString);
         assertEquals(List.of(), pasted.warnings());
 
@@ -84,20 +84,20 @@ class PastedManifestsIT {
     @Test
     void lookalikeMistakesAreReported() throws Exception {
         start();
-        Answer dash = pool("dash", "\"192.0.2.40\u2013192.0.2.49\"");
+        Response dash = pool("dash", "\"192.0.2.40\u2013192.0.2.49\"");
         assertFalse(dash.accepted(), dash::toString);
         assertTrue(
                 dash.body()
                         .contains(
                                 "has U+2013 (EN DASH) after \\\"192.0.2.40\\\", instead of \\\"-\\\"; use 192.0.2.40-192.0.2.49"),
                 dash::toString);
-        Answer two = pool("two", "\"192.0.2.80/29, 192.0.2.96/29\"");
+        Response two = pool("two", "\"192.0.2.80/29, 192.0.2.96/29\"");
         assertFalse(two.accepted(), two::toString);
         assertTrue(
                 two.body().contains("contains 2 entries; make each a separate list item: 192.0.2.80/29, 192.0.2.96/29"),
                 two::toString);
 
-        Answer host = pool("host", "192.0.2.21/28");
+        Response host = pool("host", "192.0.2.21/28");
         assertTrue(host.accepted(), host::toString);
         assertEquals(1, host.warnings().size(), host::toString);
         assertTrue(
@@ -145,7 +145,7 @@ class PastedManifestsIT {
         await(
                 "the condition no longer mentions the ConfigMap",
                 () -> !condition("late").contains(named));
-        cluster.pool("home", "192.0.2.128/28");
+        cluster.applyPool("home", "192.0.2.128/28");
         cluster.awaitIps(shop, "early", "192.0.2.128");
     }
 
@@ -175,7 +175,7 @@ class PastedManifestsIT {
         return cluster.get(shop, name).getStatus().getConditions().toString();
     }
 
-    private static Answer pool(String name, String addresses) throws Exception {
+    private static Response pool(String name, String addresses) throws Exception {
         return requests.create(
                 SYSTEM, "IPAddressPool", "metadata: {name: %s}\nspec: {addresses: [%s]}\n".formatted(name, addresses));
     }

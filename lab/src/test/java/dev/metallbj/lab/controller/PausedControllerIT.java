@@ -33,8 +33,8 @@ class PausedControllerIT {
     @Test
     void aPausedLeaderMovesNoIpWhenItResumes() throws Exception {
         try (ControllerCluster cluster = ControllerCluster.start()) {
-            cluster.namespace("shop");
-            cluster.pool("green", "192.0.2.0/24");
+            cluster.createNamespace("shop");
+            cluster.applyPool("green", "192.0.2.0/24");
             Path kubeconfig = Files.copy(cluster.server().kubeconfig(), directory.resolve("kubeconfig"));
             try (ControllerProcess a = start(kubeconfig, "a");
                     ControllerProcess b = start(kubeconfig, "b");

@@ -43,7 +43,7 @@ class ServiceOwnersIT {
             SpeakerNodes.createSpeakerPod(cluster, node, "0.2.0");
         }
         SpeakerNodes.advertiseAll(cluster);
-        cluster.pool("first", "198.51.100.10-198.51.100.50");
+        cluster.applyPool("first", "198.51.100.10-198.51.100.50");
         cluster.server().manifests().applyText("""
                 apiVersion: metallb.io/v1beta1
                 kind: IPAddressPool
@@ -59,7 +59,7 @@ class ServiceOwnersIT {
 
     @BeforeEach
     void startController() {
-        shop = cluster.namespace("owners-" + ++number);
+        shop = cluster.createNamespace("owners-" + ++number);
         cluster.runController();
     }
 
@@ -85,7 +85,7 @@ class ServiceOwnersIT {
         assertTrue(home("web").startsWith(other + "@"));
         assertEquals(POOL_ONLY, cluster.annotations(shop, "web"), "the request is removed");
 
-        cluster.becomeClusterIp(shop, "web");
+        cluster.changeToClusterIp(shop, "web");
         await("no home node", () -> home("web").isEmpty());
         assertEquals("198.51.100.10", cluster.conditionMessage(shop, "web", HISTORY_CONDITION));
     }
@@ -204,13 +204,13 @@ class ServiceOwnersIT {
             cluster.awaitEvent(shop, "frozen", "Warning StatusUpdateRejected", "this Service is frozen");
 
             // This Service has had the annotations since before the policy, so the controller must remove them.
-            cluster.pool("first", "198.51.100.11-198.51.100.50");
+            cluster.applyPool("first", "198.51.100.11-198.51.100.50");
             await("another IP", () -> !cluster.ips(shop, "web").contains("198.51.100.10"));
             assertEquals(1, cluster.ips(shop, "web").size());
             assertEquals(POOL_ONLY, cluster.annotations(shop, "web"));
         } finally {
             policy.forEach(object -> cluster.client().resource(object).delete());
-            cluster.pool("first", "198.51.100.10-198.51.100.50");
+            cluster.applyPool("first", "198.51.100.10-198.51.100.50");
         }
         await("the retry succeeds", () -> !cluster.ips(shop, "frozen").isEmpty());
     }

@@ -33,13 +33,13 @@ class StoredFormatRollbackIT {
     void upgradeRollbackAndSecondUpgradeKeepEveryIpAndTheNewestHomeNode() throws Exception {
         String classPath = extractRelease();
         try (ControllerCluster cluster = ControllerCluster.start()) {
-            cluster.namespace(SHOP);
+            cluster.createNamespace(SHOP);
             for (String node : List.of("a", "b")) {
                 SpeakerNodes.createNode(cluster, node);
                 SpeakerNodes.createSpeakerPod(cluster, node, "0.2.0");
             }
             SpeakerNodes.advertiseAll(cluster);
-            cluster.pool("green", "192.0.2.10-192.0.2.20");
+            cluster.applyPool("green", "192.0.2.10-192.0.2.20");
 
             ControllerProcess release = startRelease(cluster, classPath);
             try {
@@ -78,7 +78,7 @@ class StoredFormatRollbackIT {
                                 .startsWith(other + "@"));
                 annotate(cluster, "readdressed", "metallb.io/loadBalancerIPs", "192.0.2.19");
                 cluster.awaitIps(SHOP, "readdressed", "192.0.2.19");
-                cluster.becomeClusterIp(SHOP, "retired");
+                cluster.changeToClusterIp(SHOP, "retired");
                 cluster.awaitIps(SHOP, "retired");
             } finally {
                 stop(release);

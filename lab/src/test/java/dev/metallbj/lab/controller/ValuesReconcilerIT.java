@@ -20,10 +20,16 @@ class ValuesReconcilerIT {
             Controller controller = cluster.startController("--objects-configmap=values");
             await(
                     "the readiness probe names the missing ConfigMap",
-                    () -> controller.health().missing().toString().contains("ConfigMap values: it does not exist"));
+                    () -> controller
+                            .health()
+                            .readinessFailures()
+                            .toString()
+                            .contains("ConfigMap values: it does not exist"));
 
             applyValues(cluster, "first");
-            await("the controller is ready", () -> controller.health().missing().isEmpty());
+            await(
+                    "the controller is ready",
+                    () -> controller.health().readinessFailures().isEmpty());
             assertEquals(List.of("first"), pools(cluster));
 
             // Some of these deletions arrive during a reconciliation, and must not hide the creation that follows.
@@ -36,7 +42,7 @@ class ValuesReconcilerIT {
                 applyValues(cluster, pool);
             }
             await("only the last pool remains", () -> pools(cluster).equals(List.of("last")));
-            assertEquals(List.of(), controller.health().missing());
+            assertEquals(List.of(), controller.health().readinessFailures());
         }
     }
 

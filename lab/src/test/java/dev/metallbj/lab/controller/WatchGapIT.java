@@ -37,8 +37,8 @@ class WatchGapIT {
     @BeforeAll
     static void start() {
         cluster = ControllerCluster.start();
-        cluster.namespace("shop");
-        cluster.pool("green", "192.0.2.0/28");
+        cluster.createNamespace("shop");
+        cluster.applyPool("green", "192.0.2.0/28");
     }
 
     @AfterEach
@@ -51,7 +51,7 @@ class WatchGapIT {
 
     @Test
     void changesDuringAWatchGapAreAppliedTogether() throws IOException {
-        HoldingRelay relay = new HoldingRelay(cluster.server().url());
+        FaultInjectingRelay relay = new FaultInjectingRelay(cluster.server().url());
         ControllerCluster.awaitLeading(cluster.startControllerThrough(relay.url()));
         for (String name : List.of("edited", "old", "again", "gone", "typed", "shared-old", "stays", "z-old")) {
             cluster.create("shop", name, settingsFor(name));
@@ -73,7 +73,7 @@ class WatchGapIT {
         setStatus("edited", "[{\"ip\": \"203.0.113.9\"}]");
         cluster.client().services().inNamespace("shop").withName("typed").edit(WatchGapIT::internal);
         cluster.create("shop", "fresh");
-        relay.mend();
+        relay.restore();
 
         long reconnectedAt = System.nanoTime();
         awaitEach(
@@ -109,7 +109,7 @@ class WatchGapIT {
         cluster.delete("shop", "web");
         cluster.create("shop", "other", annotated("loadBalancerIPs", "192.0.2.10"));
         cluster.create("shop", "plain");
-        cluster.pool("blue", "198.51.100.0/30");
+        cluster.applyPool("blue", "198.51.100.0/30");
 
         awaitEach(name -> cluster.ips("shop", name).equals(List.of("192.0.2.10")), "other");
         awaitEach(name -> cluster.ips("shop", name).equals(List.of("192.0.2.0")), "plain");

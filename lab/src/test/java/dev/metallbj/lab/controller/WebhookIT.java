@@ -2,7 +2,7 @@ package dev.metallbj.lab.controller;
 
 import static dev.metallbj.lab.controller.ControllerCluster.SYSTEM;
 import static dev.metallbj.lab.controller.ControllerCluster.await;
-import static dev.metallbj.lab.controller.Registration.handshake;
+import static dev.metallbj.lab.controller.WebhookRegistration.handshake;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -14,7 +14,7 @@ import dev.metallbj.controller.Controller;
 import dev.metallbj.crd.bgp.BFDProfile;
 import dev.metallbj.crd.bgp.BGPPeer;
 import dev.metallbj.lab.SeedManifests;
-import dev.metallbj.lab.controller.ApiRequests.Answer;
+import dev.metallbj.lab.controller.RawApiClient.Response;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -48,8 +48,8 @@ class WebhookIT {
     private static final String[] WEBHOOKS = {"--webhook-mode=enabled", "--webhook-port=0"};
 
     private static ControllerCluster cluster;
-    private static Registration registration;
-    private static ApiRequests requests;
+    private static WebhookRegistration registration;
+    private static RawApiClient requests;
 
     @TempDir
     Path directory = Path.of("");
@@ -59,9 +59,9 @@ class WebhookIT {
     @BeforeAll
     static void startCluster() throws Exception {
         cluster = ControllerCluster.start();
-        cluster.namespace("shop");
-        registration = new Registration(cluster);
-        requests = new ApiRequests(cluster.server());
+        cluster.createNamespace("shop");
+        registration = new WebhookRegistration(cluster);
+        requests = new RawApiClient(cluster.server());
     }
 
     @AfterAll
@@ -89,22 +89,22 @@ class WebhookIT {
     @Test
     void rejectsInvalidObjectsAndWarnsAboutSuspiciousOnes() throws Exception {
         run();
-        Answer good = pool("good", "192.0.2.0/28");
+        Response good = pool("good", "192.0.2.0/28");
         assertTrue(good.accepted(), good::toString);
         assertEquals(List.of(), good.warnings());
 
-        Answer overlap = pool("bad", "192.0.2.8-192.0.2.20");
+        Response overlap = pool("bad", "192.0.2.8-192.0.2.20");
         assertEquals(422, overlap.code(), overlap::toString);
         for (String part : List.of("bad", "good", "192.0.2.8-192.0.2.20")) {
             assertTrue(overlap.body().contains(part), overlap::toString);
         }
 
-        Answer elsewhere = requests.create(
+        Response elsewhere = requests.create(
                 "shop", "IPAddressPool", "metadata: {name: lost}\nspec: {addresses: [192.0.2.64/28]}\n");
         assertFalse(elsewhere.accepted(), elsewhere::toString);
         assertTrue(elsewhere.body().contains(SYSTEM), elsewhere::toString);
 
-        Answer star = requests.create(SYSTEM, "L2Advertisement", """
+        Response star = requests.create(SYSTEM, "L2Advertisement", """
                 metadata: {name: everywhere}
                 spec: {nodeSelectors: [{matchLabels: {kubernetes.io/hostname: "*"}}]}
                 """);
@@ -148,10 +148,10 @@ class WebhookIT {
     private static void assertValidated(String kind, String fields, String badField, String message) throws Exception {
         String bad = "spec: {" + badField + ", " + fields + "}";
         assertRejected(kind, bad, message);
-        Answer good = requests.create(SYSTEM, kind, "metadata: {name: good}\nspec: {" + fields + "}");
+        Response good = requests.create(SYSTEM, kind, "metadata: {name: good}\nspec: {" + fields + "}");
         assertTrue(good.accepted() && good.warnings().isEmpty(), good::toString);
         var stored = cluster.client()
-                .genericKubernetesResources("metallb.io/" + ApiRequests.version(kind), kind)
+                .genericKubernetesResources("metallb.io/" + RawApiClient.storageVersion(kind), kind)
                 .inNamespace(SYSTEM)
                 .withName("good");
         String change = assertThrows(
@@ -161,7 +161,7 @@ class WebhookIT {
     }
 
     private static void assertRejected(String kind, String yaml, String message) throws Exception {
-        Answer response = requests.create(SYSTEM, kind, "metadata: {name: bad}\n" + yaml);
+        Response response = requests.create(SYSTEM, kind, "metadata: {name: bad}\n" + yaml);
         assertTrue(response.code() == 422 && response.body().contains(message), response::toString);
     }
 
@@ -230,7 +230,7 @@ class WebhookIT {
                 "the readiness check gives the reason",
                 () -> controller
                         .health()
-                        .missing()
+                        .readinessFailures()
                         .toString()
                         .contains(
                                 "webhooks: ValidatingWebhookConfiguration metallb-webhook-configuration does not exist"));
@@ -245,7 +245,7 @@ class WebhookIT {
                 .delete();
         await(
                 "not ready after the deletion",
-                () -> !controller.health().missing().isEmpty());
+                () -> !controller.health().readinessFailures().isEmpty());
         registration.create(controller.webhookPort());
         awaitReady(controller);
         assertTrue(tryPool().accepted());
@@ -280,7 +280,7 @@ class WebhookIT {
             await("the Secret is back", () -> registration.secret().equals(secret));
             assertTrue(tryPool().accepted());
         }
-        assertEquals(List.of(), controller.health().missing());
+        assertEquals(List.of(), controller.health().readinessFailures());
         assertEquals(before, registration.resourceVersion(), "the webhook configuration is unchanged");
     }
 
@@ -338,7 +338,7 @@ class WebhookIT {
         try {
             await(
                     "the readiness check gives the reason",
-                    () -> controller.health().missing().stream()
+                    () -> controller.health().readinessFailures().stream()
                             .anyMatch(line -> line.startsWith("webhooks: ") && !line.contains("no certificate yet")));
         } finally {
             cluster.server().start();
@@ -356,7 +356,7 @@ class WebhookIT {
         awaitReady(controller);
         assertTrue(pool("green", "192.0.2.0/24").accepted());
         cluster.create("shop", "web");
-        Answer rejected = pool("bad", "192.0.2.0/33");
+        Response rejected = pool("bad", "192.0.2.0/33");
         assertFalse(rejected.accepted(), rejected::toString);
         Thread.sleep(500);
         assertEquals(List.of(), cluster.ips("shop", "web"));
@@ -489,17 +489,17 @@ class WebhookIT {
 
     private static void awaitReady(Controller controller) {
         await(
-                "ready, but " + controller.health().missing(),
-                () -> controller.health().missing().isEmpty());
+                "ready, but " + controller.health().readinessFailures(),
+                () -> controller.health().readinessFailures().isEmpty());
     }
 
-    private static Answer pool(String name, String addresses) throws Exception {
+    private static Response pool(String name, String addresses) throws Exception {
         return requests.create(
                 SYSTEM, "IPAddressPool", "metadata: {name: %s}\nspec: {addresses: [%s]}\n".formatted(name, addresses));
     }
 
-    private static Answer tryPool() throws Exception {
-        return requests.tryToCreate(
+    private static Response tryPool() throws Exception {
+        return requests.createDryRun(
                 SYSTEM, "IPAddressPool", "metadata: {name: tried}\nspec: {addresses: [203.0.113.0/24]}\n");
     }
 }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.metallbj.controller.Controller;
-import dev.metallbj.lab.apiserver.ApiServer;
 import dev.metallbj.lab.apiserver.Binaries;
+import dev.metallbj.lab.apiserver.LocalApiServer;
 import dev.metallbj.lab.apiserver.ServiceAddresses;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
@@ -39,7 +39,7 @@ class BackupIT {
     void restoresEveryKindAndEveryIp() throws Exception {
         Map<String, String> specs;
         Map<String, List<String>> addresses;
-        try (ApiServer old = ApiServer.builder().startOnLoopback()) {
+        try (LocalApiServer old = LocalApiServer.builder().startOnLoopback()) {
             old.manifests().installCrds(ProjectFiles.get("crds/manifests"));
             old.manifests().createNamespace(SYSTEM);
             old.manifests().createNamespace("shop");
@@ -57,7 +57,7 @@ class BackupIT {
         }
         assertEquals(3, addresses.size());
         assertEquals(KINDS.size(), specs.size());
-        try (ApiServer fresh = ApiServer.builder().startOnLoopback()) {
+        try (LocalApiServer fresh = LocalApiServer.builder().startOnLoopback()) {
             // The chart would create these first.
             fresh.manifests().installCrds(ProjectFiles.get("crds/manifests"));
             fresh.manifests().createNamespace(SYSTEM);
@@ -84,7 +84,7 @@ class BackupIT {
         return page.substring(begin + marker.length(), page.indexOf("\n```", begin + marker.length()));
     }
 
-    private void run(ApiServer server, String command) throws Exception {
+    private void run(LocalApiServer server, String command) throws Exception {
         Path kubectl = Binaries.find().kubectl();
         Path log = folder.resolve("output");
         ProcessBuilder shell = new ProcessBuilder("bash", "-euo", "pipefail", "-c", command)
@@ -100,7 +100,7 @@ class BackupIT {
         }
     }
 
-    private static Controller controller(ApiServer server) throws Exception {
+    private static Controller controller(LocalApiServer server) throws Exception {
         Controller controller = new Controller(
                 Controller.arguments(
                         List.of(
@@ -115,13 +115,13 @@ class BackupIT {
         return controller;
     }
 
-    private static void awaitAddresses(ApiServer server, int count) {
+    private static void awaitAddresses(LocalApiServer server, int count) {
         if (!Await.until(TIMEOUT, () -> addresses(server).size() == count)) {
             fail("want " + count + ": " + addresses(server));
         }
     }
 
-    private static Map<String, List<String>> addresses(ApiServer server) {
+    private static Map<String, List<String>> addresses(LocalApiServer server) {
         Map<String, List<String>> addresses = new TreeMap<>();
         for (var service : server.client().services().inNamespace("shop").list().getItems()) {
             List<String> ips = ServiceAddresses.of(service);
@@ -132,7 +132,7 @@ class BackupIT {
         return addresses;
     }
 
-    private static Map<String, String> specs(ApiServer server) {
+    private static Map<String, String> specs(LocalApiServer server) {
         Map<String, String> specs = new TreeMap<>();
         for (String plural : KINDS) {
             String version = plural.equals("bgppeers") ? "v1beta2" : "v1beta1";

@@ -21,7 +21,7 @@ import dev.metallbj.crd.bgp.BGPPeer;
 import dev.metallbj.crd.bgp.BgpObjects;
 import dev.metallbj.crd.bgp.BgpParser;
 import dev.metallbj.crd.bgp.ParsedBgp;
-import dev.metallbj.lab.apiserver.ApiServer;
+import dev.metallbj.lab.apiserver.LocalApiServer;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -59,14 +59,14 @@ class CrdApiServerIT {
     private static final int TOO_MANY_REQUESTS = 429;
 
     @AutoClose
-    private static ApiServer server;
+    private static LocalApiServer server;
 
     private static KubernetesClient client;
     private static int names;
 
     @BeforeAll
     static void start() {
-        server = ApiServer.builder().startOnLoopback();
+        server = LocalApiServer.builder().startOnLoopback();
         client = server.client();
         server.manifests().installCrds(ProjectFiles.get("crds/manifests"));
         server.manifests().createNamespace(NAMESPACE);

@@ -1,10 +1,10 @@
 package dev.metallbj.lab.doctor;
 
 import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.network.AddressPlan;
 import dev.metallbj.lab.network.Namespace;
-import dev.metallbj.lab.node.Node;
-import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.router.BgpManifests;
 import dev.metallbj.lab.router.Bird;
@@ -63,10 +63,10 @@ final class FaultCluster implements AutoCloseable {
     final Lab lab;
     final BgpManifests manifests;
     final List<String> services;
-    final Program controller;
+    final ComponentProcess controller;
 
-    private final Map<Node, Program> speakers = new HashMap<>();
-    private final Map<String, Node> machinelessNodes = new HashMap<>();
+    private final Map<LabNode, ComponentProcess> speakers = new HashMap<>();
+    private final Map<String, LabNode> machinelessNodes = new HashMap<>();
     private Optional<Namespace> intruder = Optional.empty();
     private Optional<Bird> router = Optional.empty();
 
@@ -107,7 +107,7 @@ final class FaultCluster implements AutoCloseable {
         }
     }
 
-    Node node(String name) {
+    LabNode node(String name) {
         return lab.node(name);
     }
 
@@ -183,7 +183,7 @@ final class FaultCluster implements AutoCloseable {
 
     /** Gives every Service one ready endpoint on each of these nodes, and no others. */
     void runPodsOn(String... nodes) {
-        List<Node> hosts = Stream.of(nodes).map(this::node).toList();
+        List<LabNode> hosts = Stream.of(nodes).map(this::node).toList();
         forEachService(name -> lab.endpoints().setReady("default", name, hosts));
     }
 
@@ -198,11 +198,11 @@ final class FaultCluster implements AutoCloseable {
     }
 
     /** Replaces a node's speaker Pod with one that is not ready yet. */
-    Program startSpeaker(String name, Map<String, String> environment) {
-        Node node = node(name);
-        node.endSpeakerPod(NAMESPACE);
-        Optional.ofNullable(speakers.remove(node)).ifPresent(Program::stop);
-        Program speaker = lab.startSpeaker(node, List.of(), environment, Optional.empty());
+    ComponentProcess startSpeaker(String name, Map<String, String> environment) {
+        LabNode node = node(name);
+        node.terminateSpeakerPod(NAMESPACE);
+        Optional.ofNullable(speakers.remove(node)).ifPresent(ComponentProcess::stop);
+        ComponentProcess speaker = lab.startSpeaker(node, List.of(), environment, Optional.empty());
         speakers.put(node, speaker);
         setSpeakerReady(node, false, Instant.now());
         return speaker;
@@ -215,8 +215,8 @@ final class FaultCluster implements AutoCloseable {
 
     /** Kills a speaker, and sets the Pod status that the kubelet reports after repeated crashes. */
     void crashSpeaker(String name) {
-        Node node = node(name);
-        Optional.ofNullable(speakers.remove(node)).ifPresent(Program::kill);
+        LabNode node = node(name);
+        Optional.ofNullable(speakers.remove(node)).ifPresent(ComponentProcess::kill);
         setSpeakerReady(node, false, Instant.now());
         lab.kubernetes()
                 .pods()
@@ -244,7 +244,7 @@ final class FaultCluster implements AutoCloseable {
                 .forEach(node -> setSpeakerReady(node, true, Instant.now().minus(Duration.ofHours(1))));
     }
 
-    private void setSpeakerReady(Node node, boolean ready, Instant since) {
+    private void setSpeakerReady(LabNode node, boolean ready, Instant since) {
         var pod = lab.kubernetes().pods().inNamespace(NAMESPACE).withName(node.speakerPod());
         if (pod.get() == null) {
             return;
@@ -262,8 +262,8 @@ final class FaultCluster implements AutoCloseable {
     }
 
     /** Registers a Node that exists only in the API, for hardware and versions that the lab does not have. */
-    Node addMachinelessNode(String name, int addressIndex, String architecture) {
-        Node node = new Node(name, AddressPlan.node(addressIndex, 0), lab.kubernetes());
+    LabNode addMachinelessNode(String name, int addressIndex, String architecture) {
+        LabNode node = new LabNode(name, AddressPlan.node(addressIndex, 0), lab.kubernetes());
         node.register(Map.of("kubernetes.io/arch", architecture));
         machinelessNodes.put(name, node);
         return node;

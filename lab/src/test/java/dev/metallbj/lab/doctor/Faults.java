@@ -58,7 +58,7 @@ final class Faults {
                         .fix(FaultCluster::rollSpeakers)),
                 List.of(warning("anti-spoofing-switch", "frames-blocked")
                         .cause(c -> {
-                            c.lab.segment().inspectAnswers();
+                            c.lab.segment().enableArpInspection();
                             c.restartSpeaker("node-b", Map.of()); // Otherwise, a speaker checks every ten minutes.
                         })
                         .mentions("node-b", "eth0")

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.doctor.Fault.Impact;
 import dev.metallbj.lab.network.Relay;
 import dev.metallbj.lab.plugin.Plugin;
 import dev.metallbj.lab.probe.Http;
-import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.run.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -148,7 +148,7 @@ final class StatusViews {
                 .valueStream()
                 .map(problem -> problem.path("text").asText())
                 .toArray(String[]::new);
-        var page = new InetSocketAddress(InetAddress.getLoopbackAddress(), Program.STATUS_PAGE_PORT);
+        var page = new InetSocketAddress(InetAddress.getLoopbackAddress(), ComponentProcess.STATUS_PAGE_PORT);
         try (Relay relay = Relay.start(cluster.lab.segment().namespace(), page);
                 Plugin plugin = Plugin.forwardingTo(relay.port())) {
             plugin.run("status").expect(expected.status, problems).expect(expected.status, " announced");
@@ -228,7 +228,7 @@ final class StatusViews {
     }
 
     private String get(String path) {
-        String url = "http://127.0.0.1:" + Program.STATUS_PAGE_PORT + "/" + path;
+        String url = "http://127.0.0.1:" + ComponentProcess.STATUS_PAGE_PORT + "/" + path;
         try {
             Http.Reply reply = Http.get(cluster.lab.segment().namespace(), url, REQUEST_TIMEOUT, Map.of());
             assertEquals(200, reply.status(), reply::body);

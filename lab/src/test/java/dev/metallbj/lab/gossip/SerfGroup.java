@@ -12,7 +12,7 @@ import dev.metallbj.memberlist.wire.Encryption;
 import dev.metallbj.memberlist.wire.GossipKey;
 import dev.metallbj.memberlist.wire.Message;
 import dev.metallbj.memberlist.wire.MessageEncoder;
-import dev.metallbj.speaker.gossip.SpeakerPod;
+import dev.metallbj.speaker.membership.SpeakerPod;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramPacket;
@@ -45,7 +45,7 @@ final class SerfGroup implements AutoCloseable {
         this.key = encrypted ? Optional.of(bytes) : Optional.empty();
     }
 
-    static void orSkip() {
+    static void assumeSerfIsInstalled() {
         Optional<String> missing = Serf.missing();
         assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
     }
@@ -54,13 +54,13 @@ final class SerfGroup implements AutoCloseable {
         return key.map(GossipKey::of).map(Encryption::with).orElse(Encryption.OFF);
     }
 
-    GossipMember ours(String node, SpeakerPod... pods) {
+    GossipMember startAgent(String node, SpeakerPod... pods) {
         GossipMember member = new GossipMember(node, addresses.next(), encryption(), () -> List.of(pods));
         agents.add(member);
         return member;
     }
 
-    Serf serf(String node, IpAddress... join) {
+    Serf startSerf(String node, IpAddress... join) {
         Serf serf = new Serf(processes, node, addresses.next(), key, join);
         serfs.add(serf);
         return serf;
@@ -84,7 +84,7 @@ final class SerfGroup implements AutoCloseable {
         }
     }
 
-    void soon(String what, BooleanSupplier condition) {
+    void await(String what, BooleanSupplier condition) {
         assertTrue(Await.until(TIMEOUT, condition), () -> "timed out waiting until: " + what + "\n" + this);
     }
 

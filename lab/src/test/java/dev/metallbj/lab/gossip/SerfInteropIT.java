@@ -8,7 +8,7 @@ import dev.metallbj.lab.run.Await;
 import dev.metallbj.memberlist.wire.Bytes;
 import dev.metallbj.memberlist.wire.Message;
 import dev.metallbj.memberlist.wire.Versions;
-import dev.metallbj.speaker.gossip.Group.Status;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ class SerfInteropIT {
 
     @BeforeAll
     static void needsSerf() {
-        SerfGroup.orSkip();
+        SerfGroup.assumeSerfIsInstalled();
     }
 
     /** Joins, probes and leaves in both directions. No member may be suspected. */
@@ -37,21 +37,21 @@ class SerfInteropIT {
     @ValueSource(booleans = {false, true})
     void bothImplementationsJoinProbeAndLeave(boolean encrypted) throws InterruptedException {
         try (SerfGroup group = new SerfGroup(ADDRESSES, encrypted)) {
-            Serf first = group.serf("serf-1");
-            GossipMember one = group.ours("ours-1", first.pod());
-            group.soon("we join serf", () -> one.sees("serf-1", Status.ALIVE) && alive(first, "ours-1"));
-            Serf second = group.serf("serf-2", one.address());
-            group.soon(
+            Serf first = group.startSerf("serf-1");
+            GossipMember one = group.startAgent("ours-1", first.pod());
+            group.await("we join serf", () -> one.sees("serf-1", Status.ALIVE) && alive(first, "ours-1"));
+            Serf second = group.startSerf("serf-2", one.address());
+            group.await(
                     "serf joins us",
                     () -> one.sees("serf-2", Status.ALIVE)
                             && alive(second, "ours-1")
                             && alive(second, "serf-1")
                             && alive(first, "serf-2"));
-            assertTrue(one.group().peers().values().stream().allMatch(peer -> peer.isOriginal()), one::toString);
+            assertTrue(one.group().peers().values().stream().allMatch(peer -> peer.isMetalLb()), one::toString);
 
             double answers = one.metric("probe_rtt_seconds_count");
             double received = one.metric("packets_received_total{transport=\"udp\"}");
-            group.soon("both sides probe each other", () -> {
+            group.await("both sides probe each other", () -> {
                 double answered = one.metric("probe_rtt_seconds_count") - answers;
                 return answered >= 10
                         && one.metric("packets_received_total{transport=\"udp\"}") - received > answered + 1;
@@ -59,7 +59,7 @@ class SerfInteropIT {
             assertEquals(0, one.metric("suspicions_total"), one::toString);
 
             second.leave();
-            group.soon("serf has left", () -> one.sees("serf-2", Status.LEFT));
+            group.await("serf has left", () -> one.sees("serf-2", Status.LEFT));
             assertTrue(one.leave(), "the leave message was broadcast");
             // Serf reports a member as "failed" if it leaves without Serf's own leave message. Doing so before any
             // suspicion could expire shows that Serf understood the memberlist message.
@@ -73,17 +73,17 @@ class SerfInteropIT {
     @Test
     void falseSuspicionsAreRefutedByBoth() {
         try (SerfGroup group = new SerfGroup(ADDRESSES, false)) {
-            Serf serf = group.serf("serf-1");
-            GossipMember one = group.ours("ours-1", serf.pod());
-            group.soon("we join", () -> one.sees("serf-1", Status.ALIVE) && alive(serf, "ours-1"));
+            Serf serf = group.startSerf("serf-1");
+            GossipMember one = group.startAgent("ours-1", serf.pod());
+            group.await("we join", () -> one.sees("serf-1", Status.ALIVE) && alive(serf, "ours-1"));
 
             double refuted = one.metric("refutations_total");
             group.send(serf.address(), List.of(new Message.Suspect(50, "ours-1", "serf-9")));
-            group.soon("we refute the suspicion", () -> one.metric("refutations_total") > refuted);
+            group.await("we refute the suspicion", () -> one.metric("refutations_total") > refuted);
 
             group.send(one.address(), List.of(new Message.Suspect(50, "serf-1", "serf-9")));
-            group.soon("we suspect serf", () -> !one.sees("serf-1", Status.ALIVE));
-            group.soon("serf refutes the suspicion", () -> one.sees("serf-1", Status.ALIVE));
+            group.await("we suspect serf", () -> !one.sees("serf-1", Status.ALIVE));
+            group.await("serf refutes the suspicion", () -> one.sees("serf-1", Status.ALIVE));
             assertTrue(alive(serf, "ours-1"), serf::toString);
         }
     }
@@ -92,15 +92,15 @@ class SerfInteropIT {
     @Test
     void onePushPullSyncTransfersTwoHundredMembers() {
         try (SerfGroup group = new SerfGroup(ADDRESSES, true)) {
-            Serf serf = group.serf("serf-1");
-            GossipMember one = group.ours("ours-1", serf.pod());
-            group.soon("we join", () -> one.sees("serf-1", Status.ALIVE));
+            Serf serf = group.startSerf("serf-1");
+            GossipMember one = group.startAgent("ours-1", serf.pod());
+            group.await("we join", () -> one.sees("serf-1", Status.ALIVE));
             sendAliveMessages(MEMBER_COUNT, one.address(), group);
-            group.soon("we know them", () -> one.group().peers().size() >= MEMBER_COUNT);
-            Serf reader = group.serf("serf-2", one.address());
-            group.soon("serf read our state", () -> reader.members().size() >= MEMBER_COUNT);
-            GossipMember newcomer = group.ours("ours-2", reader.pod());
-            group.soon(
+            group.await("we know them", () -> one.group().peers().size() >= MEMBER_COUNT);
+            Serf reader = group.startSerf("serf-2", one.address());
+            group.await("serf read our state", () -> reader.members().size() >= MEMBER_COUNT);
+            GossipMember newcomer = group.startAgent("ours-2", reader.pod());
+            group.await(
                     "we read serf's state",
                     () -> newcomer.group().peers().size() >= MEMBER_COUNT
                             && newcomer.metric("bytes_received_total{transport=\"tcp\"}") > 1_000);
@@ -112,19 +112,19 @@ class SerfInteropIT {
     @Test
     void killedMembersAreDeclaredDeadAndCanRejoinWithTheSameName() {
         try (SerfGroup group = new SerfGroup(ADDRESSES, true)) {
-            Serf killed = group.serf("serf-1");
-            GossipMember one = group.ours("ours-1", killed.pod());
-            group.soon("first group", () -> one.sees("serf-1", Status.ALIVE) && alive(killed, "ours-1"));
-            Serf witness = group.serf("serf-2");
-            GossipMember two = group.ours("ours-2", witness.pod());
-            group.soon("second group", () -> two.sees("serf-2", Status.ALIVE) && alive(witness, "ours-2"));
+            Serf killed = group.startSerf("serf-1");
+            GossipMember one = group.startAgent("ours-1", killed.pod());
+            group.await("first group", () -> one.sees("serf-1", Status.ALIVE) && alive(killed, "ours-1"));
+            Serf witness = group.startSerf("serf-2");
+            GossipMember two = group.startAgent("ours-2", witness.pod());
+            group.await("second group", () -> two.sees("serf-2", Status.ALIVE) && alive(witness, "ours-2"));
 
             killed.kill();
             two.close();
-            group.soon("serf is dead for us", () -> one.sees("serf-1", Status.DEAD));
+            group.await("serf is dead for us", () -> one.sees("serf-1", Status.DEAD));
             killed.restart(one.address());
-            group.soon("serf is back", () -> one.sees("serf-1", Status.ALIVE) && alive(killed, "ours-1"));
-            group.soon(
+            group.await("serf is back", () -> one.sees("serf-1", Status.ALIVE) && alive(killed, "ours-1"));
+            group.await(
                     "we are dead for serf, which probes us",
                     () -> "failed".equals(witness.members().get("ours-2")));
         }

@@ -16,24 +16,24 @@ class SerfSoakIT {
 
     @BeforeAll
     static void needsSerf() {
-        SerfGroup.orSkip();
+        SerfGroup.assumeSerfIsInstalled();
     }
 
     @Test
     void noHealthyMemberIsSuspected() throws InterruptedException {
         try (SerfGroup group = new SerfGroup(new LoopbackAddresses(), true)) {
-            Serf first = group.serf("serf-1");
-            Serf second = group.serf("serf-2", first.address());
+            Serf first = group.startSerf("serf-1");
+            Serf second = group.startSerf("serf-2", first.address());
             List<Serf> serfs = List.of(first, second);
             // Join one at a time. Only an agent that knows no member yet advertises Serf's protocol versions, which
             // Serf requires.
-            GossipMember one = group.ours("ours-1", first.pod(), second.pod());
-            group.soon("the first of ours joins", () -> one.group().peers().size() == 2);
-            GossipMember two = group.ours("ours-2", first.pod(), second.pod(), one.pod());
-            group.soon("the second of ours joins", () -> two.group().peers().size() == 3);
-            GossipMember three = group.ours("ours-3", first.pod(), one.pod(), two.pod());
+            GossipMember one = group.startAgent("ours-1", first.pod(), second.pod());
+            group.await("the first of ours joins", () -> one.group().peers().size() == 2);
+            GossipMember two = group.startAgent("ours-2", first.pod(), second.pod(), one.pod());
+            group.await("the second of ours joins", () -> two.group().peers().size() == 3);
+            GossipMember three = group.startAgent("ours-3", first.pod(), one.pod(), two.pod());
             List<GossipMember> ours = List.of(one, two, three);
-            group.soon("all members know each other", () -> allLive(ours, serfs));
+            group.await("all members know each other", () -> allLive(ours, serfs));
             double suspicions = suspicions(ours);
             long end = System.nanoTime() + Duration.ofMinutes(MINUTES).toNanos();
             while (System.nanoTime() < end) {

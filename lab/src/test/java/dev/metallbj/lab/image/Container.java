@@ -3,6 +3,8 @@ package dev.metallbj.lab.image;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.metallbj.lab.component.ComponentProcess;
+import dev.metallbj.lab.component.LogLine;
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.network.Namespace;
 import dev.metallbj.lab.probe.Http;
@@ -10,8 +12,6 @@ import dev.metallbj.lab.process.CgroupHierarchy;
 import dev.metallbj.lab.process.Child;
 import dev.metallbj.lab.process.Command;
 import dev.metallbj.lab.process.Processes;
-import dev.metallbj.lab.program.LogLine;
-import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.project.UnpackedImage;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.lab.run.Run;
@@ -66,13 +66,13 @@ final class Container implements AutoCloseable {
     static Container start(Run run, Processes processes, UnpackedImage image, Namespace namespace, Spec spec)
             throws IOException {
         String id = "lab-" + run.id() + "-" + spec.name;
-        Path bundle = Files.createDirectory(run.folder().resolve("bundle-" + spec.name));
+        Path bundle = Files.createDirectory(run.directory().resolve("bundle-" + spec.name));
         Commands.run("runc", "spec", "--bundle", bundle.toString());
         Path config = bundle.resolve("config.json");
         ObjectNode json = (ObjectNode) JSON.readTree(config.toFile());
         configure(json, image, namespace, spec);
         JSON.writeValue(config.toFile(), json);
-        Path state = run.folder().resolve("runc");
+        Path state = run.directory().resolve("runc");
         // Otherwise runc would switch a container's root cgroup to threaded mode, which rules out memory limits.
         CgroupHierarchy.prepareRoot();
         Child child = processes.start(Command.of(
@@ -128,7 +128,7 @@ final class Container implements AutoCloseable {
 
     private boolean isReady() {
         try {
-            String url = "http://127.0.0.1:" + Program.HEALTH_PORT + "/readyz";
+            String url = "http://127.0.0.1:" + ComponentProcess.HEALTH_PORT + "/readyz";
             return Http.get(namespace, url, Duration.ofSeconds(5), Map.of()).status() == 200;
         } catch (IOException e) {
             return false;

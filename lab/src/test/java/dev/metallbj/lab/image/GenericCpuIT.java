@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.metallbj.lab.component.LogLine;
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.network.Namespace;
-import dev.metallbj.lab.network.Segment;
+import dev.metallbj.lab.network.NetworkSegment;
 import dev.metallbj.lab.process.Processes;
-import dev.metallbj.lab.program.LogLine;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.project.UnpackedImage;
 import dev.metallbj.lab.run.Run;
@@ -45,7 +45,7 @@ class GenericCpuIT {
 
         try (Run run = Run.begin()) {
             Processes processes = new Processes(run);
-            Namespace namespace = Segment.create(run).namespace();
+            Namespace namespace = NetworkSegment.create(run).namespace();
             try (Container controller = Container.start(
                             run, processes, image, namespace, spec("controller", files, "--webhook-mode=disabled"));
                     Container speaker = Container.start(

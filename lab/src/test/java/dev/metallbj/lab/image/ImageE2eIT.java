@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.apiserver.ServiceAddresses;
-import dev.metallbj.lab.node.Node;
-import dev.metallbj.lab.program.LogLine;
+import dev.metallbj.lab.component.LogLine;
+import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.project.UnpackedImage;
 import dev.metallbj.lab.run.Await;
@@ -54,7 +54,7 @@ class ImageE2eIT {
 
         try (Lab lab =
                 Lab.builder().nodes(1).crds(ProjectFiles.get("crds/manifests")).start()) {
-            Node node = lab.nodes().getFirst();
+            LabNode node = lab.nodes().getFirst();
             node.addSpeakerPod(lab.namespace());
             lab.apiServer().manifests().applyText(OBJECTS, lab.namespace(), Map.of());
             lab.endpoints().setReady(lab.namespace(), "web", List.of(node));
@@ -107,7 +107,7 @@ class ImageE2eIT {
                 files);
     }
 
-    private Container.Spec speaker(Lab lab, Node node) throws IOException {
+    private Container.Spec speaker(Lab lab, LabNode node) throws IOException {
         Path files = files(lab, "speaker");
         Map<String, String> environment = new HashMap<>(lab.gossip().environment(node));
         environment.put(SECRET_KEY_PATH, files.resolve("memberlist").toString());

@@ -9,15 +9,15 @@ import dev.metallbj.config.IpFamily;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.network.Host;
 import dev.metallbj.lab.network.Namespace;
-import dev.metallbj.lab.network.Segment;
+import dev.metallbj.lab.network.NetworkSegment;
 import dev.metallbj.lab.run.Run;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
-import dev.metallbj.speaker.link.Carrier;
-import dev.metallbj.speaker.link.CarrierWatch;
-import dev.metallbj.speaker.link.InterfaceExcludes;
-import dev.metallbj.speaker.link.Link;
-import dev.metallbj.speaker.link.LinkMonitor;
-import dev.metallbj.speaker.link.Neighbours;
+import dev.metallbj.speaker.netlink.Carrier;
+import dev.metallbj.speaker.netlink.CarrierPoller;
+import dev.metallbj.speaker.netlink.InterfaceExcludes;
+import dev.metallbj.speaker.netlink.Link;
+import dev.metallbj.speaker.netlink.LinkMonitor;
+import dev.metallbj.speaker.netlink.NeighborTableReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,16 +48,16 @@ class LinkMonitorIT {
     private static Run run;
     private static Host node;
     private static Namespace inside;
-    private static Changes changes;
+    private static InterfaceChanger changes;
     private static LinkMonitor monitor;
 
     @BeforeAll
     static void build() {
         run = Run.begin();
-        Segment segment = Segment.create(run);
+        NetworkSegment segment = NetworkSegment.create(run);
         node = segment.addNode("a", 0, List.of("eth0"));
         inside = node.namespace();
-        changes = new Changes(inside, () -> "" + monitor.links().all());
+        changes = new InterfaceChanger(inside, () -> "" + monitor.links().all());
         monitor = new LinkMonitor(InterfaceExcludes.defaults(), CHANGES::incrementAndGet);
         inside.call(() -> {
             monitor.start();
@@ -98,29 +98,29 @@ class LinkMonitorIT {
 
     @Test
     void tracksCreationCarrierAndDeletion() {
-        changes.make("created", () -> link("net1").isPresent(), "link add net1 type veth peer name veth1");
+        changes.apply("created", () -> link("net1").isPresent(), "link add net1 type veth peer name veth1");
         assertFalse(usable("net1"));
-        changes.make("up, without carrier", () -> has("net1", link -> (link.flags() & 1) == 1), "link set net1 up");
+        changes.apply("up, without carrier", () -> has("net1", link -> (link.flags() & 1) == 1), "link set net1 up");
         assertFalse(usable("net1"));
-        changes.make("cable in", () -> usable("net1"), "link set veth1 up");
-        changes.make("IPv6 address usable", () -> has("net1", Link::carriesNdp), "link show net1");
-        changes.make("cable out", () -> !usable("net1"), "link set veth1 down");
-        changes.make("cable in again", () -> usable("net1"), "link set veth1 up");
-        changes.make("down", () -> !usable("net1"), "link set net1 down");
-        changes.make("up", () -> usable("net1"), "link set net1 up");
-        changes.make("gone", () -> link("net1").isEmpty(), "link del net1");
+        changes.apply("cable in", () -> usable("net1"), "link set veth1 up");
+        changes.apply("IPv6 address usable", () -> has("net1", Link::carriesNdp), "link show net1");
+        changes.apply("cable out", () -> !usable("net1"), "link set veth1 down");
+        changes.apply("cable in again", () -> usable("net1"), "link set veth1 up");
+        changes.apply("down", () -> !usable("net1"), "link set net1 down");
+        changes.apply("up", () -> usable("net1"), "link set net1 up");
+        changes.apply("gone", () -> link("net1").isEmpty(), "link del net1");
     }
 
     @Test
     void tracksNameAndMacChanges() {
         makePair("net1", 71);
-        changes.make(
+        changes.apply(
                 "another MAC",
                 () -> has("net1", link -> link.mac().equals(MacAddress.parse("02:00:5e:10:00:99"))),
                 "link set net1 address 02:00:5e:10:00:99");
-        changes.make("renamed", () -> index("net2") == 71 && link("net1").isEmpty(), "link set net1 name net2");
-        changes.make("renamed to an excluded name", () -> link("net2").isEmpty(), "link set net2 name veth2");
-        changes.make("renamed back", () -> usable("net1"), "link set veth2 name net1");
+        changes.apply("renamed", () -> index("net2") == 71 && link("net1").isEmpty(), "link set net1 name net2");
+        changes.apply("renamed to an excluded name", () -> link("net2").isEmpty(), "link set net2 name veth2");
+        changes.apply("renamed back", () -> usable("net1"), "link set veth2 name net1");
     }
 
     @Test
@@ -139,28 +139,28 @@ class LinkMonitorIT {
     @Test
     void aBridgePortIsUnusableUntilItIsReleased() {
         makePair("net1", 73);
-        changes.make("a bridge", () -> link("bridge1").isPresent(), "link add bridge1 type bridge");
-        changes.make("enslaved", () -> !usable("net1"), "link set net1 master bridge1");
+        changes.apply("a bridge", () -> link("bridge1").isPresent(), "link add bridge1 type bridge");
+        changes.apply("enslaved", () -> !usable("net1"), "link set net1 master bridge1");
         assertTrue(link("net1").isPresent());
-        changes.make("the bridge is up", () -> usable("bridge1"), "link set bridge1 up");
-        changes.make("released", () -> usable("net1"), "link set net1 nomaster");
+        changes.apply("the bridge is up", () -> usable("bridge1"), "link set bridge1 up");
+        changes.apply("released", () -> usable("net1"), "link set net1 nomaster");
         inside.ip("link", "set", "net1", "master", "bridge1");
-        changes.make("the bridge is gone", () -> usable("net1"), "link del bridge1");
+        changes.apply("the bridge is gone", () -> usable("net1"), "link del bridge1");
     }
 
     @Test
     void tracksMacvlanAndTapInterfaces() {
-        changes.make("macvlan", () -> usable("mac1"), "link add mac1 link eth0 up type macvlan mode bridge");
+        changes.apply("macvlan", () -> usable("mac1"), "link add mac1 link eth0 up type macvlan mode bridge");
         inside.ip("tuntap", "add", "tap1", "mode", "tap");
-        changes.make("tap without a reader", () -> has("tap1", link -> !link.isUp()), "link set tap1 up");
+        changes.apply("tap without a reader", () -> has("tap1", link -> !link.isUp()), "link set tap1 up");
     }
 
     @Test
     void tracksAddressesOfExcludedInterfaces() {
-        changes.make("address on lo", () -> "lo".equals(local("192.0.2.77")), "addr add 192.0.2.77/32 dev lo");
-        changes.make(
+        changes.apply("address on lo", () -> "lo".equals(local("192.0.2.77")), "addr add 192.0.2.77/32 dev lo");
+        changes.apply(
                 "IPv6 on lo", () -> "lo".equals(local("2001:db8:100::77")), "addr add 2001:db8:100::77/128 dev lo");
-        changes.make("address gone", () -> local("192.0.2.77").isEmpty(), "addr del 192.0.2.77/32 dev lo");
+        changes.apply("address gone", () -> local("192.0.2.77").isEmpty(), "addr del 192.0.2.77/32 dev lo");
         inside.ip("addr", "del", "2001:db8:100::77/128", "dev", "lo");
     }
 
@@ -168,13 +168,13 @@ class LinkMonitorIT {
     void aThousandExcludedInterfacesCauseNoUpdatesAndHideNoChange() {
         int before = CHANGES.get();
         inside.ipBatch(manyPairs());
-        changes.make(
+        changes.apply(
                 "after 1,000 excluded ones", () -> link("net1").isPresent(), "link add net1 type veth peer name veth1");
         inside.ip("link", "del", "group", GROUP);
-        changes.make("gone after them", () -> link("net1").isEmpty(), "link del net1");
+        changes.apply("gone after them", () -> link("net1").isEmpty(), "link del net1");
         assertTrue(CHANGES.get() - before <= 3, "published " + (CHANGES.get() - before) + " times");
-        monitor.lookAgain();
-        changes.make("unchanged after a relist", () -> usable("eth0"), "link show");
+        monitor.requestRelist();
+        changes.apply("unchanged after a relist", () -> usable("eth0"), "link show");
     }
 
     @Test
@@ -251,7 +251,7 @@ class LinkMonitorIT {
 
     @Test
     void carrierWatchFollowsTheInterfaceThatHasTheAddress() {
-        CarrierWatch watch = new CarrierWatch(
+        CarrierPoller watch = new CarrierPoller(
                 monitor::links, IpAddress.parse(node.addresses().v4()));
         Carrier plugged = inside.call(watch::get).orElseThrow();
         assertTrue(plugged.up());
@@ -265,8 +265,8 @@ class LinkMonitorIT {
                 System.nanoTime(),
                 () -> watch.get().orElseThrow().up());
         assertEquals(plugged.changes() + 2, watch.get().orElseThrow().changes());
-        assertEquals(Optional.empty(), new CarrierWatch(monitor::links, IpAddress.parse("192.0.2.250")).get());
-        CarrierWatch loopback = new CarrierWatch(monitor::links, IpAddress.parse("127.0.0.1"));
+        assertEquals(Optional.empty(), new CarrierPoller(monitor::links, IpAddress.parse("192.0.2.250")).get());
+        CarrierPoller loopback = new CarrierPoller(monitor::links, IpAddress.parse("127.0.0.1"));
         assertEquals(Optional.empty(), inside.call(loopback::get));
     }
 
@@ -276,7 +276,7 @@ class LinkMonitorIT {
         inside.ip("neigh", "replace", "198.51.100.55", "lladdr", mac.toString(), "dev", "eth0");
         inside.ip("neigh", "replace", "2001:db8:51::55", "lladdr", mac.toString(), "dev", "eth0");
         inside.ip("neigh", "replace", "198.51.100.56", "dev", "eth0", "nud", "failed");
-        Map<MacAddress, List<IpAddress>> table = inside.call(() -> new Neighbours().get());
+        Map<MacAddress, List<IpAddress>> table = inside.call(() -> new NeighborTableReader().get());
         assertEquals(
                 List.of(IpAddress.parse("198.51.100.55"), IpAddress.parse("2001:db8:51::55")),
                 table.getOrDefault(mac, List.of()).stream().sorted().toList());

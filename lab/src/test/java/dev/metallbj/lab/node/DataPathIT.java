@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
-import dev.metallbj.lab.probe.Client;
+import dev.metallbj.lab.probe.ClientHost;
 import dev.metallbj.lab.process.Cgroup;
 import dev.metallbj.lab.process.Child;
 import dev.metallbj.lab.process.Command;
@@ -30,7 +30,7 @@ class DataPathIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private static Lab lab;
-    private static Client client;
+    private static ClientHost client;
 
     @BeforeAll
     static void build() {
@@ -63,7 +63,7 @@ class DataPathIT {
                         """, "default", Map.of());
         assignIp("echo");
 
-        for (Node node : lab.nodes()) {
+        for (LabNode node : lab.nodes()) {
             routeTo(node);
             assertTrue(Await.until(TIMEOUT, () -> body().equals(Optional.of(node.name()))), () -> node + ": " + body());
             assertEquals(Optional.of(node.name() + " ping"), client.udp(SERVICE_IP, 53, "ping"));
@@ -77,7 +77,7 @@ class DataPathIT {
 
     @Test
     void nodesAreReadyAndHaveTheirLabelsAndAddresses() {
-        for (Node node : lab.nodes()) {
+        for (LabNode node : lab.nodes()) {
             var object = lab.kubernetes().nodes().withName(node.name()).get();
             assertEquals(node.name(), object.getMetadata().getLabels().get("kubernetes.io/hostname"));
             assertEquals("one", object.getMetadata().getLabels().get("zone"));
@@ -98,7 +98,7 @@ class DataPathIT {
                         "{apiVersion: v1, kind: Service, metadata: {name: slices}, spec: {ports: [{port: 80}]}}",
                         "default",
                         Map.of());
-        Node first = lab.nodes().getFirst();
+        LabNode first = lab.nodes().getFirst();
         lab.endpoints().setReady("default", "slices", lab.nodes());
         lab.endpoints().set("default", "slices", List.of(ServiceEndpoint.terminating(first)));
         var slice = lab.kubernetes()
@@ -162,7 +162,7 @@ class DataPathIT {
     }
 
     /** Sets the client's neighbor entry as a speaker's reply would. */
-    private static void routeTo(Node node) {
+    private static void routeTo(LabNode node) {
         client.host()
                 .namespace()
                 .ip(

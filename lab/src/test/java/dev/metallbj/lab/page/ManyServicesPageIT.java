@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.controller.status.StatusHandler;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.browser.Browser;
+import dev.metallbj.lab.network.NetworkSegment;
 import dev.metallbj.lab.network.Relay;
-import dev.metallbj.lab.network.Segment;
 import dev.metallbj.lab.process.Processes;
 import dev.metallbj.lab.run.Run;
 import dev.metallbj.runtime.cli.Flag;
@@ -31,7 +31,7 @@ class ManyServicesPageIT {
         Flag<Integer> flag = Flag.of("port", ValueType.port(), 0, "");
         try (Run run = Run.begin();
                 HttpPort port = HttpPort.openOnLoopback(flag, 0, new StatusHandler(overview)::at)) {
-            Segment segment = Segment.create(run);
+            NetworkSegment segment = NetworkSegment.create(run);
             try (Relay relay = Relay.startInside(segment.namespace(), port.port());
                     Browser browser = Browser.start(new Processes(run), segment.namespace())) {
                 PageDriver page = new PageDriver(browser);

@@ -8,9 +8,9 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.lab.Alone;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.browser.Browser;
-import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.probe.ClaimForm;
-import dev.metallbj.lab.probe.Client;
+import dev.metallbj.lab.probe.ClientHost;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.router.Bird;
 import dev.metallbj.lab.router.Router;
@@ -63,9 +63,9 @@ class StatusPageBrowserIT {
     @Order(1)
     void showsTheInstallationAndEachIpUnderItsNode() {
         for (String service : SERVICES) {
-            Node node = cluster.awaitAnswer(cluster.address(service));
+            LabNode node = cluster.awaitAnnouncer(cluster.awaitAddress(service));
             browser.await(NODES_OF.formatted(service) + " === '" + node.name() + "'", TIMEOUT);
-            page.awaitText("#nodes", cluster.address(service));
+            page.awaitText("#nodes", cluster.awaitAddress(service));
         }
         assertEquals(3, page.count(".node"));
         page.awaitText("header", "metallb-java", "metallb-system", ProjectFiles.version());
@@ -76,11 +76,11 @@ class StatusPageBrowserIT {
     @Test
     @Order(2)
     void showsAMoveWithinASecond() {
-        String ip = cluster.address("shop/web");
-        Node from = cluster.awaitAnswer(ip);
-        Node to = cluster.lab().node(from.name().equals("node-a") ? "node-b" : "node-a");
+        String ip = cluster.awaitAddress("shop/web");
+        LabNode from = cluster.awaitAnnouncer(ip);
+        LabNode to = cluster.lab().node(from.name().equals("node-a") ? "node-b" : "node-a");
         cluster.move("shop/web", to);
-        assertTrue(Await.until(TIMEOUT, () -> cluster.answerers(ip).equals(List.of(to))), "the IP has moved");
+        assertTrue(Await.until(TIMEOUT, () -> cluster.replyingNodes(ip).equals(List.of(to))), "the IP has moved");
         browser.await(NODES_OF.formatted("shop/web") + " === '" + to.name() + "'", Duration.ofSeconds(1));
         String row = "document.querySelector('#nodes a[href=\"#service=shop%2Fweb\"]').closest('li')";
         assertTrue(browser.evaluate(row + ".getAnimations().length > 0").asBoolean(), "the row is highlighted");
@@ -91,7 +91,7 @@ class StatusPageBrowserIT {
     @Order(3)
     void aProblemHasAFixAndATroubleshootingSection() {
         cluster.create("office/first", "office");
-        cluster.address("office/first");
+        cluster.awaitAddress("office/first");
         cluster.create("office/second", "office");
         page.awaitText("#problems", "ERROR", "office/second", "Fix:");
         page.click("#problems a[href='#help=pool-exhausted']");
@@ -129,7 +129,7 @@ class StatusPageBrowserIT {
         page.filter("pool", "home");
         page.click("th[data-column=ip] button");
         page.awaitRows(SERVICES.stream()
-                .sorted(Comparator.comparing(service -> IpAddress.parse(cluster.address(service))))
+                .sorted(Comparator.comparing(service -> IpAddress.parse(cluster.awaitAddress(service))))
                 .toList());
         page.click("#clear-filters");
         page.click("th[data-column=namespace] button");
@@ -147,16 +147,17 @@ class StatusPageBrowserIT {
         page.awaitRows(List.of("office/second"));
         page.click("#clear-filters");
 
-        Node node = cluster.awaitAnswer(cluster.address("shop/web"));
+        LabNode node = cluster.awaitAnnouncer(cluster.awaitAddress("shop/web"));
         page.filter("pool", "home");
         page.filter("node", node.name());
         page.awaitRows(SERVICES.stream()
-                .filter(service -> cluster.awaitAnswer(cluster.address(service)).equals(node))
+                .filter(service ->
+                        cluster.awaitAnnouncer(cluster.awaitAddress(service)).equals(node))
                 .sorted()
                 .toList());
         page.click("#clear-filters");
 
-        page.filter("search", cluster.address("mail/smtp"));
+        page.filter("search", cluster.awaitAddress("mail/smtp"));
         page.awaitRows(List.of("mail/smtp"));
         browser.evaluate(
                 "document.querySelector('#search').dispatchEvent(new KeyboardEvent('keydown', {key: 'Enter'}))");
@@ -184,7 +185,7 @@ class StatusPageBrowserIT {
     @Order(8)
     void detailsViewsHaveUrlsAndTheBackButtonWorks() {
         page.click("#services a[href='#service=mail%2Fsmtp']");
-        page.awaitText("#details", "mail/smtp is announced by", cluster.address("mail/smtp"), "80/TCP");
+        page.awaitText("#details", "mail/smtp is announced by", cluster.awaitAddress("mail/smtp"), "80/TCP");
         browser.evaluate("history.back()");
         browser.await("document.querySelector('#details').hidden", TIMEOUT);
 
@@ -202,8 +203,8 @@ class StatusPageBrowserIT {
     @Test
     @Order(9)
     void anIpConflictIsShownWithItsService() {
-        String ip = cluster.address("git/ssh");
-        Client otherHost = cluster.lab().addClient("other-host", 1);
+        String ip = cluster.awaitAddress("git/ssh");
+        ClientHost otherHost = cluster.lab().addClient("other-host", 1);
         otherHost.host().namespace().ip("addr", "add", ip + "/32", "dev", "eth0");
         otherHost.inject(ClaimForm.GRATUITOUS_REPLY.frame(
                 otherHost.mac(), IpAddress.parse(ip), cluster.lab().client().mac()));
@@ -222,7 +223,7 @@ class StatusPageBrowserIT {
         assertEquals(1, page.count("#peers[hidden]"));
         Bird router = cluster.addRouter();
         cluster.create("shop/routed", "routed");
-        String prefix = cluster.address("shop/routed") + "/32";
+        String prefix = cluster.awaitAddress("shop/routed") + "/32";
         assertTrue(Await.until(TIMEOUT, () -> router.nextHops(prefix).size() == 3), "the router has three paths");
         browser.await(NODES_OF.formatted("shop/routed") + " === 'node-a,node-b,node-c'", TIMEOUT);
         page.awaitText("#peers", "3 of 3 sessions established");

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.lab.picture.AddressPath.Speaker;
-import dev.metallbj.lab.picture.Failover.Moment;
+import dev.metallbj.lab.picture.FailoverTimeline.Moment;
 import dev.metallbj.lab.project.ProjectFiles;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +24,7 @@ class PicturesTest {
 
     @Test
     void publishedPicturesMatchTheRecording() throws Exception {
-        Path directory = ProjectFiles.get(Pictures.FOLDER);
+        Path directory = ProjectFiles.get(Pictures.DIRECTORY);
         Recording recording = Recording.read(directory.resolve(Pictures.RECORDING));
         if (Boolean.getBoolean("docs.update")) {
             Pictures.write(recording, directory);
@@ -40,7 +40,7 @@ class PicturesTest {
 
     @Test
     void everyNumberAndNameAppearsAsText() throws Exception {
-        Failover failover = new Failover(
+        FailoverTimeline failover = new FailoverTimeline(
                 "192.0.2.7",
                 "node-x",
                 "node-y",

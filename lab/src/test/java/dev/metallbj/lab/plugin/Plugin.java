@@ -85,7 +85,7 @@ public final class Plugin implements AutoCloseable {
     /** Returns a plugin that uses this kubectl and its kubeconfig. */
     static Plugin with(Kubectl kubectl) throws IOException {
         Plugin plugin = new Plugin(kubectl.kubeconfig());
-        Files.createSymbolicLink(plugin.directory.resolve("bin/kubectl"), kubectl.program());
+        Files.createSymbolicLink(plugin.directory.resolve("bin/kubectl"), kubectl.executable());
         return plugin;
     }
 

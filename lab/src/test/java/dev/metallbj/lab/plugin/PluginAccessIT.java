@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.lab.apiserver.ApiServer;
 import dev.metallbj.lab.apiserver.Binaries;
+import dev.metallbj.lab.apiserver.LocalApiServer;
 import dev.metallbj.lab.apiserver.SharedApiServer;
 import dev.metallbj.lab.cluster.Kubectl;
 import java.io.IOException;
@@ -58,7 +58,7 @@ class PluginAccessIT {
     @BeforeAll
     void start() throws IOException {
         shared = SharedApiServer.onLoopback();
-        ApiServer server = shared.server();
+        LocalApiServer server = shared.server();
         plugin = Plugin.with(new Kubectl(Binaries.find().kubectl(), server.kubeconfig()));
         Map.of("lb-one", "status-page", "lb-two", "status-page", "lb-plain", "monitoring")
                 .forEach((namespace, port) -> {

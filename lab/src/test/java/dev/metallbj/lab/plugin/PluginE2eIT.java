@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.metallbj.lab.cluster.Cluster;
 import dev.metallbj.lab.cluster.ClusterNode;
 import dev.metallbj.lab.cluster.Kubectl;
+import dev.metallbj.lab.cluster.LocalCluster;
 import dev.metallbj.lab.cluster.NeedsCluster;
 import dev.metallbj.lab.cluster.product.Installation;
 import dev.metallbj.lab.demo.Check;
@@ -72,7 +72,7 @@ class PluginE2eIT {
             """;
 
     @AutoClose
-    private Cluster cluster;
+    private LocalCluster cluster;
 
     @AutoClose
     private Plugin viewer;
@@ -89,7 +89,7 @@ class PluginE2eIT {
     @BeforeAll
     void installTheRelease() throws IOException {
         Path release = BuildScript.run("lab/previous/build.sh", "f5da388b");
-        cluster = Cluster.start(2, List.of(Installation.image(), release.resolve("image.tar")), _ -> {});
+        cluster = LocalCluster.start(2, List.of(Installation.image(), release.resolve("image.tar")), _ -> {});
         installation = new Installation(cluster);
         installation.applyService();
         installation.installFrom(release.resolve("chart").toString(), "--set", "image.tag=before");
@@ -113,9 +113,10 @@ class PluginE2eIT {
 
     private Plugin pluginFor(String user) throws IOException {
         Kubectl kubectl = new Kubectl(
-                cluster.kubectl().program(),
+                cluster.kubectl().executable(),
                 Files.copy(
-                        cluster.kubectl().kubeconfig(), cluster.run().folder().resolve(user + ".kubeconfig")));
+                        cluster.kubectl().kubeconfig(),
+                        cluster.run().directory().resolve(user + ".kubeconfig")));
         kubectl.run("config", "set", "users.admin.act-as", user);
         return Plugin.with(kubectl);
     }

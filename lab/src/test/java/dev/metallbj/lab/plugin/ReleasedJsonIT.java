@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.metallbj.lab.NeedsLab;
-import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.page.PageCluster;
 import dev.metallbj.lab.probe.Http;
 import dev.metallbj.lab.router.BgpManifests;
@@ -61,14 +61,14 @@ class ReleasedJsonIT {
         cluster.create("shop/routed", "routed");
         cluster.create("shop/unadvertised", "forgotten");
         cluster.create("office/first", "office");
-        cluster.address("office/first");
+        cluster.awaitAddress("office/first");
         cluster.create("office/second", "office");
 
-        String ip = cluster.address("shop/web");
-        Node from = cluster.awaitAnswer(ip);
-        Node to = cluster.lab().node(from.name().equals("node-a") ? "node-b" : "node-a");
+        String ip = cluster.awaitAddress("shop/web");
+        LabNode from = cluster.awaitAnnouncer(ip);
+        LabNode to = cluster.lab().node(from.name().equals("node-a") ? "node-b" : "node-a");
         cluster.move("shop/web", to);
-        placeholders = Map.of("L2_IP", ip, "L2_NODE", to.name(), "BGP_IP", cluster.address("shop/routed"));
+        placeholders = Map.of("L2_IP", ip, "L2_NODE", to.name(), "BGP_IP", cluster.awaitAddress("shop/routed"));
     }
 
     @TestFactory

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpServer;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.network.Host;
-import dev.metallbj.lab.network.Segment;
+import dev.metallbj.lab.network.NetworkSegment;
 import dev.metallbj.lab.run.Run;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -23,10 +23,10 @@ class HeldConnectionsIT {
     @Test
     void onlyClosedConnectionsAreReportedAsBroken() throws IOException {
         try (Run run = Run.begin()) {
-            Segment segment = Segment.create(run);
+            NetworkSegment segment = NetworkSegment.create(run);
             Host a = segment.addNode("a", 0, List.of("eth0"));
             Host b = segment.addNode("b", 1, List.of("eth0"));
-            Client client = new Client(segment.addClient("client", 0), run);
+            ClientHost client = new ClientHost(segment.addClient("client", 0), run);
             HttpServer one = serve(a);
             HttpServer other = serve(b);
             List<String> ips = List.of(a.addresses().v4(), b.addresses().v4());

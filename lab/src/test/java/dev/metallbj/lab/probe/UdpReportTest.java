@@ -85,9 +85,9 @@ class UdpReportTest {
     void ownersAreInOrderAndLostProbesDoNotEndAPeriod() {
         assertEquals(
                 List.of(
-                        new Tenure<>("a", 1_000 * MILLI, 1_015 * MILLI, 3),
-                        new Tenure<>("b", 1_020 * MILLI, 1_020 * MILLI, 1),
-                        new Tenure<>("a", 1_030 * MILLI, 1_030 * MILLI, 1)),
+                        new OwnershipPeriod<>("a", 1_000 * MILLI, 1_015 * MILLI, 3),
+                        new OwnershipPeriod<>("b", 1_020 * MILLI, 1_020 * MILLI, 1),
+                        new OwnershipPeriod<>("a", 1_030 * MILLI, 1_030 * MILLI, 1)),
                 every5ms("aa ab a").owners());
     }
 

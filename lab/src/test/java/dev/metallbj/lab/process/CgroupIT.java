@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.metallbj.lab.Requirements;
-import dev.metallbj.lab.network.Segment;
+import dev.metallbj.lab.network.NetworkSegment;
 import dev.metallbj.lab.run.Run;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -73,7 +73,7 @@ class CgroupIT {
         Cgroup cgroup = Cgroup.create(run, "namespace", 1000, 64 << 20);
         Child child = new Processes(run)
                 .start(shell("cat " + cgroup.memoryLimitFile())
-                        .in(Segment.create(run).namespace())
+                        .in(NetworkSegment.create(run).namespace())
                         .within(cgroup));
 
         assertEquals(0, child.awaitExit(Duration.ofSeconds(30)).orElseThrow(), () -> child.logTail(10));

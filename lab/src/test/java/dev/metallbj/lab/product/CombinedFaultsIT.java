@@ -1,6 +1,6 @@
 package dev.metallbj.lab.product;
 
-import static dev.metallbj.lab.product.Product.PATIENCE;
+import static dev.metallbj.lab.product.ProductFixture.TIMEOUT;
 import static dev.metallbj.lab.product.TwoNetworkCluster.Network.INTERNAL;
 import static dev.metallbj.lab.product.TwoNetworkCluster.Network.PUBLIC;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,13 +9,13 @@ import dev.metallbj.lab.Alone;
 import dev.metallbj.lab.GossipSetup;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
-import dev.metallbj.lab.network.Port;
-import dev.metallbj.lab.node.Node;
-import dev.metallbj.lab.probe.Wire;
+import dev.metallbj.lab.component.ComponentProcess;
+import dev.metallbj.lab.network.SegmentPort;
+import dev.metallbj.lab.node.LabNode;
+import dev.metallbj.lab.probe.PacketCapture;
 import dev.metallbj.lab.product.TwoNetworkCluster.Network;
 import dev.metallbj.lab.product.TwoNetworkCluster.Observation;
 import dev.metallbj.lab.product.TwoNetworkCluster.ServiceIp;
-import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.run.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,12 +57,12 @@ class CombinedFaultsIT {
     @AutoClose
     private TwoNetworkCluster cluster;
 
-    private Product product;
+    private ProductFixture product;
     private Lab lab;
     private long startedAt;
 
-    private Node faulty;
-    private List<Node> healthy;
+    private LabNode faulty;
+    private List<LabNode> healthy;
     private List<ServiceIp> faultyIps;
     private List<ServiceIp> healthyIps;
     private List<ServiceIp> faultyPublicIps;
@@ -88,18 +88,19 @@ class CombinedFaultsIT {
     @Test
     @Order(1)
     void aCordonLeavesNoIpUnannouncedWhileTheSuccessorHasNoApiServer() {
-        Node successor = Product.electionWinner(faultyIps.getFirst().address().toString(), healthy);
+        LabNode successor =
+                ProductFixture.electionWinner(faultyIps.getFirst().address().toString(), healthy);
         lab.segment().cutFromControlPlane(successor.host());
         faulty.setUnschedulable(true);
 
-        cluster.hold(
+        cluster.assertHolds(
                 "every IP is served, and only those of the cordoned node move",
                 cluster.ips(),
                 Duration.ofSeconds(4),
                 seen -> faultyIps.contains(seen.ip()) ? seen.isServed() : seen.isAtHome());
 
         cluster.heal();
-        cluster.await("the IPs leave the cordoned node", faultyIps, PATIENCE, Observation::hasMoved);
+        cluster.await("the IPs leave the cordoned node", faultyIps, TIMEOUT, Observation::hasMoved);
     }
 
     @Test
@@ -119,7 +120,7 @@ class CombinedFaultsIT {
     @Order(3)
     void aFailureOfTheWholePublicSegmentMovesNoIp() {
         cluster.segment(PUBLIC).dropAllFrames();
-        cluster.hold(
+        cluster.assertHolds(
                 "the other network is not affected",
                 cluster.ips(ip -> ip.network() == INTERNAL),
                 RECOVERY_LIMIT.plusSeconds(1),
@@ -140,13 +141,14 @@ class CombinedFaultsIT {
         cluster.await("the IPs leave the dead path", faultyPublicIps, RECOVERY_LIMIT, Observation::hasMoved);
         assertTrue(
                 Await.until(
-                        PATIENCE,
+                        TIMEOUT,
                         () -> warnings(faulty, "InterfaceUnreachable").stream()
                                 .anyMatch(message -> message.contains(PUBLIC.interfaceName))),
-                () -> "no InterfaceUnreachable Event names the interface; " + Product.log(product.speaker(faulty)));
+                () -> "no InterfaceUnreachable Event names the interface; "
+                        + ProductFixture.log(product.speaker(faulty)));
 
         cluster.moveHome(faultyPublicIps);
-        cluster.hold(
+        cluster.assertHolds(
                 "no IP returns to the dead path, and no other IP moves",
                 cluster.ips(),
                 RECOVERY_LIMIT,
@@ -154,7 +156,7 @@ class CombinedFaultsIT {
 
         cluster.heal();
         cluster.moveHome(faultyPublicIps);
-        cluster.await("the IPs can return to the repaired path", faultyPublicIps, PATIENCE, Observation::isAtHome);
+        cluster.await("the IPs can return to the repaired path", faultyPublicIps, TIMEOUT, Observation::isAtHome);
     }
 
     @Test
@@ -192,7 +194,7 @@ class CombinedFaultsIT {
         product.speaker(faulty).kill();
 
         cluster.await("the IPs leave the dead node", faultyPublicIps, RECOVERY_LIMIT, Observation::hasMoved);
-        cluster.hold(
+        cluster.assertHolds(
                 "every IP has one announcer, and only those of the dead node have moved",
                 publicIps,
                 WATCH_PERIOD,
@@ -205,7 +207,7 @@ class CombinedFaultsIT {
         lab.segment().block(faulty.host(), GossipSetup.PORT);
         assertStayHome(cluster.ips());
         isolateFaultyNode(Duration.ofSeconds(7));
-        faulty.host().ports().forEach(Port::passFrames);
+        faulty.host().ports().forEach(SegmentPort::passFrames);
 
         assertOnlyIsolatedIpsMoved(WATCH_PERIOD);
     }
@@ -231,7 +233,7 @@ class CombinedFaultsIT {
             for (int number = 10; number < 46; number++) {
                 added.addAll(cluster.createService("more-" + number, PUBLIC, number, faulty));
             }
-            cluster.await("the new IPs are served", added, PATIENCE, Observation::isServed);
+            cluster.await("the new IPs are served", added, TIMEOUT, Observation::isServed);
             ProbeRates many = measureProbeRates();
 
             String rates = "with 4 Services " + few + ", with 40 Services " + many;
@@ -252,37 +254,37 @@ class CombinedFaultsIT {
     @Order(11)
     void aColdStartCausesNoDuplicatesAndEndsWithEveryIpAtHome() {
         lab.nodes().forEach(node -> node.host().unplug());
-        product.speakers().forEach(Program::kill);
+        product.speakers().forEach(ComponentProcess::kill);
         lab.nodes().forEach(node -> node.host().plugIn());
         // The lab creates a speaker's Pod when it starts the speaker, so the API server is hidden instead of stopped.
         lab.nodes().forEach(node -> lab.segment().cutFromControlPlane(node.host()));
-        for (Node node : lab.nodes()) {
-            Program speaker = product.startSpeaker(node);
-            assertTrue(Await.until(PATIENCE, speaker::isHealthy), () -> Product.log(speaker));
+        for (LabNode node : lab.nodes()) {
+            ComponentProcess speaker = product.startSpeaker(node);
+            assertTrue(Await.until(TIMEOUT, speaker::isHealthy), () -> ProductFixture.log(speaker));
         }
         cluster.heal();
 
         long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
-        cluster.hold(
+        cluster.assertHolds(
                 "no IP has two announcers",
                 cluster.ips(),
                 () -> System.nanoTime() - deadline > 0
-                        || product.speakers().stream().allMatch(Program::isReady),
+                        || product.speakers().stream().allMatch(ComponentProcess::isReady),
                 seen -> seen.announcers().size() <= 1);
         cluster.await("every IP is back at its home", cluster.ips(), RECOVERY_LIMIT, Observation::isAtHome);
         assertStayHome(cluster.ips());
     }
 
     private void assertStayHome(List<ServiceIp> ips) {
-        cluster.hold("the IPs stay at their home nodes", ips, WATCH_PERIOD, Observation::isAtHome);
+        cluster.assertHolds("the IPs stay at their home nodes", ips, WATCH_PERIOD, Observation::isAtHome);
     }
 
     /** Drops all frames of the faulty node, with the carrier up. Returns after the period, with the fault in place. */
     private void isolateFaultyNode(Duration period) {
         long start = System.nanoTime();
-        faulty.host().ports().forEach(Port::dropFrames);
+        faulty.host().ports().forEach(SegmentPort::dropFrames);
         cluster.await("the IPs leave the isolated node", faultyIps, RECOVERY_LIMIT, Observation::hasMoved);
-        cluster.hold(
+        cluster.assertHolds(
                 "the IPs of healthy nodes stay",
                 healthyIps,
                 period.minusNanos(System.nanoTime() - start),
@@ -293,14 +295,14 @@ class CombinedFaultsIT {
     private void assertOnlyIsolatedIpsMoved(Duration period) {
         String expectation = "every IP has one announcer, clients reach it, and healthy nodes keep their IPs";
         cluster.await(expectation, cluster.ips(), RECOVERY_LIMIT, this::isSettledAfterIsolation);
-        cluster.hold(expectation, cluster.ips(), period, this::isSettledAfterIsolation);
+        cluster.assertHolds(expectation, cluster.ips(), period, this::isSettledAfterIsolation);
     }
 
     private boolean isSettledAfterIsolation(Observation seen) {
         return faultyIps.contains(seen.ip()) ? seen.isServed() : seen.isAtHome();
     }
 
-    private List<String> warnings(Node node, String reason) {
+    private List<String> warnings(LabNode node, String reason) {
         return lab.kubernetes().v1().events().inAnyNamespace().list().getItems().stream()
                 .filter(event -> "Node".equals(event.getInvolvedObject().getKind()))
                 .filter(event -> node.name().equals(event.getInvolvedObject().getName()))
@@ -316,8 +318,8 @@ class CombinedFaultsIT {
     private ProbeRates measureProbeRates() {
         Duration period = Duration.ofSeconds(4);
         String solicitedNdp = "icmp6 and (ip6[40] = 135 or (ip6[40] = 136 and not ether multicast))";
-        try (Wire arp = Wire.onBridge(cluster.segment(PUBLIC), "arp and arp[14:4] != arp[24:4]");
-                Wire ndp = Wire.onBridge(cluster.segment(PUBLIC), solicitedNdp)) {
+        try (PacketCapture arp = PacketCapture.onBridge(cluster.segment(PUBLIC), "arp and arp[14:4] != arp[24:4]");
+                PacketCapture ndp = PacketCapture.onBridge(cluster.segment(PUBLIC), solicitedNdp)) {
             Await.pause(period);
             double seconds = period.toMillis() / 1000.0;
             return new ProbeRates(mostFramesOfOneNode(arp) / seconds, mostFramesOfOneNode(ndp) / seconds);
@@ -325,9 +327,9 @@ class CombinedFaultsIT {
     }
 
     /** Leaves out the kernels' neighbor discovery with the client, which depends on the client's earlier traffic. */
-    private int mostFramesOfOneNode(Wire capture) {
+    private int mostFramesOfOneNode(PacketCapture capture) {
         return lab.nodes().stream()
-                .map(node -> Product.mac(node, PUBLIC.interfaceName))
+                .map(node -> ProductFixture.mac(node, PUBLIC.interfaceName))
                 .mapToInt(mac -> capture.frames(frame -> frame.source().equals(mac)
                                 && !frame.destination().equals(cluster.publicClientMac()))
                         .size())

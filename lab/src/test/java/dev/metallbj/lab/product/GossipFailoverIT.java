@@ -1,20 +1,20 @@
 package dev.metallbj.lab.product;
 
-import static dev.metallbj.lab.product.Product.PATIENCE;
+import static dev.metallbj.lab.product.ProductFixture.TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.lab.Alone;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
-import dev.metallbj.lab.node.Node;
-import dev.metallbj.lab.probe.AnswerProbe;
-import dev.metallbj.lab.probe.AnswerReport;
-import dev.metallbj.lab.probe.Tenure;
+import dev.metallbj.lab.component.ComponentProcess;
+import dev.metallbj.lab.component.LogLine;
+import dev.metallbj.lab.node.LabNode;
+import dev.metallbj.lab.probe.OwnershipPeriod;
+import dev.metallbj.lab.probe.ResolutionProbe;
+import dev.metallbj.lab.probe.ResolutionReport;
 import dev.metallbj.lab.probe.UdpProbe;
 import dev.metallbj.lab.probe.UdpReport;
-import dev.metallbj.lab.program.LogLine;
-import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.run.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,18 +49,18 @@ class GossipFailoverIT {
 
     private static final int FAILOVER_SAMPLES = 5;
 
-    private Product product;
-    private List<Node> nodes;
-    private Node owner;
-    private Node successor;
+    private ProductFixture product;
+    private List<LabNode> nodes;
+    private LabNode owner;
+    private LabNode successor;
     private UdpProbe udp;
 
     @BeforeAll
     void start() {
-        product = Product.start(Lab.withSharedApiServer().nodes(3).namespace(OPERATOR));
+        product = ProductFixture.start(Lab.withSharedApiServer().nodes(3).namespace(OPERATOR));
         nodes = product.lab().nodes();
         owner = product.announceDns(IP);
-        successor = Product.electionWinner(
+        successor = ProductFixture.electionWinner(
                 IP, nodes.stream().filter(node -> !node.equals(owner)).toList());
         product.awaitMembers(3);
         udp = UdpProbe.start(product.lab().client(), IP, 53);
@@ -77,17 +77,17 @@ class GossipFailoverIT {
         }
     }
 
-    private void awaitAnswers(Node node) {
+    private void awaitAnswers(LabNode node) {
         assertTrue(
-                udp.awaitAnswers(node.name(), System.nanoTime(), IN_A_ROW, PATIENCE),
+                udp.awaitResponses(node.name(), System.nanoTime(), IN_A_ROW, TIMEOUT),
                 () -> IP + " is not answered by " + node + " but by "
-                        + udp.report().owners() + "; " + Product.log(product.speaker(node)));
+                        + udp.report().owners() + "; " + ProductFixture.log(product.speaker(node)));
     }
 
     /** Moves the IP back after a test. It would not return automatically. */
     private void bringHome() {
         product.awaitMembers(3);
-        product.bringHome(IP, owner);
+        product.moveIpTo(IP, owner);
         awaitAnswers(owner);
     }
 
@@ -111,7 +111,7 @@ class GossipFailoverIT {
             awaitAnswers(successor);
             assertShortOutage(fault);
             LogLine line = product.speaker(successor)
-                    .awaitLog(before, log -> log.event().equals("failover"), PATIENCE);
+                    .awaitLog(before, log -> log.event().equals("failover"), TIMEOUT);
             assertEquals(owner.name(), line.field("from"));
             assertEquals(successor.name(), line.field("to"));
             product.awaitEvent(
@@ -165,14 +165,14 @@ class GossipFailoverIT {
     @Order(4)
     void aTerminatingSpeakerHandsOverFirst() {
         long begin = System.nanoTime();
-        try (AnswerProbe arp = AnswerProbe.start(product.lab().client(), IP)) {
+        try (ResolutionProbe arp = ResolutionProbe.start(product.lab().client(), IP)) {
             assertEquals(0, product.speaker(owner).stop());
             awaitAnswers(successor);
-            AnswerReport report = arp.report();
+            ResolutionReport report = arp.report();
             // Half a second allows for a stalled machine. Exiting without a handover would lose more.
             assertTrue(report.unanswered() < 100, report::toString);
         }
-        product.startSpeaker(owner).awaitReady(PATIENCE);
+        product.startSpeaker(owner).awaitReady(TIMEOUT);
         bringHome();
         assertEquals(0, since(begin).lost(), () -> since(begin).toString());
     }
@@ -180,29 +180,29 @@ class GossipFailoverIT {
     @Test
     @Order(5)
     void aPausedSpeakerGetsAStandInAndRejoins() {
-        Program speaker = product.speaker(owner);
+        ComponentProcess speaker = product.speaker(owner);
         int before = product.speaker(successor).log().size();
         long begin = System.nanoTime();
         speaker.pause();
         try {
             awaitEvent("standIn", before);
-            product.awaitAnsweredBy(IP, owner, "eth0");
+            product.awaitAnnouncedBy(IP, owner, "eth0");
         } finally {
             speaker.resume();
         }
         awaitEvent("standInOver", before);
-        product.awaitAnsweredBy(IP, owner, "eth0");
+        product.awaitAnnouncedBy(IP, owner, "eth0");
         product.awaitMembers(3);
         assertEquals(
                 List.of(owner.name()),
-                since(begin).owners().stream().map(Tenure::owner).toList());
+                since(begin).owners().stream().map(OwnershipPeriod::owner).toList());
         assertEquals(0, since(begin).lost(), () -> since(begin).toString());
     }
 
     @Test
     @Order(6)
     void aSpeakerRepliesImmediatelyAfterAShortPause() {
-        Program speaker = product.speaker(owner);
+        ComponentProcess speaker = product.speaker(owner);
         long[] unanswered = new long[5];
         for (int i = 0; i < unanswered.length; i++) {
             speaker.pause();
@@ -211,7 +211,7 @@ class GossipFailoverIT {
             } finally {
                 speaker.resume();
             }
-            try (AnswerProbe arp = AnswerProbe.start(product.lab().client(), IP)) {
+            try (ResolutionProbe arp = ResolutionProbe.start(product.lab().client(), IP)) {
                 Await.pause(Duration.ofSeconds(1));
                 unanswered[i] = arp.report().unanswered();
             }
@@ -243,6 +243,6 @@ class GossipFailoverIT {
     }
 
     private void awaitEvent(String event, int before) {
-        product.speaker(successor).awaitLog(before, line -> line.event().equals(event), PATIENCE);
+        product.speaker(successor).awaitLog(before, line -> line.event().equals(event), TIMEOUT);
     }
 }

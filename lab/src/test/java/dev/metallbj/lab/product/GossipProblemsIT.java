@@ -1,6 +1,6 @@
 package dev.metallbj.lab.product;
 
-import static dev.metallbj.lab.product.Product.PATIENCE;
+import static dev.metallbj.lab.product.ProductFixture.TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,12 +8,12 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.lab.GossipSetup;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.gossip.GossipMember;
 import dev.metallbj.lab.network.AddressPlan;
-import dev.metallbj.lab.node.Node;
-import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.run.Await;
-import dev.metallbj.speaker.gossip.SpeakerPod;
+import dev.metallbj.speaker.membership.SpeakerPod;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
@@ -33,25 +33,25 @@ class GossipProblemsIT {
     private static final String OPERATOR = "metallb-system";
 
     @AutoClose
-    private static Product product;
+    private static ProductFixture product;
 
-    private static Node right;
-    private static Node wrong;
+    private static LabNode right;
+    private static LabNode wrong;
 
     @BeforeAll
     static void start() {
-        product = Product.start(
+        product = ProductFixture.start(
                 Lab.withSharedApiServer().nodes(2).namespace(OPERATOR).withoutDataPath());
         right = product.lab().node("node-a");
         wrong = product.lab().node("node-b");
         product.awaitMembers(2);
     }
 
-    private static void expectProblem(Node node, String reason) {
-        Program speaker = product.speaker(node);
+    private static void expectProblem(LabNode node, String reason) {
+        ComponentProcess speaker = product.speaker(node);
         assertTrue(
-                Await.until(PATIENCE, () -> speaker.log().stream().anyMatch(line -> isWarning(line.text(), reason))),
-                () -> "no line with " + reason + "; " + Product.log(speaker));
+                Await.until(TIMEOUT, () -> speaker.log().stream().anyMatch(line -> isWarning(line.text(), reason))),
+                () -> "no line with " + reason + "; " + ProductFixture.log(speaker));
         product.awaitEvent(OPERATOR, node.speakerPod(), reason + ": ");
     }
 
@@ -60,11 +60,11 @@ class GossipProblemsIT {
     }
 
     private static void expectBothRunAlone() {
-        for (Node node : product.lab().nodes()) {
-            Program speaker = product.speaker(node);
-            speaker.awaitReady(PATIENCE);
-            assertTrue(speaker.isHealthy(), () -> Product.log(speaker));
-            assertTrue(Await.until(PATIENCE, () -> speaker.members("alive") == 1), () -> Product.log(speaker));
+        for (LabNode node : product.lab().nodes()) {
+            ComponentProcess speaker = product.speaker(node);
+            speaker.awaitReady(TIMEOUT);
+            assertTrue(speaker.isHealthy(), () -> ProductFixture.log(speaker));
+            assertTrue(Await.until(TIMEOUT, () -> speaker.members("alive") == 1), () -> ProductFixture.log(speaker));
         }
     }
 
@@ -134,19 +134,19 @@ class GossipProblemsIT {
                         IpAddress.parse(addresses.v4()),
                         lab.gossip().encryption(),
                         () -> List.of(known)));
-        Node node = new Node("elsewhere", addresses, lab.kubernetes());
+        LabNode node = new LabNode("elsewhere", addresses, lab.kubernetes());
         try (unknownMember) {
-            Program speaker = product.speaker(right);
-            assertTrue(Await.until(PATIENCE, () -> speaker.members("alive") == 3), () -> Product.log(speaker));
-            assertFalse(hasLoggedJoin(speaker, node), () -> Product.log(speaker));
+            ComponentProcess speaker = product.speaker(right);
+            assertTrue(Await.until(TIMEOUT, () -> speaker.members("alive") == 3), () -> ProductFixture.log(speaker));
+            assertFalse(hasLoggedJoin(speaker, node), () -> ProductFixture.log(speaker));
             node.register(Map.of());
-            assertTrue(Await.until(PATIENCE, () -> hasLoggedJoin(speaker, node)), () -> Product.log(speaker));
+            assertTrue(Await.until(TIMEOUT, () -> hasLoggedJoin(speaker, node)), () -> ProductFixture.log(speaker));
         } finally {
             node.unregister();
         }
     }
 
-    private static boolean hasLoggedJoin(Program speaker, Node node) {
+    private static boolean hasLoggedJoin(ComponentProcess speaker, LabNode node) {
         return speaker.log().stream()
                 .map(line -> line.text())
                 .anyMatch(line -> line.contains("speaker joined the gossip group")

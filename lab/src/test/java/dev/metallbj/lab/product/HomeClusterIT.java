@@ -1,17 +1,17 @@
 package dev.metallbj.lab.product;
 
-import static dev.metallbj.lab.product.Product.PATIENCE;
+import static dev.metallbj.lab.product.ProductFixture.TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
-import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.component.ComponentProcess;
+import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.node.ServiceEndpoint;
-import dev.metallbj.lab.probe.Frame;
-import dev.metallbj.lab.probe.Wire;
-import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.probe.CapturedFrame;
+import dev.metallbj.lab.probe.PacketCapture;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.speaker.layer2.packet.ArpView;
 import java.io.IOException;
@@ -39,14 +39,14 @@ class HomeClusterIT {
     private static final String EXCLUDE = "node.kubernetes.io/exclude-from-external-load-balancers";
 
     @AutoClose
-    private Product product;
+    private ProductFixture product;
 
-    private List<Node> nodes;
+    private List<LabNode> nodes;
     private String web;
 
     @BeforeAll
     void start() {
-        product = Product.start(Lab.withSharedApiServer().nodes(3).namespace(OPERATOR));
+        product = ProductFixture.start(Lab.withSharedApiServer().nodes(3).namespace(OPERATOR));
         nodes = product.lab().nodes();
         product.apply(OPERATOR, "home-cluster/ipaddresspool.yaml");
         product.apply(OPERATOR, "home-cluster/l2advertisement-minimal.yaml");
@@ -74,15 +74,15 @@ class HomeClusterIT {
     @Test
     @Order(2)
     void aServiceWithoutEndpointsIsNotAnnounced() {
-        assertEquals(List.of(), product.answers(web));
+        assertEquals(List.of(), product.replyMacs(web));
     }
 
     @Test
     @Order(3)
     void onlyTheElectedNodeRepliesAndTheServiceIsReachable() throws IOException {
         product.serveEverywhere("default", "web-service");
-        Node announcer = product.awaitAnnouncer(web, nodes);
-        product.lab().client().flushNeighbours();
+        LabNode announcer = product.awaitAnnouncer(web, nodes);
+        product.lab().client().flushNeighbors();
         assertEquals(
                 announcer.name(), product.lab().client().http(web, 80).body().trim());
         product.awaitEvent(
@@ -94,7 +94,7 @@ class HomeClusterIT {
                         .process()
                         .logTail(100)
                         .contains("\"event\":\"serviceAnnounced\",\"ips\":[\"" + web + "\"],\"protocol\":\"layer2\""),
-                () -> Product.log(product.speaker(announcer)));
+                () -> ProductFixture.log(product.speaker(announcer)));
     }
 
     @Test
@@ -107,51 +107,53 @@ class HomeClusterIT {
     @Test
     @Order(5)
     void anExcludedNodeHandsOverAndTheNewOwnerSendsGratuitousArp() throws IOException {
-        Node before = Product.electionWinner(web, nodes);
-        List<Node> others = nodes.stream().filter(node -> !node.equals(before)).toList();
-        Node successor = Product.electionWinner(web, others);
-        try (Wire wire = product.lab().client().capture("arp")) {
+        LabNode before = ProductFixture.electionWinner(web, nodes);
+        List<LabNode> others =
+                nodes.stream().filter(node -> !node.equals(before)).toList();
+        LabNode successor = ProductFixture.electionWinner(web, others);
+        try (PacketCapture wire = product.lab().client().capture("arp")) {
             before.label(EXCLUDE, "");
-            assertTrue(gratuitous(wire, successor, ArpView.REPLY), () -> Product.log(product.speaker(successor)));
+            assertTrue(
+                    gratuitous(wire, successor, ArpView.REPLY), () -> ProductFixture.log(product.speaker(successor)));
             assertTrue(gratuitous(wire, successor, ArpView.REQUEST));
         }
-        product.awaitAnsweredBy(web, successor, "eth0");
+        product.awaitAnnouncedBy(web, successor, "eth0");
         assertEquals(
-                Optional.of(Product.mac(successor, "eth0")),
-                product.lab().client().neighbour(web));
+                Optional.of(ProductFixture.mac(successor, "eth0")),
+                product.lab().client().neighbor(web));
         assertEquals(
                 successor.name(), product.lab().client().http(web, 80).body().trim());
         before.unlabel(EXCLUDE);
-        product.bringHome(web, before);
+        product.moveIpTo(web, before);
     }
 
-    private boolean gratuitous(Wire wire, Node node, int operation) {
-        return wire.await(frame -> isGratuitous(frame, node, operation), PATIENCE)
+    private boolean gratuitous(PacketCapture wire, LabNode node, int operation) {
+        return wire.await(frame -> isGratuitous(frame, node, operation), TIMEOUT)
                 .isPresent();
     }
 
-    private boolean isGratuitous(Frame frame, Node node, int operation) {
+    private boolean isGratuitous(CapturedFrame frame, LabNode node, int operation) {
         return frame.arp()
                 .filter(arp -> arp.operation() == operation
                         && arp.senderIp().equals(arp.targetIp())
                         && arp.senderIp().toString().equals(web)
-                        && arp.senderMac().equals(Product.mac(node, "eth0")))
+                        && arp.senderMac().equals(ProductFixture.mac(node, "eth0")))
                 .isPresent();
     }
 
     @Test
     @Order(6)
     void withLocalTrafficOnlyANodeWithAnEndpointAnnounces() {
-        Node local = nodes.stream()
-                .filter(node -> !node.equals(Product.electionWinner(web, nodes)))
+        LabNode local = nodes.stream()
+                .filter(node -> !node.equals(ProductFixture.electionWinner(web, nodes)))
                 .findFirst()
                 .orElseThrow();
         product.lab().endpoints().set("default", "web-service", List.of(ServiceEndpoint.ready(local)));
         product.awaitAnnouncer(web, nodes); // with the policy Cluster, the endpoint's node does not matter
         setTrafficPolicy("Local");
-        product.awaitAnsweredBy(web, local, "eth0");
+        product.awaitAnnouncedBy(web, local, "eth0");
         product.lab().endpoints().set("default", "web-service", List.of(ServiceEndpoint.notReady(local)));
-        product.awaitSilence(web);
+        product.awaitNoReply(web);
         setTrafficPolicy("Cluster");
         product.serveEverywhere("default", "web-service");
         product.awaitAnnouncer(web, nodes);
@@ -186,7 +188,7 @@ class HomeClusterIT {
                         .orElseThrow());
         assertEquals(
                 1, controller.value("metallb_k8s_client_config_loaded_bool").orElseThrow());
-        Node announcer = Product.electionWinner(web, nodes);
+        LabNode announcer = ProductFixture.electionWinner(web, nodes);
         String series = "metallb_speaker_announced{ip=\"" + web + "\",node=\"" + announcer.name()
                 + "\",protocol=\"layer2\",service=\"default/web-service\"}";
         var speaker = product.speaker(announcer).metrics();
@@ -214,8 +216,8 @@ class HomeClusterIT {
         product.awaitAddress("default", "database");
         String before = product.service("default", "web-service").getMetadata().getResourceVersion();
         assertEquals(0, product.controller().stop());
-        Program restarted = product.lab().startController();
-        restarted.awaitReady(PATIENCE);
+        ComponentProcess restarted = product.lab().startController();
+        restarted.awaitReady(TIMEOUT);
         product.apply(
                 "default", "gitops/default/service.yaml"); // the controller has caught up once this Service has an IP
         product.awaitAddress("default", "my-service", "192.0.2.2");
@@ -227,11 +229,11 @@ class HomeClusterIT {
     @Test
     @Order(9)
     void theComponentsSurviveAnApiServerOutage() {
-        Node announcer = Product.electionWinner(web, nodes);
+        LabNode announcer = ProductFixture.electionWinner(web, nodes);
         product.lab().apiServer().stop();
         // Long enough for several connection attempts.
         for (int i = 0; i < 10; i++) {
-            assertEquals(List.of(Product.mac(announcer, "eth0")), product.answers(web));
+            assertEquals(List.of(ProductFixture.mac(announcer, "eth0")), product.replyMacs(web));
         }
         product.lab().apiServer().start();
         product.apply("default", "gitops/default/service.yaml");
@@ -247,9 +249,9 @@ class HomeClusterIT {
         product.delete(OPERATOR, "home-cluster/ipaddresspool.yaml");
         // The IPs are released after 30 s, in case the pool is only being replaced.
         assertTrue(Await.until(
-                PATIENCE.plusSeconds(30),
+                TIMEOUT.plusSeconds(30),
                 () -> product.addresses("default", "web-service").isEmpty()));
-        product.awaitSilence(web);
+        product.awaitNoReply(web);
         product.apply(OPERATOR, "home-cluster/ipaddresspool.yaml");
         product.awaitAnnouncer(product.awaitAddress("default", "web-service"), nodes);
     }
@@ -258,15 +260,15 @@ class HomeClusterIT {
     @Order(11)
     void speakersExitPromptlyAndStopReplying() {
         String ip = product.awaitAddress("default", "web-service");
-        List<Node> left = new ArrayList<>(nodes);
+        List<LabNode> left = new ArrayList<>(nodes);
         while (!left.isEmpty()) {
-            Node announcer = product.awaitAnnouncer(ip, left);
+            LabNode announcer = product.awaitAnnouncer(ip, left);
             long start = System.nanoTime();
             assertEquals(0, product.speaker(announcer).stop());
             // The documented time is 2 s, but other tests may keep the machine busy.
             assertTrue(System.nanoTime() - start < Duration.ofSeconds(4).toNanos());
             left.remove(announcer); // the successor takes over
         }
-        product.awaitSilence(ip);
+        product.awaitNoReply(ip);
     }
 }

@@ -1,6 +1,6 @@
 package dev.metallbj.lab.product;
 
-import static dev.metallbj.lab.product.Product.PATIENCE;
+import static dev.metallbj.lab.product.ProductFixture.TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,12 +10,12 @@ import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.network.AddressPlan;
-import dev.metallbj.lab.network.Port;
-import dev.metallbj.lab.node.Node;
-import dev.metallbj.lab.probe.Client;
-import dev.metallbj.lab.probe.Frame;
+import dev.metallbj.lab.network.SegmentPort;
+import dev.metallbj.lab.node.LabNode;
+import dev.metallbj.lab.probe.CapturedFrame;
+import dev.metallbj.lab.probe.ClientHost;
 import dev.metallbj.lab.probe.Ndp;
-import dev.metallbj.lab.probe.Wire;
+import dev.metallbj.lab.probe.PacketCapture;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.io.IOException;
@@ -79,18 +79,18 @@ class Ipv6IT {
     private static final IpAddress BAD = IpAddress.parse("2001:db8:51::250");
 
     @AutoClose
-    private Product product;
+    private ProductFixture product;
 
-    private Client client;
-    private List<Node> nodes;
+    private ClientHost client;
+    private List<LabNode> nodes;
     private String v4;
     private String v6;
-    private Node announcer;
+    private LabNode announcer;
     private int nextGood = 0x1000; // numbers the source IPs of valid solicitations
 
     @BeforeAll
     void start() {
-        product = Product.start(Lab.withSharedApiServer().nodes(2));
+        product = ProductFixture.start(Lab.withSharedApiServer().nodes(2));
         client = product.lab().client();
         nodes = product.lab().nodes();
         product.lab().segment().startMulticastQuerier();
@@ -98,8 +98,8 @@ class Ipv6IT {
         product.lab().apiServer().manifests().applyText(SERVICE, "default", Map.of());
         product.serveEverywhere("default", "web");
         assertTrue(
-                Await.until(PATIENCE, () -> product.addresses("default", "web").size() == 2),
-                () -> Product.log(product.controller()));
+                Await.until(TIMEOUT, () -> product.addresses("default", "web").size() == 2),
+                () -> ProductFixture.log(product.controller()));
         List<String> addresses = product.addresses("default", "web");
         v4 = ofFamily(IpFamily.IPV4, addresses);
         v6 = ofFamily(IpFamily.IPV6, addresses);
@@ -116,11 +116,11 @@ class Ipv6IT {
     @Test
     @Order(1)
     void oneNodeAnswersForBothFamiliesBehindMldSnooping() throws IOException {
-        product.awaitAnsweredBy(v4, announcer, "eth0");
-        product.awaitAnsweredBy(v6, announcer, "eth0");
-        client.flushNeighbours();
+        product.awaitAnnouncedBy(v4, announcer, "eth0");
+        product.awaitAnnouncedBy(v6, announcer, "eth0");
+        client.flushNeighbors();
         assertEquals(announcer.name(), client.http(v6, 80).body().trim());
-        assertEquals(Optional.of(mac(announcer)), client.neighbour(v6));
+        assertEquals(Optional.of(mac(announcer)), client.neighbor(v6));
         assertEquals(
                 announcer.name(), client.udp(v6, 53, "who").orElse("nobody").split("\\s+")[0]);
         assertEquals(1, groupsJoined(announcer), "the announcer has joined the solicited-node group");
@@ -134,10 +134,11 @@ class Ipv6IT {
     @Test
     @Order(2)
     void solicitationsReachOnlyTheGroupMember() {
-        try (Wire there = Wire.on(announcer.host().port(), "icmp6 and ip6[40] = 135");
-                Wire elsewhere = Wire.on(other(announcer).host().port(), "icmp6 and ip6[40] = 135")) {
+        try (PacketCapture there = PacketCapture.on(announcer.host().port(), "icmp6 and ip6[40] = 135");
+                PacketCapture elsewhere =
+                        PacketCapture.on(other(announcer).host().port(), "icmp6 and ip6[40] = 135")) {
             client.inject(solicitation(client.mac(), IpAddress.parse("2001:db8:51::251")));
-            assertTrue(there.await(this::isFromClient, PATIENCE).isPresent());
+            assertTrue(there.await(this::isFromClient, TIMEOUT).isPresent());
             assertEquals(List.of(), elsewhere.frames(this::isFromClient));
         }
     }
@@ -147,7 +148,7 @@ class Ipv6IT {
     void unicastSolicitationsGetAReply() {
         IpAddress sender = IpAddress.parse("2001:db8:51::252");
         IpAddress target = IpAddress.parse(v6);
-        try (Wire wire = client.capture("icmp6 and ip6[40] = 136")) {
+        try (PacketCapture wire = client.capture("icmp6 and ip6[40] = 136")) {
             client.inject(new Ndp(
                             mac(announcer),
                             client.mac(),
@@ -158,7 +159,7 @@ class Ipv6IT {
                             target,
                             Optional.of(client.mac()))
                     .encode());
-            Ndp answer = Ndp.of(wire.await(frame -> isTo(frame, sender), PATIENCE)
+            Ndp answer = Ndp.of(wire.await(frame -> isTo(frame, sender), TIMEOUT)
                             .orElseThrow()
                             .bytes())
                     .orElseThrow();
@@ -172,9 +173,9 @@ class Ipv6IT {
     @Order(3)
     void priorityTaggedFramesCountAsUntagged() {
         IpAddress sender = IpAddress.parse("2001:db8:51::253");
-        try (Wire wire = client.capture("icmp6 and ip6[40] = 136")) {
+        try (PacketCapture wire = client.capture("icmp6 and ip6[40] = 136")) {
             client.inject(tagged(solicitation(client.mac(), sender), 0));
-            assertTrue(wire.await(frame -> isTo(frame, sender), PATIENCE).isPresent());
+            assertTrue(wire.await(frame -> isTo(frame, sender), TIMEOUT).isPresent());
         }
     }
 
@@ -186,7 +187,7 @@ class Ipv6IT {
         try {
             assertTrue(
                     Await.until(
-                            PATIENCE,
+                            TIMEOUT,
                             () -> client.host()
                                     .namespace()
                                     .ip("addr", "show", "dev", "eth0", "to", v6)
@@ -237,7 +238,7 @@ class Ipv6IT {
             }
             client.inject(random.nextBoolean() ? withChecksum(frame) : frame);
         }
-        assertTrue(Await.until(PATIENCE, this::repliesToValidSolicitation));
+        assertTrue(Await.until(TIMEOUT, this::repliesToValidSolicitation));
         assertTrue(product.speaker(announcer).isHealthy());
         assertTrue(product.speaker(announcer).isReady());
     }
@@ -245,9 +246,9 @@ class Ipv6IT {
     @Test
     @Order(7)
     void anInterfaceRejoinsTheGroupAfterItWasDown() {
-        Port port = announcer.host().port();
+        SegmentPort port = announcer.host().port();
         port.interfaceDown();
-        product.awaitAnsweredBy(v6, other(announcer), "eth0");
+        product.awaitAnnouncedBy(v6, other(announcer), "eth0");
         port.interfaceUp();
         // The interface lost its addresses when it went down, and gossip needs one.
         announcer.host().namespace().ip("addr", "replace", port.addresses().v6() + "/64", "dev", "eth0", "nodad");
@@ -255,8 +256,8 @@ class Ipv6IT {
             announcer.host().namespace().ip("route", "replace", prefix, "dev", "eth0");
         }
         product.awaitMembers(2);
-        product.bringHome(v6, announcer);
-        product.awaitAnsweredBy(v4, announcer, "eth0");
+        product.moveIpTo(v6, announcer);
+        product.awaitAnnouncedBy(v4, announcer, "eth0");
         assertEquals(1, groupsJoined(announcer));
     }
 
@@ -264,38 +265,38 @@ class Ipv6IT {
     @Order(8)
     void aFailoverMovesTheClientByAnUnsolicitedAdvertisement() throws IOException {
         client.http(v6, 80);
-        assertEquals(Optional.of(mac(announcer)), client.neighbour(v6));
-        Node survivor = other(announcer);
-        try (Wire wire = client.capture("icmp6 and ip6[40] = 136")) {
+        assertEquals(Optional.of(mac(announcer)), client.neighbor(v6));
+        LabNode survivor = other(announcer);
+        try (PacketCapture wire = client.capture("icmp6 and ip6[40] = 136")) {
             announcer.host().unplug();
-            Frame first = wire.await(frame -> frame.source().equals(mac(survivor)), PATIENCE)
-                    .orElseThrow(() -> new AssertionError(Product.log(product.speaker(survivor))));
+            CapturedFrame first = wire.await(frame -> frame.source().equals(mac(survivor)), TIMEOUT)
+                    .orElseThrow(() -> new AssertionError(ProductFixture.log(product.speaker(survivor))));
             Ndp advertisement = Ndp.of(first.bytes()).orElseThrow();
             assertEquals(Ndp.OVERRIDE, advertisement.flags());
             assertEquals(Ndp.ALL_NODES, advertisement.destinationIp());
             assertEquals(IpAddress.parse(v6), advertisement.target());
         }
-        assertTrue(Await.until(PATIENCE, () -> client.neighbour(v6).equals(Optional.of(mac(survivor)))));
+        assertTrue(Await.until(TIMEOUT, () -> client.neighbor(v6).equals(Optional.of(mac(survivor)))));
         assertEquals(survivor.name(), client.http(v6, 80).body().trim());
         announcer.host().plugIn();
         product.awaitMembers(2);
-        product.bringHome(v6, announcer);
+        product.moveIpTo(v6, announcer);
     }
 
     @Test
     @Order(9)
     void withoutEndpointsTheSpeakerStopsReplyingAndLeavesTheGroup() {
         product.lab().endpoints().setReady("default", "web", List.of());
-        product.awaitSilence(v6);
-        product.awaitSilence(v4);
-        assertTrue(Await.until(PATIENCE, () -> groupsJoined(announcer) == 0));
+        product.awaitNoReply(v6);
+        product.awaitNoReply(v4);
+        assertTrue(Await.until(TIMEOUT, () -> groupsJoined(announcer) == 0));
     }
 
     private void assertDroppedAs(String reason, UnaryOperator<byte[]> corrupt) {
         double before = dropped(reason);
         assertUnanswered(corrupt);
         assertTrue(
-                Await.until(PATIENCE, () -> dropped(reason) > before),
+                Await.until(TIMEOUT, () -> dropped(reason) > before),
                 () -> "nothing counted as " + reason + ":\n"
                         + product.speaker(announcer).metrics().text());
     }
@@ -305,16 +306,16 @@ class Ipv6IT {
      * handled.
      */
     private void assertUnanswered(UnaryOperator<byte[]> corrupt) {
-        try (Wire wire = client.capture("icmp6 and ip6[40] = 136")) {
+        try (PacketCapture wire = client.capture("icmp6 and ip6[40] = 136")) {
             client.inject(corrupt.apply(solicitation(client.mac(), BAD)));
-            assertTrue(Await.until(PATIENCE, this::repliesToValidSolicitation), "no reply to the valid request");
+            assertTrue(Await.until(TIMEOUT, this::repliesToValidSolicitation), "no reply to the valid request");
             assertEquals(List.of(), wire.frames(frame -> isTo(frame, BAD)));
         }
     }
 
     private boolean repliesToValidSolicitation() {
         IpAddress good = IpAddress.parse("2001:db8:51::" + Integer.toHexString(nextGood++));
-        try (Wire wire = client.capture("icmp6 and ip6[40] = 136")) {
+        try (PacketCapture wire = client.capture("icmp6 and ip6[40] = 136")) {
             client.inject(solicitation(client.mac(), good));
             return wire.await(frame -> isTo(frame, good), Duration.ofMillis(500))
                     .isPresent();
@@ -322,7 +323,7 @@ class Ipv6IT {
     }
 
     private byte[] solicitation(MacAddress mac, IpAddress sender) {
-        return Ndp.question(mac, sender, IpAddress.parse(v6)).encode();
+        return Ndp.solicitation(mac, sender, IpAddress.parse(v6)).encode();
     }
 
     private static byte[] tagged(byte[] plain, int vlan) {
@@ -351,13 +352,13 @@ class Ipv6IT {
         return frame;
     }
 
-    private static boolean isTo(Frame frame, IpAddress sender) {
+    private static boolean isTo(CapturedFrame frame, IpAddress sender) {
         return Ndp.of(frame.bytes())
                 .filter(message -> message.destinationIp().equals(sender))
                 .isPresent();
     }
 
-    private boolean isFromClient(Frame frame) {
+    private boolean isFromClient(CapturedFrame frame) {
         return Ndp.of(frame.bytes())
                 .filter(message -> message.source().equals(client.mac()))
                 .filter(message -> message.target().equals(IpAddress.parse(v6)))
@@ -365,7 +366,7 @@ class Ipv6IT {
     }
 
     /** Returns how many memberships in the IP's solicited-node group the node's kernel lists for eth0. */
-    private long groupsJoined(Node node) {
+    private long groupsJoined(LabNode node) {
         String group = Ndp.solicitedNode(IpAddress.parse(v6)).toString();
         String shown = Commands.run("ip", "-n", node.host().namespace().name(), "-6", "maddr", "show", "dev", "eth0");
         return shown.lines().filter(line -> line.contains("inet6 " + group)).count();
@@ -375,15 +376,15 @@ class Ipv6IT {
         return metric(announcer, "metallb_layer2_frames_dropped{reason=\"" + reason + "\"}");
     }
 
-    private double metric(Node node, String series) {
+    private double metric(LabNode node, String series) {
         return product.speaker(node).metrics().value(series).orElse(0);
     }
 
-    private Node other(Node node) {
+    private LabNode other(LabNode node) {
         return nodes.get(nodes.indexOf(node) == 0 ? 1 : 0);
     }
 
-    private static MacAddress mac(Node node) {
-        return Product.mac(node, "eth0");
+    private static MacAddress mac(LabNode node) {
+        return ProductFixture.mac(node, "eth0");
     }
 }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
-import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
 import io.fabric8.kubernetes.api.model.Service;
@@ -48,8 +48,8 @@ class LargeObjectsIT {
             create(lab, MANY, i -> service("text-" + i, Map.of("example.com/text", "x".repeat(LONG)), Map.of(), 1));
             create(lab, SOME, i -> service("labels-" + i, Map.of(), labels(), 1));
             create(lab, SOME, i -> service("ports-" + i, Map.of(), Map.of(), PORTS));
-            Program controller = lab.startController();
-            Program speaker = lab.startSpeaker(lab.nodes().getFirst());
+            ComponentProcess controller = lab.startController();
+            ComponentProcess speaker = lab.startSpeaker(lab.nodes().getFirst());
             List.of(controller, speaker).forEach(component -> component.awaitReady(TIMEOUT));
 
             create(
@@ -65,9 +65,9 @@ class LargeObjectsIT {
             lab.apiServer()
                     .manifests()
                     .apply(ProjectFiles.get("lab/manifests/gitops/default/service.yaml"), USERS, Map.of());
-            assertTrue(Await.until(TIMEOUT, () -> isServed(lab)), () -> Product.log(controller));
-            for (Program component : List.of(controller, speaker)) {
-                assertTrue(component.process().isAlive() && component.isReady(), () -> Product.log(component));
+            assertTrue(Await.until(TIMEOUT, () -> isServed(lab)), () -> ProductFixture.log(controller));
+            for (ComponentProcess component : List.of(controller, speaker)) {
+                assertTrue(component.process().isAlive() && component.isReady(), () -> ProductFixture.log(component));
             }
         }
     }

@@ -1,13 +1,13 @@
 package dev.metallbj.lab.product;
 
-import static dev.metallbj.lab.product.Product.PATIENCE;
+import static dev.metallbj.lab.product.ProductFixture.TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
-import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.run.Await;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
@@ -29,26 +29,26 @@ class LoadBalancerClassIT {
     @Test
     void onlyServicesOfTheClassAreTouched() {
         Lab.Builder builder = Lab.withSharedApiServer().nodes(2).interfaces("ens3", "ens4");
-        try (Product product =
-                Product.startWithoutApiServer(builder, LoadBalancerClassIT::assertWaiting, "--lb-class=metallb")) {
+        try (ProductFixture product = ProductFixture.startWithoutApiServer(
+                builder, LoadBalancerClassIT::assertWaiting, "--lb-class=metallb")) {
             product.lab().apiServer().manifests().createNamespace(GATEWAYS);
             checkClass(product);
         }
     }
 
     /** Asserts that the components are live, which only needs the health port, but not ready. */
-    private static void assertWaiting(Product product) {
-        List<Program> components = Stream.concat(
+    private static void assertWaiting(ProductFixture product) {
+        List<ComponentProcess> components = Stream.concat(
                         Stream.of(product.controller()),
                         product.lab().nodes().stream().map(product::speaker))
                 .toList();
-        for (Program component : components) {
-            assertTrue(Await.until(PATIENCE, component::isHealthy), () -> Product.log(component));
-            assertFalse(component.isReady(), () -> Product.log(component));
+        for (ComponentProcess component : components) {
+            assertTrue(Await.until(TIMEOUT, component::isHealthy), () -> ProductFixture.log(component));
+            assertFalse(component.isReady(), () -> ProductFixture.log(component));
         }
     }
 
-    private static void checkClass(Product product) {
+    private static void checkClass(ProductFixture product) {
         product.apply(GATEWAYS, "envoy-gateway/service-other-controller.yaml");
         writeStatusAsAnotherController(product);
         GenericKubernetesResource before = otherControllersService(product);
@@ -59,13 +59,14 @@ class LoadBalancerClassIT {
         product.awaitAddress(GATEWAYS, GATEWAY, IP);
         product.serveEverywhere(GATEWAYS, GATEWAY);
         // ens4 is on the same segment and must not reply.
-        product.awaitAnsweredBy(IP, Product.electionWinner(IP, product.lab().nodes()), "ens3");
+        product.awaitAnnouncedBy(
+                IP, ProductFixture.electionWinner(IP, product.lab().nodes()), "ens3");
 
         assertEquals(before, otherControllersService(product));
         assertEquals(List.of(), product.events(GATEWAYS, "someone-elses"));
     }
 
-    private static void writeStatusAsAnotherController(Product product) {
+    private static void writeStatusAsAnotherController(ProductFixture product) {
         product.lab()
                 .kubernetes()
                 .services()
@@ -79,7 +80,7 @@ class LoadBalancerClassIT {
                 });
     }
 
-    private static GenericKubernetesResource otherControllersService(Product product) {
+    private static GenericKubernetesResource otherControllersService(ProductFixture product) {
         return product.lab()
                 .kubernetes()
                 .genericKubernetesResources("v1", "Service")

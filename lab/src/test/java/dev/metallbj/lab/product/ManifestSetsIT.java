@@ -1,12 +1,12 @@
 package dev.metallbj.lab.product;
 
-import static dev.metallbj.lab.product.Product.PATIENCE;
+import static dev.metallbj.lab.product.ProductFixture.TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
-import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.run.Await;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +27,11 @@ class ManifestSetsIT {
     private static final String OPERATOR = "metallb-system";
 
     @AutoClose
-    private Product product;
+    private ProductFixture product;
 
     @BeforeAll
     void start() {
-        product = Product.start(Lab.withSharedApiServer().nodes(2).interfaces("eth0", "eth1"));
+        product = ProductFixture.start(Lab.withSharedApiServer().nodes(2).interfaces("eth0", "eth1"));
         product.lab().apiServer().manifests().createNamespace("traefik");
     }
 
@@ -96,15 +96,15 @@ class ManifestSetsIT {
         product.apply("default", "gitops/default/service.yaml");
         String ip = product.awaitAddress("default", "my-service");
         product.serveEverywhere("default", "my-service");
-        assertEquals(List.of(), product.answers(ip)); // no node has the worker label yet
-        Node worker = product.lab().nodes().getFirst();
+        assertEquals(List.of(), product.replyMacs(ip)); // no node has the worker label yet
+        LabNode worker = product.lab().nodes().getFirst();
         worker.label("node-role.kubernetes.io/worker", "true");
         // Both interfaces are on the same segment, so a broadcast reaches both.
-        var expected = Set.of(Product.mac(worker, "eth0"), Product.mac(worker, "eth1"));
-        Await.until(PATIENCE, () -> Set.copyOf(product.answers(ip)).equals(expected));
-        assertEquals(expected, Set.copyOf(product.answers(ip)), () -> Product.log(product.speaker(worker)));
+        var expected = Set.of(ProductFixture.mac(worker, "eth0"), ProductFixture.mac(worker, "eth1"));
+        Await.until(TIMEOUT, () -> Set.copyOf(product.replyMacs(ip)).equals(expected));
+        assertEquals(expected, Set.copyOf(product.replyMacs(ip)), () -> ProductFixture.log(product.speaker(worker)));
         worker.unlabel("node-role.kubernetes.io/worker");
-        product.awaitSilence(ip);
+        product.awaitNoReply(ip);
     }
 
     @Test
@@ -138,17 +138,17 @@ class ManifestSetsIT {
         var controller = product.controller();
         assertTrue(
                 Await.until(
-                        PATIENCE,
+                        TIMEOUT,
                         () -> controller
                                         .metrics()
                                         .value("metallb_k8s_client_config_stale_bool")
                                         .orElse(0)
                                 == 1),
-                () -> Product.log(controller));
+                () -> ProductFixture.log(controller));
         controller.awaitLog(
                 line -> line.text().contains("192.0.2.240-192.0.2.230")
                         && line.text().contains("bad"),
-                PATIENCE);
+                TIMEOUT);
         product.delete("default", "gitops/default/service.yaml");
         product.apply("default", "gitops/default/service.yaml");
         product.awaitAddress("default", "my-service", "192.0.2.200");

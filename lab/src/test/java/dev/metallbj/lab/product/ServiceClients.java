@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.lab.Lab;
-import dev.metallbj.lab.node.Node;
-import dev.metallbj.lab.probe.AnswerProbe;
-import dev.metallbj.lab.probe.AnswerReport;
-import dev.metallbj.lab.probe.Client;
-import dev.metallbj.lab.probe.NeighbourStates;
-import dev.metallbj.lab.probe.Tenure;
+import dev.metallbj.lab.node.LabNode;
+import dev.metallbj.lab.probe.ClientHost;
+import dev.metallbj.lab.probe.NeighborStateMonitor;
+import dev.metallbj.lab.probe.OwnershipPeriod;
+import dev.metallbj.lab.probe.ResolutionProbe;
+import dev.metallbj.lab.probe.ResolutionReport;
 import dev.metallbj.lab.probe.UdpProbe;
 import dev.metallbj.lab.probe.UdpReport;
 import dev.metallbj.lab.run.Await;
@@ -27,19 +27,19 @@ final class ServiceClients implements AutoCloseable {
     private static final Duration OCCASIONAL_INTERVAL = Duration.ofMillis(1_500);
 
     private final List<String> addresses;
-    private final List<AnswerProbe> resolutions = new ArrayList<>();
+    private final List<ResolutionProbe> resolutions = new ArrayList<>();
     private final List<UdpProbe> frequent = new ArrayList<>();
     private final List<UdpProbe> occasional = new ArrayList<>();
-    private final NeighbourStates neighbours;
+    private final NeighborStateMonitor neighbours;
 
     /** @param addresses one announced IP of each family */
     ServiceClients(Lab lab, List<String> addresses, int port) {
         this.addresses = addresses;
-        Client idle = lab.addClient("idle", 1);
-        idle.doubtNeighboursSoon();
-        neighbours = NeighbourStates.watch(lab.processes(), idle);
+        ClientHost idle = lab.addClient("idle", 1);
+        idle.shortenNeighborTimeouts();
+        neighbours = NeighborStateMonitor.watch(lab.processes(), idle);
         for (String ip : addresses) {
-            resolutions.add(AnswerProbe.start(lab.client(), ip));
+            resolutions.add(ResolutionProbe.start(lab.client(), ip));
             frequent.add(UdpProbe.start(lab.client(), ip, port));
             occasional.add(UdpProbe.start(idle, ip, port, OCCASIONAL_INTERVAL));
         }
@@ -52,17 +52,17 @@ final class ServiceClients implements AutoCloseable {
      * @param frequent the datagrams of the frequent client
      * @param occasional the datagrams of the occasional client
      */
-    record Results(List<AnswerReport> resolutions, List<UdpReport> frequent, List<UdpReport> occasional) {
+    record Results(List<ResolutionReport> resolutions, List<UdpReport> frequent, List<UdpReport> occasional) {
         /** Asserts that all replies had this node's MAC, and that this node served every datagram. */
-        void assertNothingMoved(Node node) {
-            for (AnswerReport report : resolutions) {
-                assertEquals(Set.of(Product.mac(node, "eth0")), report.answerers(), this::toString);
-                assertEquals(0, report.doubled().count(), this::toString);
+        void assertNothingMoved(LabNode node) {
+            for (ResolutionReport report : resolutions) {
+                assertEquals(Set.of(ProductFixture.mac(node, "eth0")), report.replyMacs(), this::toString);
+                assertEquals(0, report.duplicates().count(), this::toString);
             }
             for (UdpReport report : datagrams()) {
                 assertEquals(
                         List.of(node.name()),
-                        report.owners().stream().map(Tenure::owner).toList(),
+                        report.owners().stream().map(OwnershipPeriod::owner).toList(),
                         this::toString);
             }
             assertNothingLost();
@@ -106,7 +106,7 @@ final class ServiceClients implements AutoCloseable {
     /** Returns the results from {@code begin} until now. Waits a second for outstanding replies. */
     Results since(long begin) {
         long end = System.nanoTime();
-        Await.pause(AnswerProbe.ANSWER_LIMIT);
+        Await.pause(ResolutionProbe.REPLY_TIMEOUT);
         return new Results(
                 resolutions.stream()
                         .map(probe -> probe.report().between(begin, end))
@@ -135,7 +135,7 @@ final class ServiceClients implements AutoCloseable {
 
     @Override
     public void close() {
-        resolutions.forEach(AnswerProbe::close);
+        resolutions.forEach(ResolutionProbe::close);
         frequent.forEach(UdpProbe::close);
         occasional.forEach(UdpProbe::close);
         neighbours.close();

@@ -1,6 +1,6 @@
 package dev.metallbj.lab.product;
 
-import static dev.metallbj.lab.product.Product.PATIENCE;
+import static dev.metallbj.lab.product.ProductFixture.TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,16 +8,16 @@ import dev.metallbj.lab.Alone;
 import dev.metallbj.lab.GossipSetup;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.network.Host;
-import dev.metallbj.lab.network.Segment;
-import dev.metallbj.lab.node.Node;
-import dev.metallbj.lab.probe.AnswerProbe;
-import dev.metallbj.lab.probe.AnswerReport;
+import dev.metallbj.lab.network.NetworkSegment;
+import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.probe.ArpResponder;
 import dev.metallbj.lab.probe.ArpStorm;
+import dev.metallbj.lab.probe.ResolutionProbe;
+import dev.metallbj.lab.probe.ResolutionReport;
 import dev.metallbj.lab.probe.UdpProbe;
 import dev.metallbj.lab.probe.UdpReport;
-import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.time.Duration;
@@ -73,25 +73,26 @@ class SplitBrainIT {
               ports: [{name: dns, port: 53, protocol: UDP}]
             """;
 
-    private Product product;
-    private List<Node> nodes;
-    private Node owner;
-    private Node successor;
-    private Segment segment;
+    private ProductFixture product;
+    private List<LabNode> nodes;
+    private LabNode owner;
+    private LabNode successor;
+    private NetworkSegment segment;
     private UdpProbe udp4;
     private UdpProbe udp6;
 
     @BeforeAll
     void start() {
-        product = Product.start(Lab.withSharedApiServer().nodes(3));
+        product = ProductFixture.start(Lab.withSharedApiServer().nodes(3));
         nodes = product.lab().nodes();
         segment = product.lab().segment();
         product.lab().apiServer().manifests().applyText(MANIFEST, "default", Map.of());
-        Await.until(PATIENCE, () -> product.addresses("default", "dns").size() == 2);
-        assertEquals(List.of(V4, V6), product.addresses("default", "dns"), () -> Product.log(product.controller()));
+        Await.until(TIMEOUT, () -> product.addresses("default", "dns").size() == 2);
+        assertEquals(
+                List.of(V4, V6), product.addresses("default", "dns"), () -> ProductFixture.log(product.controller()));
         product.serveEverywhere("default", "dns");
         owner = product.awaitAnnouncer(V4, nodes);
-        successor = Product.electionWinner(
+        successor = ProductFixture.electionWinner(
                 V4, nodes.stream().filter(node -> !node.equals(owner)).toList());
         product.awaitMembers(3);
         udp4 = UdpProbe.start(product.lab().client(), V4, 53);
@@ -114,16 +115,16 @@ class SplitBrainIT {
     void restore() {
         segment.heal();
         product.awaitMembers(3);
-        product.bringHome(V4, owner);
+        product.moveIpTo(V4, owner);
         awaitAnswers(owner);
     }
 
-    private void awaitAnswers(Node node) {
+    private void awaitAnswers(LabNode node) {
         for (UdpProbe udp : List.of(udp4, udp6)) {
             assertTrue(
-                    udp.awaitAnswers(node.name(), System.nanoTime(), IN_A_ROW, PATIENCE),
+                    udp.awaitResponses(node.name(), System.nanoTime(), IN_A_ROW, TIMEOUT),
                     () -> "not answered by " + node + " but by " + udp.report().owners() + "; "
-                            + Product.log(product.speaker(node)));
+                            + ProductFixture.log(product.speaker(node)));
         }
     }
 
@@ -144,14 +145,14 @@ class SplitBrainIT {
         }
     }
 
-    private Set<MacAddress> macOf(Node node) {
-        return Set.of(Product.mac(node, "eth0"));
+    private Set<MacAddress> macOf(LabNode node) {
+        return Set.of(ProductFixture.mac(node, "eth0"));
     }
 
-    private void assertOnlyAnnouncer(AnswerReport report, Node node) {
+    private void assertOnlyAnnouncer(ResolutionReport report, LabNode node) {
         assertTrue(report.sent() > 0 && report.unanswered() < report.sent(), report::toString);
-        assertEquals(macOf(node), report.answerers(), report::toString);
-        assertEquals(0, report.doubled().count(), report::toString);
+        assertEquals(macOf(node), report.replyMacs(), report::toString);
+        assertEquals(0, report.duplicates().count(), report::toString);
     }
 
     /** No other node may reply while the owner does, and one must take over as soon as the owner stops. */
@@ -159,8 +160,8 @@ class SplitBrainIT {
     @Order(1)
     void anOwnerWithoutGossipKeepsItsIpUntilItStopsReplying() throws InterruptedException {
         long begin = System.nanoTime();
-        try (AnswerProbe arp = AnswerProbe.start(product.lab().client(), V4);
-                AnswerProbe ndp = AnswerProbe.start(product.lab().client(), V6)) {
+        try (ResolutionProbe arp = ResolutionProbe.start(product.lab().client(), V4);
+                ResolutionProbe ndp = ResolutionProbe.start(product.lab().client(), V6)) {
             segment.blockBetweenNodes(owner.host(), GossipSetup.PORT);
             product.awaitEvent("default", "dns", "SplitBrainAvoided: ");
             Thread.sleep(5_000);
@@ -181,23 +182,23 @@ class SplitBrainIT {
     @Order(2)
     void aPartitionHasOneAnnouncerPerSideAndOneAfterItHeals() throws InterruptedException {
         segment.cutFromNodes(owner.host());
-        Await.until(PATIENCE, () -> product.answerers(V4).equals(Set.of(owner, successor)));
-        try (AnswerProbe arp = AnswerProbe.start(product.lab().client(), V4)) {
+        Await.until(TIMEOUT, () -> product.replyingNodes(V4).equals(Set.of(owner, successor)));
+        try (ResolutionProbe arp = ResolutionProbe.start(product.lab().client(), V4)) {
             Thread.sleep(500);
-            AnswerReport report = arp.report();
+            ResolutionReport report = arp.report();
             assertEquals(
-                    Set.of(Product.mac(owner, "eth0"), Product.mac(successor, "eth0")),
-                    report.answerers(),
+                    Set.of(ProductFixture.mac(owner, "eth0"), ProductFixture.mac(successor, "eth0")),
+                    report.replyMacs(),
                     report::toString);
         }
         segment.heal();
         long healed = System.nanoTime();
-        try (AnswerProbe arp = AnswerProbe.start(product.lab().client(), V4);
-                AnswerProbe ndp = AnswerProbe.start(product.lab().client(), V6)) {
+        try (ResolutionProbe arp = ResolutionProbe.start(product.lab().client(), V4);
+                ResolutionProbe ndp = ResolutionProbe.start(product.lab().client(), V6)) {
             Thread.sleep(CONVERGENCE_LIMIT.toMillis() + 700);
             long later = healed + CONVERGENCE_LIMIT.toNanos();
             // Both nodes announced the IP during the partition, and either may keep it (behaviour 5.9).
-            Node keeper = product.answerers(V4).contains(successor) ? successor : owner;
+            LabNode keeper = product.replyingNodes(V4).contains(successor) ? successor : owner;
             assertOnlyAnnouncer(arp.report().between(later, System.nanoTime()), keeper);
             assertOnlyAnnouncer(ndp.report().between(later, System.nanoTime()), keeper);
         }
@@ -209,18 +210,18 @@ class SplitBrainIT {
     @Test
     @Order(3)
     void oneWayLossCausesNoLastingDuplicate() throws InterruptedException {
-        for (Node node : nodes) {
+        for (LabNode node : nodes) {
             if (!node.equals(owner)) {
                 segment.loseOneWay(owner.host(), node.host(), 60);
             }
         }
         long begin = System.nanoTime();
-        try (AnswerProbe arp = AnswerProbe.start(product.lab().client(), V4)) {
+        try (ResolutionProbe arp = ResolutionProbe.start(product.lab().client(), V4)) {
             Thread.sleep(4_000);
-            AnswerReport report = arp.report();
+            ResolutionReport report = arp.report();
             assertTrue(report.unanswered() * 100 <= report.sent() * 2, report::toString);
             // Each false takeover is undone quickly.
-            assertTrue(report.doubled().count() * 4 <= report.sent(), report::toString);
+            assertTrue(report.duplicates().count() * 4 <= report.sent(), report::toString);
         }
         assertTrue(
                 since(udp4, begin).lost() * 100 <= since(udp4, begin).sent() * 2,
@@ -231,10 +232,10 @@ class SplitBrainIT {
     @Test
     @Order(4)
     void arpSuppressionDoesNotPreventFailover() {
-        MacAddress dead = Product.mac(owner, "eth0");
+        MacAddress dead = ProductFixture.mac(owner, "eth0");
         segment.suppressArp(V4);
-        try (ArpResponder fabric = ArpResponder.start(segment.namespace(), Segment.BRIDGE, V4, dead)) {
-            assertEquals(List.of(dead), product.answers(V4), "the fabric answers");
+        try (ArpResponder fabric = ArpResponder.start(segment.namespace(), NetworkSegment.BRIDGE, V4, dead)) {
+            assertEquals(List.of(dead), product.replyMacs(V4), "the fabric answers");
             assertTrue(fabric.answered() > 0);
             assertTakenOver();
         }
@@ -247,18 +248,18 @@ class SplitBrainIT {
         Host router = product.lab().addClient("router", 7).host();
         router.proxyArp("192.0.2.0/24");
         Await.until(
-                PATIENCE,
-                () -> product.answers(V4)
+                TIMEOUT,
+                () -> product.replyMacs(V4)
                         .contains(MacAddress.parse(router.addresses().mac())));
         try {
             assertTrue(
-                    product.answers(V4)
+                    product.replyMacs(V4)
                             .contains(MacAddress.parse(router.addresses().mac())),
                     "the router answers too");
             owner.host().unplug();
             assertTrue(
-                    Await.until(FAILOVER_LIMIT, () -> product.answers(V4).containsAll(macOf(successor))),
-                    () -> Product.log(product.speaker(successor)));
+                    Await.until(FAILOVER_LIMIT, () -> product.replyMacs(V4).containsAll(macOf(successor))),
+                    () -> ProductFixture.log(product.speaker(successor)));
         } finally {
             router.unplug();
             owner.host().plugIn();
@@ -269,13 +270,13 @@ class SplitBrainIT {
     @Test
     @Order(6)
     void aThirdNodesKernelRepliesDoNotPreventFailover() {
-        Node other = nodes.stream()
+        LabNode other = nodes.stream()
                 .filter(node -> !node.equals(owner) && !node.equals(successor))
                 .findFirst()
                 .orElseThrow();
         other.host().namespace().sysctl("ipv4/conf/all/arp_ignore", "0");
         try {
-            assertTrue(product.answers(V4).containsAll(macOf(other)), "its kernel answers");
+            assertTrue(product.replyMacs(V4).containsAll(macOf(other)), "its kernel answers");
             assertTakenOver();
             product.awaitEvent("default", "dns", "DuplicateAnswer: ");
         } finally {
@@ -287,15 +288,15 @@ class SplitBrainIT {
     @Test
     @Order(7)
     void aNodeWithoutASpeakerKeepsTheIpsForWhichItsKernelReplies() throws InterruptedException {
-        segment.inspectAnswers(); // otherwise a stand-in would keep the IPv6 address on the node too
+        segment.enableArpInspection(); // otherwise a stand-in would keep the IPv6 address on the node too
         owner.host().namespace().sysctl("ipv4/conf/all/arp_ignore", "0");
         try {
             long begin = System.nanoTime();
             product.speaker(owner).kill();
             assertTrue(
-                    udp6.awaitAnswers(successor.name(), begin, IN_A_ROW, PATIENCE),
-                    () -> Product.log(product.speaker(successor)));
-            try (AnswerProbe arp = AnswerProbe.start(product.lab().client(), V4)) {
+                    udp6.awaitResponses(successor.name(), begin, IN_A_ROW, TIMEOUT),
+                    () -> ProductFixture.log(product.speaker(successor)));
+            try (ResolutionProbe arp = ResolutionProbe.start(product.lab().client(), V4)) {
                 Thread.sleep(2_000);
                 assertOnlyAnnouncer(arp.report(), owner);
             }
@@ -304,9 +305,9 @@ class SplitBrainIT {
             owner.host().namespace().sysctl("ipv4/conf/all/arp_ignore", "1");
         }
         assertTrue(
-                Await.until(PATIENCE, () -> product.answerers(V4).equals(Set.of(successor))),
-                () -> Product.log(product.speaker(successor)));
-        product.startSpeaker(owner).awaitReady(PATIENCE);
+                Await.until(TIMEOUT, () -> product.replyingNodes(V4).equals(Set.of(successor))),
+                () -> ProductFixture.log(product.speaker(successor)));
+        product.startSpeaker(owner).awaitReady(TIMEOUT);
     }
 
     /** Half of the requests are for an announced IP. */
@@ -325,9 +326,9 @@ class SplitBrainIT {
             System.out.printf("a storm of %.0f requests a millisecond%n", perMilli);
             assertTrue(perMilli > STORM_REQUESTS_PER_MILLI / 5.0, perMilli + " requests a millisecond");
         }
-        assertEquals(before, failovers(), () -> Product.log(product.speaker(successor)));
-        assertTrue(product.speakers().stream().allMatch(Program::isHealthy));
-        assertEquals(macOf(owner), Set.copyOf(product.answers(V4)));
+        assertEquals(before, failovers(), () -> ProductFixture.log(product.speaker(successor)));
+        assertTrue(product.speakers().stream().allMatch(ComponentProcess::isHealthy));
+        assertEquals(macOf(owner), Set.copyOf(product.replyMacs(V4)));
     }
 
     private int failovers() {

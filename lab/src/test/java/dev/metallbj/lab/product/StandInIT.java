@@ -1,6 +1,6 @@
 package dev.metallbj.lab.product;
 
-import static dev.metallbj.lab.product.Product.PATIENCE;
+import static dev.metallbj.lab.product.ProductFixture.TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,11 +9,11 @@ import dev.metallbj.crd.ServiceL2Status;
 import dev.metallbj.lab.Alone;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
-import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.node.ServiceHome;
-import dev.metallbj.lab.probe.Frame;
+import dev.metallbj.lab.probe.CapturedFrame;
 import dev.metallbj.lab.probe.Ndp;
-import dev.metallbj.lab.probe.Wire;
+import dev.metallbj.lab.probe.PacketCapture;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.time.Duration;
@@ -82,15 +82,15 @@ class StandInIT {
               ports: [{name: dns, port: 53, protocol: UDP}]
             """;
 
-    private Product product;
+    private ProductFixture product;
     private Lab lab;
-    private final List<Node> nodes = new ArrayList<>();
-    private Node owner;
+    private final List<LabNode> nodes = new ArrayList<>();
+    private LabNode owner;
     private ServiceClients clients;
 
     @BeforeAll
     void start() {
-        product = Product.start(Lab.withSharedApiServer().nodes(3));
+        product = ProductFixture.start(Lab.withSharedApiServer().nodes(3));
         lab = product.lab();
         nodes.addAll(lab.nodes());
         lab.apiServer().manifests().applyText(MANIFEST, "default", Map.of());
@@ -98,11 +98,11 @@ class StandInIT {
         product.awaitMembers(3);
         assertTrue(
                 Await.until(
-                        PATIENCE,
-                        () -> product.answerers(V4).size() == 1
-                                && product.answerers(V6).equals(product.answerers(V4))),
-                () -> Product.log(product.controller()));
-        owner = product.answerers(V4).iterator().next();
+                        TIMEOUT,
+                        () -> product.replyingNodes(V4).size() == 1
+                                && product.replyingNodes(V6).equals(product.replyingNodes(V4))),
+                () -> ProductFixture.log(product.controller()));
+        owner = product.replyingNodes(V4).iterator().next();
         clients = new ServiceClients(lab, List.of(V4, V6), 53);
     }
 
@@ -119,21 +119,21 @@ class StandInIT {
     @BeforeEach
     void awaitHome() {
         product.awaitMembers(nodes.size());
-        if (!product.answerers(V4).equals(Set.of(owner))) {
+        if (!product.replyingNodes(V4).equals(Set.of(owner))) {
             ServiceHome.set(lab.kubernetes(), "default", "dns", owner);
         }
         for (String ip : List.of(V4, V6)) {
-            Await.until(PATIENCE, () -> product.answerers(ip).equals(Set.of(owner)));
-            assertEquals(Set.of(owner), product.answerers(ip), () -> Product.log(product.speaker(owner)));
+            Await.until(TIMEOUT, () -> product.replyingNodes(ip).equals(Set.of(owner)));
+            assertEquals(Set.of(owner), product.replyingNodes(ip), () -> ProductFixture.log(product.speaker(owner)));
         }
-        assertTrue(Await.until(PATIENCE, () -> !isStoodInFor()), () -> log("a speaker still stands in for " + owner));
+        assertTrue(Await.until(TIMEOUT, () -> !isStoodInFor()), () -> log("a speaker still stands in for " + owner));
     }
 
     @AfterEach
     void heal() {
         lab.segment().heal();
         owner.host().plugIn();
-        for (Node node : nodes) {
+        for (LabNode node : nodes) {
             if (!product.speaker(node).process().isAlive()) {
                 product.startSpeaker(node).awaitReady(START_TIMEOUT);
             }
@@ -151,8 +151,8 @@ class StandInIT {
     }
 
     /** Replaces a speaker as a rolling update does. */
-    private void replaceSpeaker(Node node) {
-        node.endSpeakerPod(lab.namespace());
+    private void replaceSpeaker(LabNode node) {
+        node.terminateSpeakerPod(lab.namespace());
         assertEquals(0, product.speaker(node).stop());
         Await.pause(POD_RESTART_DELAY);
         product.startSpeaker(node).awaitReady(START_TIMEOUT);
@@ -166,7 +166,7 @@ class StandInIT {
         product.speaker(owner).kill();
         awaitStandIn();
         assertReportedAnnouncer(owner);
-        clients.awaitNeighborsResolvedAgain(begin, PATIENCE);
+        clients.awaitNeighborsResolvedAgain(begin, TIMEOUT);
         assertReportedAnnouncer(owner);
         product.startSpeaker(owner).awaitReady(START_TIMEOUT);
         ServiceClients.Results results = clients.since(begin);
@@ -177,9 +177,9 @@ class StandInIT {
     }
 
     /** Statuses and metrics must name the node that forwards the traffic, not the stand-in. */
-    private void assertReportedAnnouncer(Node node) {
+    private void assertReportedAnnouncer(LabNode node) {
         Set<String> one = Set.of(node.name());
-        Await.until(PATIENCE, () -> inStatuses().equals(one) && inMetrics().equals(one));
+        Await.until(TIMEOUT, () -> inStatuses().equals(one) && inMetrics().equals(one));
         assertEquals(one, inStatuses(), "ServiceL2Status");
         assertEquals(one, inMetrics(), "metallb_speaker_announced");
     }
@@ -220,7 +220,7 @@ class StandInIT {
     void anotherSpeakerReplacesAStandInThatDies() {
         long begin = System.nanoTime();
         product.speaker(owner).kill();
-        Node first = awaitStandIn();
+        LabNode first = awaitStandIn();
         product.speaker(first).kill();
         assertNotEquals(first, awaitStandIn());
         ServiceClients.Results results = clients.since(begin);
@@ -252,7 +252,7 @@ class StandInIT {
     @Order(6)
     void theSuccessorTakesOverWhenASwitchStartsDroppingStandInReplies() {
         restartOthers(); // resets the time for which they have already stood in
-        lab.segment().inspectAnswers();
+        lab.segment().enableArpInspection();
         long begin = System.nanoTime();
         product.speaker(owner).kill();
         awaitMoved();
@@ -296,9 +296,9 @@ class StandInIT {
     @Test
     @Order(9)
     void twoNodesStandInForEachOther() {
-        Node other =
+        LabNode other =
                 nodes.stream().filter(node -> !node.equals(owner)).findFirst().orElseThrow();
-        for (Node node : List.copyOf(nodes)) {
+        for (LabNode node : List.copyOf(nodes)) {
             if (!node.equals(owner) && !node.equals(other)) {
                 product.removeSpeaker(node);
                 node.unregister();
@@ -329,7 +329,8 @@ class StandInIT {
     }
 
     private void restartOthers(String... flags) {
-        List<Node> others = nodes.stream().filter(node -> !node.equals(owner)).toList();
+        List<LabNode> others =
+                nodes.stream().filter(node -> !node.equals(owner)).toList();
         others.forEach(node -> product.speaker(node).stop());
         others.forEach(node -> product.startSpeaker(node, flags));
         others.forEach(node -> product.speaker(node).awaitReady(START_TIMEOUT));
@@ -337,21 +338,21 @@ class StandInIT {
     }
 
     /** Waits until another speaker replies with the owner's MAC for both IPs, and returns its node. */
-    private Node awaitStandIn() {
-        try (Wire wire = Wire.onBridge(lab.segment(), ARP_AND_NDP)) {
+    private LabNode awaitStandIn() {
+        try (PacketCapture wire = PacketCapture.onBridge(lab.segment(), ARP_AND_NDP)) {
             for (String ip : List.of(V4, V6)) {
-                Await.until(PATIENCE, () -> !product.answers(ip).isEmpty());
-                assertEquals(Set.of(owner), product.answerers(ip), () -> log("the announcer of " + ip));
+                Await.until(TIMEOUT, () -> !product.replyMacs(ip).isEmpty());
+                assertEquals(Set.of(owner), product.replyingNodes(ip), () -> log("the announcer of " + ip));
             }
-            Frame answer = wire.await(this::isStandInReply, PATIENCE)
+            CapturedFrame answer = wire.await(this::isStandInReply, TIMEOUT)
                     .orElseThrow(() -> new AssertionError(log("no stand-in reply")));
             return lab.nodeWithMac(answer.source()).orElseThrow();
         }
     }
 
     /** Matches an ARP or NDP message that contains the owner's MAC but is sent from another MAC. */
-    private boolean isStandInReply(Frame frame) {
-        MacAddress mac = Product.mac(owner, "eth0");
+    private boolean isStandInReply(CapturedFrame frame) {
+        MacAddress mac = ProductFixture.mac(owner, "eth0");
         return !frame.source().equals(mac)
                 && (frame.arp().filter(arp -> arp.senderMac().equals(mac)).isPresent()
                         || Ndp.of(frame.bytes())
@@ -362,8 +363,8 @@ class StandInIT {
 
     /** Returns whether another speaker replies with the owner's MAC, even if the owner replies too. */
     private boolean isStoodInFor() {
-        try (Wire wire = Wire.onBridge(lab.segment(), ARP_AND_NDP)) {
-            List.of(V4, V6).forEach(product::answers);
+        try (PacketCapture wire = PacketCapture.onBridge(lab.segment(), ARP_AND_NDP)) {
+            List.of(V4, V6).forEach(product::replyMacs);
             return !wire.frames(this::isStandInReply).isEmpty();
         }
     }
@@ -373,15 +374,17 @@ class StandInIT {
         for (String ip : List.of(V4, V6)) {
             assertTrue(
                     Await.until(
-                            PATIENCE,
-                            () -> product.answerers(ip).size() == 1
-                                    && !product.answerers(ip).contains(owner)),
-                    () -> log(ip + " is still announced by " + product.answerers(ip)));
+                            TIMEOUT,
+                            () -> product.replyingNodes(ip).size() == 1
+                                    && !product.replyingNodes(ip).contains(owner)),
+                    () -> log(ip + " is still announced by " + product.replyingNodes(ip)));
         }
     }
 
     private String log(String what) {
         return what + "\n"
-                + nodes.stream().map(node -> Product.log(product.speaker(node))).collect(Collectors.joining("\n"));
+                + nodes.stream()
+                        .map(node -> ProductFixture.log(product.speaker(node)))
+                        .collect(Collectors.joining("\n"));
     }
 }

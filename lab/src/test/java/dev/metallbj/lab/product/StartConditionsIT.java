@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.component.ComponentProcess;
+import dev.metallbj.lab.component.LogLine;
 import dev.metallbj.lab.process.Cgroup;
 import dev.metallbj.lab.process.Child;
 import dev.metallbj.lab.process.Command;
-import dev.metallbj.lab.program.LogLine;
-import dev.metallbj.lab.program.Program;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -53,7 +53,7 @@ class StartConditionsIT {
 
     @ParameterizedTest
     @EnumSource
-    void anInsufficientMemoryLimitIsReportedBeforeTheJvmStarts(Program.Kind kind) {
+    void anInsufficientMemoryLimitIsReportedBeforeTheJvmStarts(ComponentProcess.Kind kind) {
         needsCgroups();
         Cgroup small = Cgroup.create(lab.run(), "small-" + name(kind), ONE_CPU_MILLIS, MIN_MEMORY_BYTES - (1 << 20));
         Child child = lab.processes()
@@ -79,7 +79,7 @@ class StartConditionsIT {
         Files.writeString(pod.resolveSibling("memory.max"), "4294967296\n");
         Path own = Files.writeString(directory.resolve("cgroup"), "0::/kubepods/pod/container\n");
         String mounts = "mount --bind \"$1\" /sys/fs/cgroup && mount --bind \"$2\" /proc/$$/cgroup && exec \"$3\"";
-        Program.Kind kind = Program.Kind.CONTROLLER;
+        ComponentProcess.Kind kind = ComponentProcess.Kind.CONTROLLER;
         Child child = lab.processes()
                 .start(Command.of(
                         "v2",
@@ -105,8 +105,9 @@ class StartConditionsIT {
         needsCaches();
         Cgroup ofController = Cgroup.create(lab.run(), "least-controller", ONE_CPU_MILLIS, MIN_MEMORY_BYTES);
         Cgroup ofSpeaker = Cgroup.create(lab.run(), "least-speaker", ONE_CPU_MILLIS, MIN_MEMORY_BYTES);
-        Program controller = lab.startController(List.of(), Map.of(), Optional.of(ofController));
-        Program speaker = lab.startSpeaker(lab.nodes().getFirst(), List.of(), Map.of(), Optional.of(ofSpeaker));
+        ComponentProcess controller = lab.startController(List.of(), Map.of(), Optional.of(ofController));
+        ComponentProcess speaker =
+                lab.startSpeaker(lab.nodes().getFirst(), List.of(), Map.of(), Optional.of(ofSpeaker));
 
         controller.awaitReady(TIMEOUT);
         speaker.awaitReady(TIMEOUT);
@@ -121,7 +122,7 @@ class StartConditionsIT {
     @Test
     void anAotCacheOfAnotherJvmIsIgnoredWithAWarning() throws IOException, InterruptedException {
         needsCaches();
-        Program.Kind kind = Program.Kind.CONTROLLER;
+        ComponentProcess.Kind kind = ComponentProcess.Kind.CONTROLLER;
         String version = System.getProperty("java.vm.version");
         String foreign = "7".repeat(version.length());
         Path home = directory.resolve("controller");
@@ -184,7 +185,7 @@ class StartConditionsIT {
         assertEquals(2, found, "names of the JVM in the cache's header");
     }
 
-    private static void assertMemoryError(Child child, Program.Kind kind, String part) {
+    private static void assertMemoryError(Child child, ComponentProcess.Kind kind, String part) {
         String log = child.logTail(20);
         assertEquals(1, log.strip().lines().count(), log);
         assertTrue(log.startsWith("metallb-" + name(kind) + ": the memory limit is too small: /sys/fs/cgroup/"), log);
@@ -192,7 +193,7 @@ class StartConditionsIT {
         assertTrue(log.contains("resources.limits.memory"), log);
     }
 
-    private static String name(Program.Kind kind) {
+    private static String name(ComponentProcess.Kind kind) {
         return kind.name().toLowerCase(Locale.ROOT);
     }
 
@@ -201,7 +202,7 @@ class StartConditionsIT {
     }
 
     private static void needsCaches() {
-        for (Program.Kind kind : Program.Kind.values()) {
+        for (ComponentProcess.Kind kind : ComponentProcess.Kind.values()) {
             Path cache = kind.home().resolve("aot").resolve(name(kind) + ".aot");
             skipIf(
                     Files.exists(cache)

@@ -1,21 +1,21 @@
 package dev.metallbj.lab.product;
 
-import static dev.metallbj.lab.product.Product.PATIENCE;
+import static dev.metallbj.lab.product.ProductFixture.TIMEOUT;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.component.ComponentProcess;
+import dev.metallbj.lab.component.LogLine;
 import dev.metallbj.lab.network.AddressPlan;
 import dev.metallbj.lab.network.Host;
-import dev.metallbj.lab.network.Segment;
-import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.network.NetworkSegment;
+import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.node.ServiceHome;
-import dev.metallbj.lab.probe.Client;
-import dev.metallbj.lab.probe.Survey;
-import dev.metallbj.lab.program.LogLine;
-import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.probe.ClientHost;
+import dev.metallbj.lab.probe.ReachabilityChecker;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,7 +88,7 @@ final class TwoNetworkCluster implements AutoCloseable {
     }
 
     /** One IP of a Service, and the node that announces it when a test starts. */
-    record ServiceIp(String service, IpAddress address, Network network, Node home) {}
+    record ServiceIp(String service, IpAddress address, Network network, LabNode home) {}
 
     /**
      * What a client saw of one IP.
@@ -96,13 +96,13 @@ final class TwoNetworkCluster implements AutoCloseable {
      * @param announcers the nodes whose MACs were in the ARP or NDP replies
      * @param server the node that served a datagram, which follows the client's neighbor cache
      */
-    record Observation(ServiceIp ip, Set<Node> announcers, Optional<Node> server) {
+    record Observation(ServiceIp ip, Set<LabNode> announcers, Optional<LabNode> server) {
         /** Whether exactly one node announces the IP, and the client's traffic reaches that node. */
         boolean isServed() {
             return server.isPresent() && announcers.equals(Set.of(server.get()));
         }
 
-        boolean isServedBy(Node node) {
+        boolean isServedBy(LabNode node) {
             return isServed() && announcers.contains(node);
         }
 
@@ -125,36 +125,36 @@ final class TwoNetworkCluster implements AutoCloseable {
                             ip.address(),
                             ip.service(),
                             announcers,
-                            server.map(Node::name).orElse("no node"));
+                            server.map(LabNode::name).orElse("no node"));
         }
     }
 
-    private final Product product;
+    private final ProductFixture product;
     private final Lab lab;
-    private final Segment publicSegment;
-    private final Client publicClient;
-    private final Map<Network, Survey> surveys = new EnumMap<>(Network.class);
+    private final NetworkSegment publicSegment;
+    private final ClientHost publicClient;
+    private final Map<Network, ReachabilityChecker> surveys = new EnumMap<>(Network.class);
     private final List<ServiceIp> ips = new ArrayList<>();
-    private final Map<Program, Integer> logSizesAtReset = new HashMap<>();
+    private final Map<ComponentProcess, Integer> logSizesAtReset = new HashMap<>();
 
-    private TwoNetworkCluster(Product product) {
+    private TwoNetworkCluster(ProductFixture product) {
         this.product = product;
         this.lab = product.lab();
-        this.publicSegment = Segment.createFurther(lab.run(), "public");
+        this.publicSegment = NetworkSegment.createAdditional(lab.run(), "public");
         Host visitor = publicSegment.addClient("visitor", 1);
         for (int i = 0; i < NODES; i++) {
             connectToPublicNetwork(i, visitor);
         }
-        this.publicClient = new Client(visitor, lab.run());
-        surveys.put(Network.INTERNAL, new Survey(lab.client(), SERVICE_PORT));
-        surveys.put(Network.PUBLIC, new Survey(publicClient, SERVICE_PORT));
+        this.publicClient = new ClientHost(visitor, lab.run());
+        surveys.put(Network.INTERNAL, new ReachabilityChecker(lab.client(), SERVICE_PORT));
+        surveys.put(Network.PUBLIC, new ReachabilityChecker(publicClient, SERVICE_PORT));
         surveys.values().forEach(lab.run()::onClose);
         for (Network network : Network.values()) {
             Map<String, String> values =
                     Map.of("NETWORK", network.interfaceName, "V4", network.v4Prefix + 0, "V6", network.v6Prefix + 0);
             lab.apiServer().manifests().applyText(POOL, lab.namespace(), values);
             for (int i = 0; i < NODES; i++) {
-                Node home = lab.nodes().get(i);
+                LabNode home = lab.nodes().get(i);
                 ips.addAll(createService(network.interfaceName + "-" + home.name(), network, i + 1, home));
             }
         }
@@ -174,7 +174,7 @@ final class TwoNetworkCluster implements AutoCloseable {
     }
 
     static TwoNetworkCluster start() {
-        Product product = Product.start(Lab.withSharedApiServer().nodes(NODES));
+        ProductFixture product = ProductFixture.start(Lab.withSharedApiServer().nodes(NODES));
         try {
             return new TwoNetworkCluster(product);
         } catch (RuntimeException | Error e) {
@@ -188,7 +188,7 @@ final class TwoNetworkCluster implements AutoCloseable {
      *
      * @param number the last part of both IPs, below 64
      */
-    List<ServiceIp> createService(String name, Network network, int number, Node home) {
+    List<ServiceIp> createService(String name, Network network, int number, LabNode home) {
         String v4 = network.v4Prefix + number;
         String v6 = network.v6Prefix + number;
         lab.apiServer().manifests().applyText(SERVICE, NAMESPACE, Map.of("NAME", name, "V4", v4, "V6", v6));
@@ -202,11 +202,11 @@ final class TwoNetworkCluster implements AutoCloseable {
         lab.kubernetes().services().inNamespace(NAMESPACE).withName(name).delete();
     }
 
-    Product product() {
+    ProductFixture product() {
         return product;
     }
 
-    Segment segment(Network network) {
+    NetworkSegment segment(Network network) {
         return network == Network.PUBLIC ? publicSegment : lab.segment();
     }
 
@@ -225,7 +225,7 @@ final class TwoNetworkCluster implements AutoCloseable {
     /** Ends all faults, restarts stopped speakers and moves every IP back to its home. */
     void reset() {
         heal();
-        for (Node node : lab.nodes()) {
+        for (LabNode node : lab.nodes()) {
             node.host().plugIn();
             node.setUnschedulable(false);
             node.setCondition("Ready", "True");
@@ -235,12 +235,12 @@ final class TwoNetworkCluster implements AutoCloseable {
         }
         product.awaitReady();
         product.awaitMembers(NODES);
-        await("every IP is served after the previous faults", ips, PATIENCE, Observation::isServed);
+        await("every IP is served after the previous faults", ips, TIMEOUT, Observation::isServed);
         moveHome(observe(ips).stream()
                 .filter(seen -> !seen.isAtHome())
                 .map(Observation::ip)
                 .toList());
-        await("every IP is back at its home", ips, PATIENCE, Observation::isAtHome);
+        await("every IP is back at its home", ips, TIMEOUT, Observation::isAtHome);
         product.speakers()
                 .forEach(speaker -> logSizesAtReset.put(speaker, speaker.log().size()));
     }
@@ -253,7 +253,7 @@ final class TwoNetworkCluster implements AutoCloseable {
 
     /** Requests, as a user would, that these IPs move to their home nodes. */
     void moveHome(Collection<ServiceIp> moved) {
-        Map<String, Node> homes = new LinkedHashMap<>();
+        Map<String, LabNode> homes = new LinkedHashMap<>();
         moved.forEach(ip -> homes.put(ip.service(), ip.home()));
         homes.forEach((service, home) -> ServiceHome.set(lab.kubernetes(), NAMESPACE, service, home));
     }
@@ -273,8 +273,8 @@ final class TwoNetworkCluster implements AutoCloseable {
         return observations;
     }
 
-    private Observation observation(ServiceIp ip, Survey.Result result) {
-        Set<Node> announcers = result.macs().stream()
+    private Observation observation(ServiceIp ip, ReachabilityChecker.Result result) {
+        Set<LabNode> announcers = result.macs().stream()
                 .map(mac -> lab.nodeWithMac(mac).orElseThrow())
                 .collect(Collectors.toSet());
         return new Observation(ip, announcers, result.server().map(lab::node));
@@ -291,19 +291,20 @@ final class TwoNetworkCluster implements AutoCloseable {
         if (!wrong.isEmpty()) {
             fail(failure(expectation + " within " + limit.toMillis() + " ms", wrong));
         }
-        if (limit.compareTo(PATIENCE) < 0) {
+        if (limit.compareTo(TIMEOUT) < 0) {
             System.out.println(expectation + ": after " + (System.nanoTime() - start) / 1_000_000 + " ms");
         }
     }
 
     /** Asserts that each IP meets the expectation throughout the period, apart from short glitches. */
-    void hold(String expectation, List<ServiceIp> checked, Duration period, Predicate<Observation> expected) {
+    void assertHolds(String expectation, List<ServiceIp> checked, Duration period, Predicate<Observation> expected) {
         long end = System.nanoTime() + period.toNanos();
-        hold(expectation, checked, () -> System.nanoTime() - end >= 0, expected);
+        assertHolds(expectation, checked, () -> System.nanoTime() - end >= 0, expected);
     }
 
     /** Asserts that each IP meets the expectation until a condition is true, apart from short glitches. */
-    void hold(String expectation, List<ServiceIp> checked, BooleanSupplier isOver, Predicate<Observation> expected) {
+    void assertHolds(
+            String expectation, List<ServiceIp> checked, BooleanSupplier isOver, Predicate<Observation> expected) {
         assertTrue(!checked.isEmpty(), "no IP to check");
         Map<ServiceIp, Long> wrongSince = new HashMap<>();
         int extraChecks = 0;
@@ -338,7 +339,7 @@ final class TwoNetworkCluster implements AutoCloseable {
         StringBuilder text = new StringBuilder("expected that " + expectation + ", but:");
         wrong.forEach(seen -> text.append("\n  ").append(seen));
         String service = wrong.getFirst().ip().service();
-        for (Node node : lab.nodes()) {
+        for (LabNode node : lab.nodes()) {
             List<LogLine> log = product.speaker(node).log();
             List<String> lines = log.stream()
                     .skip(logSizesAtReset.getOrDefault(product.speaker(node), 0))

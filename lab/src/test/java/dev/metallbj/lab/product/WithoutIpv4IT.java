@@ -1,13 +1,13 @@
 package dev.metallbj.lab.product;
 
-import static dev.metallbj.lab.product.Product.PATIENCE;
+import static dev.metallbj.lab.product.ProductFixture.TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
-import dev.metallbj.lab.node.Node;
-import dev.metallbj.lab.probe.Client;
+import dev.metallbj.lab.node.LabNode;
+import dev.metallbj.lab.probe.ClientHost;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.io.IOException;
@@ -59,15 +59,15 @@ class WithoutIpv4IT {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     @AutoClose
-    private Product product;
+    private ProductFixture product;
 
-    private Client client;
+    private ClientHost client;
     private String ip;
-    private Node announcer;
+    private LabNode announcer;
 
     @BeforeAll
     void start() {
-        product = Product.start(Lab.builder().withoutV4());
+        product = ProductFixture.start(Lab.builder().withoutV4());
         client = product.lab().client();
         product.lab().apiServer().manifests().applyText(CONFIG, product.lab().namespace(), Map.of());
         product.lab().apiServer().manifests().applyText(SERVICE, "default", Map.of());
@@ -79,45 +79,46 @@ class WithoutIpv4IT {
     @Test
     @Order(1)
     void speakersFormAGroupAndOneAnnounces() throws IOException {
-        for (Node node : product.lab().nodes()) {
+        for (LabNode node : product.lab().nodes()) {
             assertEquals("", node.host().namespace().ip("-4", "addr", "show", "scope", "global"));
         }
         product.awaitMembers(3);
         assertEquals("2001:db8:100::ab:cd00", ip);
         assertEquals(announcer.name(), client.http(ip, 80).body().trim());
-        assertEquals(Optional.of(mac(announcer)), client.neighbour(ip));
+        assertEquals(Optional.of(mac(announcer)), client.neighbor(ip));
     }
 
     @Test
     @Order(2)
     void nodeKeepsTheAddressWhileItsSpeakerIsDown() {
         product.speaker(announcer).process().kill();
-        assertTrue(Await.until(PATIENCE, () -> !product.answers(ip).isEmpty()));
-        assertEquals(List.of(mac(announcer)), product.answers(ip));
+        assertTrue(Await.until(TIMEOUT, () -> !product.replyMacs(ip).isEmpty()));
+        assertEquals(List.of(mac(announcer)), product.replyMacs(ip));
         product.startSpeaker(announcer).awaitReady(START_TIMEOUT);
         product.awaitMembers(3);
-        product.awaitAnsweredBy(ip, announcer, "eth0");
+        product.awaitAnnouncedBy(ip, announcer, "eth0");
     }
 
     @Test
     @Order(3)
     void anotherNodeTakesOverFromOneThatDies() throws IOException {
         announcer.host().unplug();
-        List<Node> others = product.lab().nodes().stream()
+        List<LabNode> others = product.lab().nodes().stream()
                 .filter(node -> !node.equals(announcer))
                 .toList();
-        Node next = product.awaitAnnouncer(ip, others);
-        assertTrue(Await.until(PATIENCE, () -> client.neighbour(ip).equals(Optional.of(mac(next)))));
+        LabNode next = product.awaitAnnouncer(ip, others);
+        assertTrue(Await.until(TIMEOUT, () -> client.neighbor(ip).equals(Optional.of(mac(next)))));
         assertEquals(next.name(), client.http(ip, 80).body().trim());
         announcer.host().plugIn();
         product.awaitMembers(3);
         assertEquals(
                 List.of(mac(next)),
-                product.answers(ip),
-                () -> "it stays; " + Product.log(product.speaker(announcer)) + Product.log(product.speaker(next)));
+                product.replyMacs(ip),
+                () -> "it stays; " + ProductFixture.log(product.speaker(announcer))
+                        + ProductFixture.log(product.speaker(next)));
     }
 
-    private static MacAddress mac(Node node) {
-        return Product.mac(node, "eth0");
+    private static MacAddress mac(LabNode node) {
+        return ProductFixture.mac(node, "eth0");
     }
 }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.network.AddressPlan;
-import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.project.ProjectFiles;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.io.IOException;
@@ -89,12 +89,12 @@ final class MonitoredCluster {
     }
 
     /** Adds the chart's labels and annotations to a speaker's Pod. */
-    void speakerPod(Node node, RenderedChart chart) {
+    void speakerPod(LabNode node, RenderedChart chart) {
         describe(node.speakerPod(), chart.one("DaemonSet", "-speaker"));
     }
 
     /** Makes a speaker the only endpoint of its metrics Service. */
-    void setSpeakerEndpoint(Node node) {
+    void setSpeakerEndpoint(LabNode node) {
         endpoints("metallb-speaker-monitor-service", node.host().addresses().v4(), node.speakerPod());
     }
 

@@ -7,10 +7,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.linux.Commands;
-import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.probe.ClaimForm;
-import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.router.BgpManifests;
 import dev.metallbj.lab.router.Bird;
 import dev.metallbj.lab.router.Router;
@@ -111,9 +111,9 @@ class PrometheusIT {
     @AutoClose
     private Lab lab;
 
-    private Program controller;
-    private Program plain;
-    private Program secure;
+    private ComponentProcess controller;
+    private ComponentProcess plain;
+    private ComponentProcess secure;
     private PrometheusServer prometheus;
     private MonitoredCluster cluster;
     private String token;
@@ -125,8 +125,8 @@ class PrometheusIT {
         }
         Router.unavailable().ifPresent(reason -> Assumptions.abort(reason));
         lab = Lab.withSharedApiServer().nodes(2).start();
-        Node first = lab.nodes().getFirst();
-        Node second = lab.nodes().getLast();
+        LabNode first = lab.nodes().getFirst();
+        LabNode second = lab.nodes().getLast();
         controller = lab.startController();
         plain = lab.startSpeaker(first);
         secure = lab.startSpeaker(second, "--metrics-cert-dir=" + certificate());
@@ -134,7 +134,7 @@ class PrometheusIT {
         lab.endpoints().setReady("default", "echo", lab.nodes());
         announceByBgp();
         startPrometheus(first, second);
-        for (Program program : List.of(controller, plain, secure)) {
+        for (ComponentProcess program : List.of(controller, plain, secure)) {
             program.awaitReady(TIMEOUT);
         }
         assertTrue(Await.until(TIMEOUT, prometheus::isReady), () -> "not ready: " + prometheus.log());
@@ -152,15 +152,15 @@ class PrometheusIT {
 
     /** Reuses the API server's certificate. */
     private Path certificate() throws IOException {
-        Path directory = Files.createDirectory(lab.run().folder().resolve("metrics-certs"));
+        Path directory = Files.createDirectory(lab.run().directory().resolve("metrics-certs"));
         Path certificate = lab.apiServer().certificateFile();
         Files.copy(certificate, directory.resolve("tls.crt"));
         Files.copy(certificate.resolveSibling("apiserver.key"), directory.resolve("tls.key"));
         return directory;
     }
 
-    private void startPrometheus(Node first, Node second) throws IOException {
-        Path home = Files.createDirectory(lab.run().folder().resolve("helm"));
+    private void startPrometheus(LabNode first, LabNode second) throws IOException {
+        Path home = Files.createDirectory(lab.run().directory().resolve("helm"));
         RenderedChart chart = RenderedChart.with(
                 home,
                 "prometheus.scrapeAnnotations=true",
@@ -179,7 +179,7 @@ class PrometheusIT {
         cluster.speakerPod(second, withCertificate);
         cluster.setSpeakerEndpoint(first);
 
-        Path directory = Files.createDirectory(lab.run().folder().resolve("prometheus"));
+        Path directory = Files.createDirectory(lab.run().directory().resolve("prometheus"));
         Path alerts = Files.writeString(
                 directory.resolve("rules.yaml"),
                 RenderedChart.yaml(chart.of("PrometheusRule").getFirst().path("spec")));

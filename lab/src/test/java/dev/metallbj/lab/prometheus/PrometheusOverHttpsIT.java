@@ -7,7 +7,7 @@ import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.network.AddressPlan;
-import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
 import java.io.IOException;
@@ -42,10 +42,10 @@ class PrometheusOverHttpsIT {
         }
         try (Lab lab =
                 Lab.builder().nodes(1).crds(ProjectFiles.get("crds/manifests")).start()) {
-            Node node = lab.nodes().getFirst();
+            LabNode node = lab.nodes().getFirst();
             lab.startController("--metrics-secure").awaitReady(TIMEOUT);
             // Simulate an optional Secret that is mounted but does not exist yet.
-            Path empty = Files.createDirectory(lab.run().folder().resolve("metrics-certs"));
+            Path empty = Files.createDirectory(lab.run().directory().resolve("metrics-certs"));
             lab.startSpeaker(node, "--metrics-secure", "--metrics-cert-dir=" + empty)
                     .awaitReady(TIMEOUT);
 
@@ -66,14 +66,14 @@ class PrometheusOverHttpsIT {
         }
     }
 
-    private static PrometheusServer startPrometheus(Lab lab, Node node) throws IOException {
+    private static PrometheusServer startPrometheus(Lab lab, LabNode node) throws IOException {
         MonitoredCluster cluster = new MonitoredCluster(lab);
         Map<String, String> tokens = Map.of(
                 "allowed", cluster.serviceAccountToken("prometheus"),
                 "guest", cluster.serviceAccountToken("guest"),
                 "wrong", "made-up");
         cluster.applyDocumentedRbac();
-        Path directory = Files.createDirectory(lab.run().folder().resolve("prometheus"));
+        Path directory = Files.createDirectory(lab.run().directory().resolve("prometheus"));
         StringBuilder text = new StringBuilder(CONFIGURATION);
         for (String job : List.of("allowed", "guest", "wrong", "none")) {
             String token = tokens.getOrDefault(job, "");

@@ -35,7 +35,7 @@ final class RenderedChart {
         for (String setting : settings) {
             arguments.addAll(List.of("--set", setting));
         }
-        String text = Helm.without(home).run(arguments.toArray(String[]::new));
+        String text = Helm.withoutCluster(home).run(arguments.toArray(String[]::new));
         try (var documents = YAML.readerFor(JsonNode.class).<JsonNode>readValues(text)) {
             List<JsonNode> objects = new ArrayList<>();
             documents.forEachRemaining(objects::add);

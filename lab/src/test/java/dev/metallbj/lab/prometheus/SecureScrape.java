@@ -1,6 +1,6 @@
 package dev.metallbj.lab.prometheus;
 
-import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.node.LabNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Proxy;
@@ -18,9 +18,9 @@ import javax.net.ssl.X509TrustManager;
 final class SecureScrape {
     private static final int TIMEOUT_MILLIS = 10_000;
 
-    private final Node node;
+    private final LabNode node;
 
-    SecureScrape(Node node) {
+    SecureScrape(LabNode node) {
         this.node = node;
     }
 

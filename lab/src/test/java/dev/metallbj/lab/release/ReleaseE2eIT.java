@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.lab.cluster.Cluster;
+import dev.metallbj.lab.cluster.LocalCluster;
 import dev.metallbj.lab.cluster.NeedsCluster;
 import dev.metallbj.lab.cluster.Registry;
 import dev.metallbj.lab.cluster.product.Installation;
 import dev.metallbj.lab.linux.Commands;
-import dev.metallbj.lab.network.Segment;
+import dev.metallbj.lab.network.NetworkSegment;
 import dev.metallbj.lab.process.Child;
 import dev.metallbj.lab.process.Command;
 import dev.metallbj.lab.process.Processes;
@@ -52,7 +52,7 @@ class ReleaseE2eIT {
 
     @Test
     void aClusterInstallsUpgradesAndRollsBackPublishedVersions() {
-        try (Cluster cluster = Cluster.start(2, List.of(), step -> {})) {
+        try (LocalCluster cluster = LocalCluster.start(2, List.of(), step -> {})) {
             Processes processes = new Processes(cluster.run());
             Registry registry = Registry.start(cluster.segment(), processes, List.of());
             publish(processes, cluster.segment(), Map.of());
@@ -80,7 +80,7 @@ class ReleaseE2eIT {
     }
 
     /** Returns the images of the components' Pods. */
-    private static Set<String> images(Cluster cluster) {
+    private static Set<String> images(LocalCluster cluster) {
         return cluster.kubernetes().pods().inNamespace(Installation.NAMESPACE).list().getItems().stream()
                 .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                 .map(Pod::getSpec)
@@ -118,7 +118,7 @@ class ReleaseE2eIT {
     @Test
     void publishingAuthenticatesAndIsIdempotent() throws IOException {
         try (Run run = Run.begin()) {
-            Segment segment = Segment.create(run);
+            NetworkSegment segment = NetworkSegment.create(run);
             Processes processes = new Processes(run);
             Registry.start(segment, processes, List.of(USER + ":" + HASH));
 
@@ -140,7 +140,7 @@ class ReleaseE2eIT {
     @Test
     void anInterruptedRunPublishesNoTagAndTheNextRunCompletes() throws IOException {
         try (Run run = Run.begin()) {
-            Segment segment = Segment.create(run);
+            NetworkSegment segment = NetworkSegment.create(run);
             Processes processes = new Processes(run);
             Registry registry = Registry.start(segment, processes, List.of());
             for (Registry.Part part : List.of(Registry.Part.BLOBS, Registry.Part.MANIFESTS)) {
@@ -179,19 +179,19 @@ class ReleaseE2eIT {
         started.forEach(one -> one.onExit().join());
     }
 
-    private static void publish(Processes processes, Segment segment, Map<String, String> environment) {
+    private static void publish(Processes processes, NetworkSegment segment, Map<String, String> environment) {
         Child child = run(processes, segment, environment);
         assertEquals(OptionalInt.of(0), child.exitCode(), () -> child.logTail(20));
     }
 
-    private static Child run(Processes processes, Segment segment, Map<String, String> environment) {
+    private static Child run(Processes processes, NetworkSegment segment, Map<String, String> environment) {
         Child child = start(processes, segment, environment);
         child.awaitExit(PUBLISH_TIMEOUT);
         return child;
     }
 
     /** Runs in the segment's namespace, where the registry has the address that is written into the chart. */
-    private static Child start(Processes processes, Segment segment, Map<String, String> environment) {
+    private static Child start(Processes processes, NetworkSegment segment, Map<String, String> environment) {
         return processes.start(Command.of(
                         "publish",
                         List.of(ProjectFiles.get("release/publish.sh").toString()))

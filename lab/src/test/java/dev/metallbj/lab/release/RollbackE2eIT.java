@@ -3,12 +3,12 @@ package dev.metallbj.lab.release;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.lab.cluster.Cluster;
+import dev.metallbj.lab.cluster.LocalCluster;
 import dev.metallbj.lab.cluster.NeedsCluster;
-import dev.metallbj.lab.cluster.product.Disturbance;
-import dev.metallbj.lab.cluster.product.Disturbances;
+import dev.metallbj.lab.cluster.product.DisruptionReport;
+import dev.metallbj.lab.cluster.product.Disruptions;
 import dev.metallbj.lab.cluster.product.Installation;
-import dev.metallbj.lab.probe.AnswerReport;
+import dev.metallbj.lab.probe.ResolutionReport;
 import dev.metallbj.lab.project.BuildScript;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.router.ClusterRouter;
@@ -38,12 +38,12 @@ class RollbackE2eIT {
     @Test
     void upgradeFromF5da388bAndRollbackDoNotMoveTheIp() {
         Path release = BuildScript.run("lab/previous/build.sh", "f5da388b");
-        try (Cluster cluster = startCluster(release)) {
+        try (LocalCluster cluster = startCluster(release)) {
             Installation installation = new Installation(cluster);
             String ip = install(installation, release);
             ClusterRouter router = new ClusterRouter(cluster, installation);
             router.awaitNodes(ip, NODES);
-            Disturbances disturbances = new Disturbances(cluster, installation, ip);
+            Disruptions disturbances = new Disruptions(cluster, installation, ip);
 
             assertMoves(0, "upgrade", upgrade(disturbances));
             assertEquals(ip, installation.awaitAddress());
@@ -60,12 +60,12 @@ class RollbackE2eIT {
     @Tag("release")
     void upgradeFrom65ebacaAndRollbackLoseNoRequest() {
         Path release = BuildScript.run("lab/previous/build.sh", "65ebaca");
-        try (Cluster cluster = startCluster(release)) {
+        try (LocalCluster cluster = startCluster(release)) {
             Installation installation = new Installation(cluster);
             String ip = install(installation, release);
             // 65ebaca stores the BGP objects but does not act on them.
             ClusterRouter router = new ClusterRouter(cluster, installation);
-            Disturbances disturbances = new Disturbances(cluster, installation, ip);
+            Disruptions disturbances = new Disruptions(cluster, installation, ip);
 
             assertMoves(MOVES_WITHOUT_STAND_IN, "restart of the 65ebaca speakers", disturbances.restartSpeakers());
             assertMoves(MOVES_WITHOUT_STAND_IN, "upgrade", upgrade(disturbances));
@@ -80,8 +80,8 @@ class RollbackE2eIT {
         }
     }
 
-    private static Cluster startCluster(Path release) {
-        return Cluster.start(NODES, List.of(ProjectFiles.image(), release.resolve("image.tar")), step -> {});
+    private static LocalCluster startCluster(Path release) {
+        return LocalCluster.start(NODES, List.of(ProjectFiles.image(), release.resolve("image.tar")), step -> {});
     }
 
     /** Installs the earlier release and returns the Service's IP once it is reachable. */
@@ -95,17 +95,17 @@ class RollbackE2eIT {
         return ip;
     }
 
-    private static Disturbance upgrade(Disturbances disturbances) {
+    private static DisruptionReport upgrade(Disruptions disturbances) {
         return disturbances.upgradeFrom(ProjectFiles.get("helm/metallb").toString(), "--reset-values");
     }
 
-    private static void assertMoves(int limit, String step, Disturbance seen) {
-        AnswerReport replies = seen.arp();
+    private static void assertMoves(int limit, String step, DisruptionReport seen) {
+        ResolutionReport replies = seen.arp();
         int moves = replies.owners().size() - 1;
-        String timeline = replies.story(replies.questions().getFirst().sentAt());
+        String timeline = replies.timeline(replies.requests().getFirst().sentAt());
         System.out.println(step + ": " + moves + " moves; " + seen + "; " + timeline);
         assertTrue(seen.lostNothing(), seen::toString);
         assertTrue(moves <= limit, () -> step + ": " + moves + " moves, expected at most " + limit + "; " + timeline);
-        assertTrue(replies.longestDoubled().compareTo(OVERLAP_LIMIT) < 0, timeline);
+        assertTrue(replies.longestOverlap().compareTo(OVERLAP_LIMIT) < 0, timeline);
     }
 }

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.network.Host;
-import dev.metallbj.lab.node.Node;
-import dev.metallbj.lab.program.Program;
+import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
 import java.time.Duration;
@@ -28,7 +28,7 @@ final class BgpLab implements AutoCloseable {
 
     final Lab lab;
     final BgpManifests objects;
-    private final Map<Node, Program> speakers = new LinkedHashMap<>();
+    private final Map<LabNode, ComponentProcess> speakers = new LinkedHashMap<>();
     private int hosts = 10;
 
     BgpLab(Lab.Builder builder) {
@@ -44,12 +44,12 @@ final class BgpLab implements AutoCloseable {
         speakers.values().forEach(speaker -> speaker.awaitReady(TIMEOUT.multipliedBy(2)));
     }
 
-    Program startSpeaker(Node node, String... flags) {
+    ComponentProcess startSpeaker(LabNode node, String... flags) {
         speakers.put(node, lab.startSpeaker(node, flags));
         return speaker(node);
     }
 
-    Program speaker(Node node) {
+    ComponentProcess speaker(LabNode node) {
         return requireNonNull(speakers.get(node));
     }
 
@@ -57,7 +57,7 @@ final class BgpLab implements AutoCloseable {
         return lab.segment().addClient(name, hosts++);
     }
 
-    static Set<String> addresses(List<Node> nodes) {
+    static Set<String> addresses(List<LabNode> nodes) {
         return nodes.stream().map(node -> node.addresses().v4()).collect(Collectors.toSet());
     }
 
@@ -70,7 +70,7 @@ final class BgpLab implements AutoCloseable {
     }
 
     /** Returns the type and message of each condition in the ConfigurationState of a node's speaker. */
-    String conditions(Node node) {
+    String conditions(LabNode node) {
         return objects.list("ConfigurationState").stream()
                 .filter(state -> state.getMetadata().getName().equals("speaker-" + node.name()))
                 .map(state -> String.valueOf(state.<Object>get("status", "conditions")))

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.linux.Commands;
-import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.node.ServiceEndpoint;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -41,7 +41,7 @@ class BgpRoutesIT {
     private List<Router> routers;
     private Frr frr;
     private Bird bird;
-    private Node node;
+    private LabNode node;
 
     @BeforeAll
     void start() {

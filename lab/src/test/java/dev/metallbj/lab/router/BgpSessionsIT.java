@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.network.Host;
-import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.speaker.bgp.successor.SuccessorCheck;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -44,7 +44,7 @@ class BgpSessionsIT {
     @AutoClose
     private BgpLab bgp;
 
-    private Node node;
+    private LabNode node;
     private Frr frr;
     private int routers;
 
@@ -220,7 +220,7 @@ class BgpSessionsIT {
 
     @Test
     void aSuccessorIsExpectedOnlyWhileTheDaemonSetSelectsTheNode() {
-        Node other = bgp.lab.node("node-b");
+        LabNode other = bgp.lab.node("node-b");
         Supplier<Boolean> expectsSuccessor =
                 () -> new SuccessorCheck(bgp.lab.kubernetes(), bgp.lab.namespace(), other.speakerPod(), other.name())
                         .start()

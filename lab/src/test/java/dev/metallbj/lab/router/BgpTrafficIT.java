@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
-import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.component.ComponentProcess;
+import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.node.ServiceEndpoint;
-import dev.metallbj.lab.program.Program;
 import dev.metallbj.lab.run.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ class BgpTrafficIT {
     private Frr frr;
     private Bird bird;
     private List<RoutedClient> clients;
-    private Node node;
+    private LabNode node;
 
     @BeforeAll
     void start() {
@@ -82,11 +82,11 @@ class BgpTrafficIT {
     @Order(2)
     void noFlowMovesWhileASpeakerIsReplaced() {
         during(() -> {
-                    node.endSpeakerPod(bgp.lab.namespace());
+                    node.terminateSpeakerPod(bgp.lab.namespace());
                     Await.pause(Duration.ofSeconds(1)); // A kubelet takes about this long to send SIGTERM.
                     assertEquals(0, bgp.speaker(node).stop());
                     Await.pause(BFD_DETECTION_TIME.plusSeconds(1));
-                    Program next = bgp.startSpeaker(node);
+                    ComponentProcess next = bgp.startSpeaker(node);
                     next.awaitReady(BgpLab.TIMEOUT);
                     for (Router router : List.of(frr, bird)) {
                         bgp.awaitText(
@@ -142,7 +142,7 @@ class BgpTrafficIT {
     @Order(5)
     void routesAreWithdrawnIfTheDaemonSetStartsNoOtherSpeaker() {
         new SpeakerDaemonSet(bgp.lab).create("nodeSelector: {edge: 'true'}", node);
-        node.endSpeakerPod(bgp.lab.namespace());
+        node.terminateSpeakerPod(bgp.lab.namespace());
         Await.pause(Duration.ofSeconds(1)); // A kubelet takes about this long to send SIGTERM.
         during(() -> {
                     assertEquals(0, bgp.speaker(node).stop());
@@ -166,8 +166,8 @@ class BgpTrafficIT {
         assertFalse(bgp.events("dns").contains("L2Advertisement"), "a Service that BGP announces needs none");
     }
 
-    private List<RoutedClient.Seen> during(Runnable action) {
-        List<RoutedClient.Seen> seen = new ArrayList<>();
+    private List<RoutedClient.Report> during(Runnable action) {
+        List<RoutedClient.Report> seen = new ArrayList<>();
         seen.add(clients.getFirst()
                 .during(IP, PORT, () -> seen.add(clients.getLast().during(IP, PORT, action))));
         return seen;

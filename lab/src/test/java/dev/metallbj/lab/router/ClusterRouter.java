@@ -1,6 +1,6 @@
 package dev.metallbj.lab.router;
 
-import dev.metallbj.lab.cluster.Cluster;
+import dev.metallbj.lab.cluster.LocalCluster;
 import dev.metallbj.lab.cluster.product.Installation;
 import dev.metallbj.lab.process.Processes;
 import dev.metallbj.lab.project.ProjectFiles;
@@ -11,7 +11,7 @@ import java.time.Duration;
 public final class ClusterRouter {
     private final Frr frr;
 
-    public ClusterRouter(Cluster cluster, Installation installation) {
+    public ClusterRouter(LocalCluster cluster, Installation installation) {
         frr = new Frr(new Processes(cluster.run()), cluster.segment().addClient("router", 10));
         frr.start(text -> text + " neighbor nodes password s3cret\n");
         installation.kubectl(

@@ -1,7 +1,7 @@
 package dev.metallbj.lab.router;
 
 import dev.metallbj.lab.Lab;
-import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.node.LabNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.util.Map;
@@ -11,7 +11,7 @@ record SpeakerDaemonSet(Lab lab) {
     private static final String NAME = "metallb-speaker";
 
     /** Creates or replaces the DaemonSet with these fields in its Pod spec, and makes it own the node's speaker Pod. */
-    void create(String podSpec, Node node) {
+    void create(String podSpec, LabNode node) {
         GenericKubernetesResource daemonSet = lab.apiServer()
                 .manifests()
                 .applyText("""

@@ -2,7 +2,7 @@ package dev.metallbj.lab.router;
 
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
-import dev.metallbj.lab.node.Node;
+import dev.metallbj.lab.node.LabNode;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,8 +15,8 @@ class SubnetWarningIT {
     @Test
     void theWarningLastsUntilTheIpMovesIntoItsSubnet() {
         try (BgpLab cluster = new BgpLab(Lab.withSharedApiServer().nodes(2))) {
-            Node outside = cluster.lab.node("node-a");
-            Node inside = cluster.lab.node("node-b");
+            LabNode outside = cluster.lab.node("node-a");
+            LabNode inside = cluster.lab.node("node-b");
             outside.host().namespace().ip("route", "del", "192.0.2.0/24");
             inside.host().namespace().ip("addr", "add", "192.0.2.1/24", "dev", "eth0");
             cluster.startComponents();

@@ -4,15 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.election.Members;
-import dev.metallbj.lab.apiserver.ApiServer;
+import dev.metallbj.lab.apiserver.LocalApiServer;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.runtime.kubernetes.Clients;
-import dev.metallbj.runtime.kubernetes.EventRecorder;
+import dev.metallbj.runtime.kubernetes.events.EventRecorder;
 import dev.metallbj.runtime.metrics.ClientMetrics;
 import dev.metallbj.runtime.metrics.Metrics;
-import dev.metallbj.speaker.kubernetes.ClusterCaches;
-import dev.metallbj.speaker.kubernetes.PodMembers;
+import dev.metallbj.speaker.cluster.ClusterCaches;
+import dev.metallbj.speaker.cluster.PodMembers;
 import dev.metallbj.speaker.layer2.Inbox;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.Config;
@@ -48,7 +48,7 @@ class PodMembersIT {
 
     @Test
     void everyNodeCountsUntilTheSpeakersPodsCanBeRead() {
-        try (ApiServer server = ApiServer.builder().user("speaker").startOnLoopback()) {
+        try (LocalApiServer server = LocalApiServer.builder().user("speaker").startOnLoopback()) {
             server.manifests().installCrds(ProjectFiles.get("crds/manifests"));
             allow(server, "most", "services, nodes, endpointslices, ipaddresspools, l2advertisements");
             Metrics metrics = new Metrics();
@@ -63,11 +63,11 @@ class PodMembersIT {
                             new Inbox(),
                             counts,
                             events)) {
-                caches.membersBy(new PodMembers(client, NAMESPACE, "app=speaker", () -> {}, counts, clock::get));
+                caches.setMemberSource(new PodMembers(client, NAMESPACE, "app=speaker", () -> {}, counts, clock::get));
                 caches.start();
                 assertTrue(Await.until(TIMEOUT, () -> {
                     clock.addAndGet(Duration.ofSeconds(1).toNanos());
-                    return caches.isRead();
+                    return caches.isSynced();
                 }));
                 assertEquals(Members.EVERY_NODE, caches.members());
 
@@ -93,11 +93,11 @@ class PodMembersIT {
         assertEquals(Members.of(nodes), caches.members());
     }
 
-    private static void allow(ApiServer server, String name, String resources) {
+    private static void allow(LocalApiServer server, String name, String resources) {
         server.manifests().applyText(ROLES, NAMESPACE, Map.of("NAME", name, "RESOURCES", resources));
     }
 
-    private static void create(ApiServer server) {
+    private static void create(LocalApiServer server) {
         server.client()
                 .pods()
                 .inNamespace(NAMESPACE)

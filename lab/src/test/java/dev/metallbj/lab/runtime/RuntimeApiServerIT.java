@@ -6,18 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.lab.apiserver.ApiServer;
+import dev.metallbj.lab.apiserver.LocalApiServer;
 import dev.metallbj.lab.run.Await;
-import dev.metallbj.runtime.kubernetes.Change;
 import dev.metallbj.runtime.kubernetes.Clients;
-import dev.metallbj.runtime.kubernetes.EventRecorder;
-import dev.metallbj.runtime.kubernetes.Informers;
 import dev.metallbj.runtime.kubernetes.Listings;
-import dev.metallbj.runtime.kubernetes.ObjectCache;
-import dev.metallbj.runtime.kubernetes.ObjectRef;
-import dev.metallbj.runtime.kubernetes.Selection;
 import dev.metallbj.runtime.kubernetes.ServiceStatusPatch;
 import dev.metallbj.runtime.kubernetes.ServiceStatusPatch.ConditionEdit;
+import dev.metallbj.runtime.kubernetes.events.EventRecorder;
+import dev.metallbj.runtime.kubernetes.events.ObjectRef;
+import dev.metallbj.runtime.kubernetes.informer.Change;
+import dev.metallbj.runtime.kubernetes.informer.Informers;
+import dev.metallbj.runtime.kubernetes.informer.ObjectCache;
+import dev.metallbj.runtime.kubernetes.informer.Selection;
 import dev.metallbj.runtime.kubernetes.model.LoadBalancerIngress;
 import dev.metallbj.runtime.kubernetes.model.Namespace;
 import dev.metallbj.runtime.kubernetes.model.Service;
@@ -67,7 +67,7 @@ class RuntimeApiServerIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @AutoClose
-    private static ApiServer server;
+    private static LocalApiServer server;
 
     private static KubernetesClient admin;
     private static final AtomicInteger NAMES = new AtomicInteger();
@@ -76,7 +76,7 @@ class RuntimeApiServerIT {
 
     @BeforeAll
     static void start() {
-        server = ApiServer.builder().startOnLoopback();
+        server = LocalApiServer.builder().startOnLoopback();
         admin = server.client();
     }
 
@@ -121,7 +121,7 @@ class RuntimeApiServerIT {
         assertEquals(List.of("example.com/Seen True Seen", "metallb.io/Assigned True Assigned"), conditions(name));
         assertEquals(first.toString(), assignedCondition(name).getLastTransitionTime());
         assertEquals(
-                server.usualIpMode(),
+                server.defaultIpMode(),
                 assigned.getStatus().loadBalancer().ingress().getFirst().ipMode());
         assertEquals("Assigned", assigned.getStatus().assigned().orElseThrow().reason());
 
@@ -137,7 +137,7 @@ class RuntimeApiServerIT {
         Service replaced = write(reworded, Optional.of(List.of("198.51.100.3")), put("True", "Assigned", first));
         assertEquals(List.of("198.51.100.3"), addresses(replaced), "the list is replaced, not merged");
         assertEquals(
-                server.usualIpMode(),
+                server.defaultIpMode(),
                 replaced.getStatus().loadBalancer().ingress().getFirst().ipMode());
 
         Service removed = write(replaced, Optional.of(List.of()), new ConditionEdit.Remove(ASSIGNED));

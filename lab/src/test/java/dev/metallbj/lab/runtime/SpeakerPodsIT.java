@@ -7,16 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.config.InvalidTextException;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.SelectorText;
-import dev.metallbj.lab.apiserver.ApiServer;
+import dev.metallbj.lab.apiserver.LocalApiServer;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.runtime.kubernetes.Clients;
-import dev.metallbj.runtime.kubernetes.EventRecorder;
+import dev.metallbj.runtime.kubernetes.events.EventRecorder;
 import dev.metallbj.runtime.metrics.ClientMetrics;
 import dev.metallbj.runtime.metrics.Metrics;
-import dev.metallbj.speaker.gossip.SpeakerPod;
-import dev.metallbj.speaker.kubernetes.ClusterCaches;
-import dev.metallbj.speaker.kubernetes.ClusterCaches.Scope;
+import dev.metallbj.speaker.cluster.ClusterCaches;
+import dev.metallbj.speaker.cluster.ClusterCaches.Scope;
 import dev.metallbj.speaker.layer2.Inbox;
+import dev.metallbj.speaker.membership.SpeakerPod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -41,11 +41,11 @@ class SpeakerPodsIT {
     private static final String SELECTOR = "app=metallb,component in (speaker)";
 
     @AutoClose
-    private static ApiServer server;
+    private static LocalApiServer server;
 
     @BeforeAll
     static void start() {
-        server = ApiServer.builder().startOnLoopback();
+        server = LocalApiServer.builder().startOnLoopback();
     }
 
     @Test
@@ -65,10 +65,10 @@ class SpeakerPodsIT {
                         events)) {
             caches.onSpeakerPods(changes::incrementAndGet);
             caches.start();
-            assertTrue(Await.until(TIMEOUT, caches::speakerPodsRead));
+            assertTrue(Await.until(TIMEOUT, caches::speakerPodsSynced));
             assertEquals(List.of(pod("node-a", "192.0.2.1")), List.copyOf(caches.speakerPods()));
             assertEquals(1, changes.get());
-            assertFalse(caches.isRead(), "there are no pools to read");
+            assertFalse(caches.isSynced(), "there are no pools to read");
 
             create("speaker-b", "node-b", "192.0.2.2", "speaker");
             assertTrue(Await.until(TIMEOUT, () -> caches.speakerPods().contains(pod("node-b", "192.0.2.2"))));

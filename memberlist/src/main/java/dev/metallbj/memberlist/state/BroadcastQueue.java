@@ -108,7 +108,7 @@ final class BroadcastQueue {
                 next = items.higher(new Item(next.transmissions, free - overhead));
             }
         }
-        countTransmissions(taken, GroupSize.retransmitLimit(retransmitMult, nodes));
+        countTransmissions(taken, GroupScaling.retransmitLimit(retransmitMult, nodes));
         return taken.stream().map(item -> item.message).toList();
     }
 

@@ -17,15 +17,16 @@ final class IndirectPingRelay {
     private static final int MAX_PENDING = 4096;
 
     private final NodeTable nodes;
-    private final OwnEntry self;
-    private final Profiles profiles;
+    private final LocalNode self;
+    private final ParameterSelector profiles;
     private final Outbox outbox;
-    private final Sequence sequence;
+    private final SequenceGenerator sequence;
     private final Map<Long, Pending> pending = new HashMap<>();
 
     private record Pending(Endpoint requester, long sequence, boolean nack, long until) {}
 
-    IndirectPingRelay(NodeTable nodes, OwnEntry self, Profiles profiles, Outbox outbox, Sequence sequence) {
+    IndirectPingRelay(
+            NodeTable nodes, LocalNode self, ParameterSelector profiles, Outbox outbox, SequenceGenerator sequence) {
         this.nodes = nodes;
         this.self = self;
         this.profiles = profiles;
@@ -34,7 +35,7 @@ final class IndirectPingRelay {
     }
 
     /** Pings the target on behalf of the requester. */
-    void ask(Message.IndirectPing request, Endpoint requester, long now) {
+    void relay(Message.IndirectPing request, Endpoint requester, long now) {
         Optional<InetAddress> target = request.target().toAddress();
         if (target.isEmpty() || pending.size() >= MAX_PENDING) {
             return;
@@ -52,7 +53,7 @@ final class IndirectPingRelay {
         return parameters.probeTimeout().toNanos();
     }
 
-    void acked(long number) {
+    void handleAck(long number) {
         Pending relay = pending.remove(number);
         if (relay != null) {
             outbox.send(relay.requester, new Message.Ack(relay.sequence, Bytes.EMPTY));

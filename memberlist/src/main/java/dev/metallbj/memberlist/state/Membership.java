@@ -30,18 +30,18 @@ public final class Membership {
     /** After a long pause, all waiting streams are read within this time. */
     private static final long BACKLOG_DRAIN_TIME = Duration.ofMillis(500).toNanos();
 
-    private final Listing listing = new Listing();
+    private final NodeDirectory listing = new NodeDirectory();
     private final NodeTable nodes;
     private final BroadcastQueue queue;
     private final BroadcastQueue unknownMemberQueue;
     private final Outbox outbox;
     private final Awareness awareness;
-    private final OwnEntry self;
+    private final LocalNode self;
     private final MembershipUpdateRules rules;
     private final Prober prober;
-    private final SuspectWatch watch;
+    private final SuspectRechecker watch;
     private final IndirectPingRelay relays;
-    private final Gossip gossip;
+    private final GossipScheduler gossip;
     private final PushPullScheduler pushPull;
     private boolean leaveReported;
     private long longPauseEndedAt = Node.NEVER;
@@ -69,19 +69,19 @@ public final class Membership {
             int packetOverhead,
             RandomGenerator random,
             long now) {
-        Profiles profiles = new Profiles(parameters, isOurs);
-        Sequence sequence = new Sequence(random.nextLong());
+        ParameterSelector profiles = new ParameterSelector(parameters, isOurs);
+        SequenceGenerator sequence = new SequenceGenerator(random.nextLong());
         this.nodes = new NodeTable(self.name(), listing, random);
         this.queue = new BroadcastQueue(parameters.retransmitMult());
         this.unknownMemberQueue = new BroadcastQueue(parameters.retransmitMult());
         this.outbox = new Outbox(queue, unknownMemberQueue, nodes, parameters.udpBufferSize() - packetOverhead);
         this.awareness = new Awareness(parameters.awarenessMaxMultiplier());
-        this.self = new OwnEntry(self, nodes, outbox, awareness, now);
+        this.self = new LocalNode(self, nodes, outbox, awareness, now);
         this.rules = new MembershipUpdateRules(nodes, this.self, profiles, outbox, listing);
         this.prober = new Prober(nodes, this.self, rules, profiles, awareness, outbox, sequence, random, now);
-        this.watch = new SuspectWatch(nodes, this.self, profiles, prober);
+        this.watch = new SuspectRechecker(nodes, this.self, profiles, prober);
         this.relays = new IndirectPingRelay(nodes, this.self, profiles, outbox, sequence);
-        this.gossip = new Gossip(nodes, outbox, parameters, random, now);
+        this.gossip = new GossipScheduler(nodes, outbox, parameters, random, now);
         this.pushPull = new PushPullScheduler(nodes, this.self, rules, outbox, parameters, random, now);
         this.steppedAt = now;
     }
@@ -115,28 +115,28 @@ public final class Membership {
                 }
             }
             case Input.Peers peers -> {
-                listing.peersAre(peers.addresses());
+                listing.setPeers(peers.addresses());
                 promoteListedMembers();
-                pushPull.peersAre(peers.addresses(), now);
+                pushPull.setPeers(peers.addresses(), now);
             }
             case Input.Nodes all -> {
                 boolean wereKnown = listing.knowsNodes();
-                listing.nodesAre(all.names());
+                listing.setNodes(all.names());
                 promoteListedMembers();
                 if (!wereKnown && listing.knowsNodes()) {
                     self.restoreVersions(now);
-                    nodes.partStrangers(self.node().versions());
+                    nodes.separateUnknown(self.node().versions());
                 }
             }
-            case Input.Successions successions -> watch.successionsAre(successions.nodes());
+            case Input.Successions successions -> watch.setWatchedMembers(successions.nodes());
             case Input.MetaChanged(Bytes meta) -> self.changeMeta(meta, now);
             case Input.Tell(String node, Bytes content) -> sendUserMessage(node, content);
             case Input.Leave() -> rules.leave(now);
         }
         watch.run(now);
-        pushPull.follow(now);
+        pushPull.resumeIfNeeded(now);
         if (outbox.takeUrgency()) {
-            gossip.soon(now);
+            gossip.expedite(now);
         }
         reportLeave();
         steppedAt = now;
@@ -145,9 +145,9 @@ public final class Membership {
     }
 
     private void promoteListedMembers() {
-        for (Node node : nodes.takeListed()) {
+        for (Node node : nodes.promoteListed()) {
             if (!node.isGone()) {
-                outbox.add(new Output.Joined(node.view()));
+                outbox.add(new Output.Joined(node.toMember()));
             }
         }
     }
@@ -172,18 +172,21 @@ public final class Membership {
     public Message.PushPull localState(boolean join) {
         return new Message.PushPull(
                 join,
-                nodes.all().stream().filter(this::isFresh).map(Node::wireState).toList(),
+                nodes.all().stream()
+                        .filter(this::isFresh)
+                        .map(Node::toNodeState)
+                        .toList(),
                 Bytes.EMPTY);
     }
 
     /** Returns all known nodes, including this one, in no particular order. */
     public List<Member> members() {
-        return nodes.all().stream().map(Node::view).toList();
+        return nodes.all().stream().map(Node::toMember).toList();
     }
 
     /** Returns this node. */
     public Member self() {
-        return self.node().view();
+        return self.node().toMember();
     }
 
     /** Returns the number of queued broadcasts. */
@@ -210,7 +213,7 @@ public final class Membership {
         at = Math.min(at, Math.min(prober.wakeAt(), watch.wakeAt()));
         at = Math.min(at, relays.wakeAt());
         for (Node node : nodes.suspects()) {
-            at = Math.min(at, node.suspicion().orElseThrow().deadline(node.provenAt()));
+            at = Math.min(at, node.suspicion().orElseThrow().deadline(node.lastAckAt()));
         }
         return at;
     }
@@ -220,7 +223,7 @@ public final class Membership {
         prober.run(now);
         expireSuspicions(now);
         if (outbox.takeUrgency()) {
-            gossip.soon(now);
+            gossip.expedite(now);
         }
         gossip.run(now);
         pushPull.run(now);
@@ -234,7 +237,7 @@ public final class Membership {
         if (late > LONG_PAUSE_THRESHOLD && !self.isLeaving()) {
             longPauseEndedAt = now;
             catchingUp = true;
-            pushPull.soon(now);
+            pushPull.expedite(now);
             queue.removeAll();
             unknownMemberQueue.removeAll();
             self.announce();
@@ -250,7 +253,7 @@ public final class Membership {
             return;
         }
         for (Node node : List.copyOf(nodes.suspects())) {
-            if (now >= node.suspicion().orElseThrow().deadline(node.provenAt())) {
+            if (now >= node.suspicion().orElseThrow().deadline(node.lastAckAt())) {
                 rules.declareDead(node, now);
             }
         }
@@ -262,16 +265,16 @@ public final class Membership {
                 ack(ping, from);
                 // A packet that waited in the socket does not show that its sender is alive now.
                 if (!catchingUp) {
-                    prober.askedBy(from, now);
+                    prober.handlePing(from, now);
                 }
             }
-            case Message.IndirectPing ping -> relays.ask(ping, replyEndpoint(ping.replyTo(), from), now);
+            case Message.IndirectPing ping -> relays.relay(ping, replyEndpoint(ping.replyTo(), from), now);
             case Message.Ack ack -> {
-                if (!prober.acked(ack.sequence(), from, now)) {
-                    relays.acked(ack.sequence());
+                if (!prober.handleAck(ack.sequence(), from, now)) {
+                    relays.handleAck(ack.sequence());
                 }
             }
-            case Message.Nack nack -> prober.nacked(nack.sequence());
+            case Message.Nack nack -> prober.handleNack(nack.sequence());
             // A stale update could revive a member that the peers have declared dead and forgotten.
             case Message.News update when catchingUp && !isForSelf(update) -> {}
             case Message.Alive alive -> rules.alive(alive, now);

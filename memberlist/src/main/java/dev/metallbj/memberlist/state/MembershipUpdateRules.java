@@ -18,12 +18,13 @@ final class MembershipUpdateRules {
     private static final int MAX_NAME_LENGTH = 255;
 
     private final NodeTable nodes;
-    private final OwnEntry self;
-    private final Profiles profiles;
+    private final LocalNode self;
+    private final ParameterSelector profiles;
     private final Outbox outbox;
-    private final Listing listing;
+    private final NodeDirectory listing;
 
-    MembershipUpdateRules(NodeTable nodes, OwnEntry self, Profiles profiles, Outbox outbox, Listing listing) {
+    MembershipUpdateRules(
+            NodeTable nodes, LocalNode self, ParameterSelector profiles, Outbox outbox, NodeDirectory listing) {
         this.nodes = nodes;
         this.self = self;
         this.profiles = profiles;
@@ -34,7 +35,7 @@ final class MembershipUpdateRules {
     /** Applies an alive message. */
     void alive(Message.Alive update, long now) {
         boolean aboutSelf = isAboutSelf(update);
-        if (aboutSelf && self.isLeaving() || !areSane(update.versions())) {
+        if (aboutSelf && self.isLeaving() || !areValid(update.versions())) {
             return;
         }
         Optional<InetAddress> address = update.address().toAddress();
@@ -49,7 +50,7 @@ final class MembershipUpdateRules {
         int port = update.port() == 0 ? self.node().endpoint().port() : update.port();
         Endpoint endpoint = new Endpoint(address.get(), port);
         if (!nodes.hasRoomFor(update.node(), update.meta())) {
-            outbox.refuse(update.node());
+            outbox.recordRejection(update.node());
             return;
         }
         Node node = nodes.find(update.node());
@@ -59,7 +60,7 @@ final class MembershipUpdateRules {
         }
         boolean moved = !node.endpoint().equals(endpoint);
         if (moved && !mayMove(node, endpoint)) {
-            outbox.add(new Output.NameConflict(node.view(), endpoint.address()));
+            outbox.add(new Output.NameConflict(node.toMember(), endpoint.address()));
             return;
         }
         if (aboutSelf) {
@@ -78,7 +79,7 @@ final class MembershipUpdateRules {
         boolean keeps = update.versions().equals(Versions.NONE) && nodes.find(update.node()) != null;
         return listing.knowsNodes()
                 && !keeps
-                && !VersionCheck.fit(update.versions(), self.node().versions());
+                && !VersionCheck.areCompatible(update.versions(), self.node().versions());
     }
 
     /** A message with a longer name might fit into no packet and stay queued forever. */
@@ -87,7 +88,7 @@ final class MembershipUpdateRules {
     }
 
     /** Returns whether the versions are absent, or have a valid protocol range that starts at 1 or higher. */
-    static boolean areSane(Versions versions) {
+    static boolean areValid(Versions versions) {
         return versions.equals(Versions.NONE)
                 || versions.protocolMin() > 0 && versions.protocolMin() <= versions.protocolMax();
     }
@@ -139,23 +140,23 @@ final class MembershipUpdateRules {
                 update.versions());
         outbox.broadcast(update.node(), forwarded);
         if (wasGone) {
-            outbox.add(new Output.Joined(node.view()));
+            outbox.add(new Output.Joined(node.toMember()));
         } else if (!oldMeta.equals(node.meta())) {
-            outbox.add(new Output.Updated(node.view()));
+            outbox.add(new Output.Updated(node.toMember()));
         }
     }
 
     /** Applies another node's suspicion. */
     void suspect(Message.Suspect update, long now) {
-        suspect(update, Silence.HEARSAY, now);
+        suspect(update, FailureEvidence.SECOND_HAND, now);
     }
 
     /** Suspects a node after a failed local probe. */
-    void suspect(Node node, Silence silence, long now) {
+    void suspect(Node node, FailureEvidence silence, long now) {
         suspect(new Message.Suspect(node.incarnation(), node.name(), self.node().name()), silence, now);
     }
 
-    private void suspect(Message.Suspect update, Silence silence, long now) {
+    private void suspect(Message.Suspect update, FailureEvidence silence, long now) {
         Node node = nodes.find(update.node());
         if (node == null || update.incarnation() < node.incarnation() || !isValidName(update.from())) {
             return;
@@ -216,8 +217,8 @@ final class MembershipUpdateRules {
             return;
         }
         outbox.broadcast(update.node(), update);
-        node.gone(update.isLeave() ? MemberStatus.LEFT : MemberStatus.DEAD, update.incarnation(), now);
-        outbox.add(new Output.Gone(node.view()));
+        node.markGone(update.isLeave() ? MemberStatus.LEFT : MemberStatus.DEAD, update.incarnation(), now);
+        outbox.add(new Output.Gone(node.toMember()));
     }
 
     /**
@@ -230,8 +231,8 @@ final class MembershipUpdateRules {
         }
         Parameters parameters = profiles.of(node);
         long shortest =
-                GroupSize.suspicionTimeout(parameters.suspicionMult(), nodes.known(), parameters.probeInterval());
-        return now - Math.max(node.hasAskedAt(), Math.max(node.provenAt(), node.kernelSeenAt())) < shortest;
+                GroupScaling.suspicionTimeout(parameters.suspicionMult(), nodes.known(), parameters.probeInterval());
+        return now - Math.max(node.lastPingReceivedAt(), Math.max(node.lastAckAt(), node.kernelSeenAt())) < shortest;
     }
 
     private boolean isAboutSelf(Message.News update) {

@@ -24,9 +24,9 @@ final class Node {
 
     private long since;
     private long heardAt;
-    private long provenAt = NEVER;
-    private long askedAt;
-    private long hasAskedAt = NEVER;
+    private long lastAckAt = NEVER;
+    private long lastProbedAt;
+    private long lastPingReceivedAt = NEVER;
     private long kernelSeenAt = NEVER;
     private boolean acceptedStream;
     private int streamTries;
@@ -45,7 +45,7 @@ final class Node {
         this.versions = versions;
         this.since = now;
         this.heardAt = now;
-        this.askedAt = now;
+        this.lastProbedAt = now;
     }
 
     String name() {
@@ -85,12 +85,12 @@ final class Node {
     }
 
     /** See {@link Member#isUnknown}. */
-    boolean isStranger() {
+    boolean isUnknown() {
         return unknown;
     }
 
     /** Called only by {@link NodeTable}. */
-    void stranger(boolean isUnknown) {
+    void setUnknown(boolean isUnknown) {
         unknown = isUnknown;
     }
 
@@ -103,30 +103,30 @@ final class Node {
     }
 
     /** Returns when it last acked a probe of this node, directly or indirectly. */
-    long provenAt() {
-        return provenAt;
+    long lastAckAt() {
+        return lastAckAt;
     }
 
     /** Returns when this node last started a regular probe of it. */
-    long askedAt() {
-        return askedAt;
+    long lastProbedAt() {
+        return lastProbedAt;
     }
 
-    void asked(long now) {
-        askedAt = now;
+    void recordProbe(long now) {
+        lastProbedAt = now;
     }
 
     /** Returns when it last pinged this node. That shows that it is alive, but not that it can receive. */
-    long hasAskedAt() {
-        return hasAskedAt;
+    long lastPingReceivedAt() {
+        return lastPingReceivedAt;
     }
 
-    void hasAsked(long now) {
-        hasAskedAt = now;
+    void recordPingReceived(long now) {
+        lastPingReceivedAt = now;
     }
 
     /** Records that its kernel accepted a connection. */
-    void kernelSeen(long now) {
+    void recordKernelResponse(long now) {
         acceptedStream = true;
         kernelSeenAt = now;
     }
@@ -135,8 +135,8 @@ final class Node {
         return kernelSeenAt;
     }
 
-    void proven(long now) {
-        provenAt = now;
+    void recordAck(long now) {
+        lastAckAt = now;
         heardAt = now;
     }
 
@@ -170,8 +170,8 @@ final class Node {
         if (isGone() || !endpoint.equals(at)) {
             acceptedStream = false;
             streamTries = 0;
-            provenAt = NEVER;
-            hasAskedAt = NEVER;
+            lastAckAt = NEVER;
+            lastPingReceivedAt = NEVER;
             kernelSeenAt = NEVER;
         }
         if (!endpoint.equals(at)) {
@@ -179,7 +179,7 @@ final class Node {
             table.changed();
         }
         if (!meta.equals(newMeta)) {
-            table.metaChanges(this, newMeta);
+            table.accountForMetadata(this, newMeta);
             meta = newMeta;
         }
         if (!newVersions.equals(Versions.NONE)) {
@@ -198,7 +198,7 @@ final class Node {
         setStatus(MemberStatus.SUSPECT, now);
     }
 
-    void gone(MemberStatus how, long newIncarnation, long now) {
+    void markGone(MemberStatus how, long newIncarnation, long now) {
         endSuspicion();
         incarnation = newIncarnation;
         setStatus(how, now);
@@ -224,12 +224,20 @@ final class Node {
         }
     }
 
-    Member view() {
+    Member toMember() {
         return new Member(
-                name, endpoint, meta, incarnation, versions, status, since, Math.max(heardAt, hasAskedAt), unknown);
+                name,
+                endpoint,
+                meta,
+                incarnation,
+                versions,
+                status,
+                since,
+                Math.max(heardAt, lastPingReceivedAt),
+                unknown);
     }
 
-    NodeState wireState() {
+    NodeState toNodeState() {
         return new NodeState(name, Bytes.of(endpoint.address()), endpoint.port(), meta, incarnation, status, versions);
     }
 }

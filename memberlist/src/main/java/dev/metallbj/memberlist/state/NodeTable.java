@@ -23,24 +23,24 @@ final class NodeTable {
      * The byte limit for admitting unlisted members while the node names are not known: 1,300 typical members, or 300
      * with the maximum metadata.
      */
-    static final int MAX_UNLISTED = 256 << 10;
+    static final int MAX_UNLISTED_BYTES = 256 << 10;
 
     /** The byte limit for unknown members: 160 typical members, or 40 with the maximum metadata. */
-    static final int MAX_STRANGERS = 32 << 10;
+    static final int MAX_UNKNOWN_BYTES = 32 << 10;
 
     private final String selfName;
-    private final Listing listing;
+    private final NodeDirectory listing;
     private final Map<String, Node> nodes = new HashMap<>();
     private final ProbeGroup members;
     private final ProbeGroup unknownMembers;
     private final Set<Node> suspects = new LinkedHashSet<>();
     private long revision;
 
-    NodeTable(String selfName, Listing listing, RandomGenerator random) {
+    NodeTable(String selfName, NodeDirectory listing, RandomGenerator random) {
         this.selfName = selfName;
         this.listing = listing;
-        this.members = new ProbeGroup(random, MAX_UNLISTED);
-        this.unknownMembers = new ProbeGroup(random, MAX_STRANGERS);
+        this.members = new ProbeGroup(random, MAX_UNLISTED_BYTES);
+        this.unknownMembers = new ProbeGroup(random, MAX_UNKNOWN_BYTES);
     }
 
     @Nullable
@@ -57,7 +57,7 @@ final class NodeTable {
         int more = node == null
                 ? ProbeGroup.bytes(name, meta)
                 : meta.length() - node.meta().length();
-        return more <= 0 || (isStranger(name) ? unknownMembers : members).hasRoomFor(more);
+        return more <= 0 || (isUnknown(name) ? unknownMembers : members).hasRoomFor(more);
     }
 
     void add(Node node) {
@@ -66,13 +66,13 @@ final class NodeTable {
     }
 
     private void place(Node node, boolean unknown) {
-        node.stranger(unknown);
+        node.setUnknown(unknown);
         groupOf(node).add(node);
         changed();
     }
 
     private ProbeGroup groupOf(Node node) {
-        return node.isStranger() ? unknownMembers : members;
+        return node.isUnknown() ? unknownMembers : members;
     }
 
     /**
@@ -81,7 +81,7 @@ final class NodeTable {
      *
      * @return the promoted members
      */
-    List<Node> takeListed() {
+    List<Node> promoteListed() {
         List<Node> found = unknownMembers.remove(node -> listing.includes(node.name()));
         found.forEach(node -> place(node, false));
         return found;
@@ -92,8 +92,8 @@ final class NodeTable {
      *
      * @param versions this node's versions; incompatible members are forgotten even if they are listed
      */
-    void partStrangers(Versions versions) {
-        Predicate<Node> fits = node -> VersionCheck.fit(node.versions(), versions);
+    void separateUnknown(Versions versions) {
+        Predicate<Node> fits = node -> VersionCheck.areCompatible(node.versions(), versions);
         for (Node node : members.remove(node -> !isSelf(node) && (listing.excludes(node.name()) || !fits.test(node)))) {
             boolean hasRoom = unknownMembers.hasRoomFor(ProbeGroup.bytes(node.name(), node.meta()));
             if (hasRoom && !node.isGone() && fits.test(node)) {
@@ -132,7 +132,7 @@ final class NodeTable {
         return all;
     }
 
-    boolean hasStrangers() {
+    boolean hasUnknown() {
         return unknownMembers.size() > 0;
     }
 
@@ -146,7 +146,7 @@ final class NodeTable {
     }
 
     /** Accounts for a node's new metadata. Call it before the change. */
-    void metaChanges(Node node, Bytes meta) {
+    void accountForMetadata(Node node, Bytes meta) {
         if (nodes.containsKey(node.name())) {
             groupOf(node).grow(meta.length() - node.meta().length());
         }
@@ -163,9 +163,9 @@ final class NodeTable {
     }
 
     /** Returns whether the name belongs, or would belong, to an unknown member. */
-    boolean isStranger(String name) {
+    boolean isUnknown(String name) {
         Node node = nodes.get(name);
-        return node == null ? listing.excludes(name) : node.isStranger();
+        return node == null ? listing.excludes(name) : node.isUnknown();
     }
 
     /** Returns whether a member has this endpoint. Always true before the node names are known. */
@@ -187,7 +187,7 @@ final class NodeTable {
     }
 
     /** Returns at most one random unknown member that matches the condition. */
-    List<Node> chooseStranger(Predicate<Node> condition) {
+    List<Node> chooseUnknown(Predicate<Node> condition) {
         return unknownMembers.size() == 0 ? List.of() : unknownMembers.choose(1, condition);
     }
 
@@ -203,7 +203,7 @@ final class NodeTable {
 
     /** Like {@link #nextToProbe}, but for the unknown members. */
     @Nullable
-    Node nextStranger(long now, long keepGone, Predicate<Node> condition) {
+    Node nextUnknownToProbe(long now, long keepGone, Predicate<Node> condition) {
         return next(unknownMembers, now - keepGone, condition);
     }
 

@@ -40,14 +40,14 @@ final class Outbox {
     /**
      * Records a node that was rejected for lack of room. One sync may bring thousands, so they are reported together.
      */
-    void refuse(String node) {
+    void recordRejection(String node) {
         refused++;
         lastRefused = node;
     }
 
     /** Queues an update, and requests an early gossip round unless it is about an unknown member. */
     void broadcast(String subject, Message.News update) {
-        if (nodes.isStranger(update.node())) {
+        if (nodes.isUnknown(update.node())) {
             unknownMemberQueue.add(subject, MessageEncoder.encode(update));
         } else {
             queue.add(subject, MessageEncoder.encode(update));
@@ -55,7 +55,7 @@ final class Outbox {
         }
     }
 
-    boolean hasNews() {
+    boolean hasBroadcasts() {
         return queue.size() + unknownMemberQueue.size() > 0;
     }
 
@@ -74,7 +74,7 @@ final class Outbox {
         byte[] first = MessageEncoder.encode(message);
         List<byte[]> parts = new ArrayList<>();
         parts.add(first);
-        if (hasNews() && nodes.mayBeMember(to)) {
+        if (hasBroadcasts() && nodes.mayBeMember(to)) {
             parts.addAll(takeBroadcasts(packetBudget - first.length - DatagramEncoder.partOverhead()));
         }
         add(new Output.Send(to, parts, false));

@@ -30,7 +30,7 @@ final class PairSchedule {
     private static final int MARGIN_DIVISOR = 16;
 
     private final NodeTable nodes;
-    private final Profiles profiles;
+    private final ParameterSelector profiles;
 
     private long revision = -1;
     private long interval;
@@ -38,7 +38,7 @@ final class PairSchedule {
     private boolean hasSuspects;
     private List<Node> neighbors = List.of();
 
-    PairSchedule(NodeTable nodes, Profiles profiles) {
+    PairSchedule(NodeTable nodes, ParameterSelector profiles) {
         this.nodes = nodes;
         this.profiles = profiles;
     }
@@ -75,12 +75,12 @@ final class PairSchedule {
     /** Returns when this member should next ping another. */
     long dueAt(Node node) {
         long period = period(node);
-        long due = node.askedAt() + period;
+        long due = node.lastProbedAt() + period;
         if (!node.isAlive() || profiles.isOurs(node) && node.hasStreamTries()) {
             return due;
         }
-        long expected = node.hasAskedAt() + period;
-        long ackNeededAt = node.provenAt() + Math.max(ACK_INTERVAL, profiles.isOurs(node) ? 2 * period : 0);
+        long expected = node.lastPingReceivedAt() + period;
+        long ackNeededAt = node.lastAckAt() + Math.max(ACK_INTERVAL, profiles.isOurs(node) ? 2 * period : 0);
         // Normally the member that sent the last ping also sends the next. When this member needs an ack, it pings just
         // before the other instead. That swaps their roles without shifting the exchange.
         long margin = interval / MARGIN_DIVISOR;
@@ -113,6 +113,6 @@ final class PairSchedule {
     }
 
     private static long lastExchange(Node node) {
-        return Math.max(node.askedAt(), node.hasAskedAt());
+        return Math.max(node.lastProbedAt(), node.lastPingReceivedAt());
     }
 }

@@ -84,7 +84,7 @@ public record Parameters(
 
     /**
      * This project's profile, tuned with {@code make simulation}: in a group of three, a failure is detected in about
-     * 0.3 seconds. That is safe only because TCP distinguishes a paused process from a dead node; see {@link Silence}.
+     * 0.3 seconds. That is safe only because TCP distinguishes a paused process from a dead node; see {@link FailureEvidence}.
      * Members that run hashicorp/memberlist get the timeouts of {@link #LAN}.
      */
     public static final Parameters FAST = new Parameters(
@@ -134,7 +134,7 @@ public record Parameters(
      * @param nodes the group size, at least 1
      */
     public long shortestSuspicion(int nodes) {
-        return GroupSize.suspicionTimeout(suspicionMult, nodes, probeInterval);
+        return GroupScaling.suspicionTimeout(suspicionMult, nodes, probeInterval);
     }
 
     /**

@@ -11,7 +11,7 @@ final class Probe {
     private final long indirectPingAt;
     private long deadline;
     private boolean indirectPingsSent;
-    private Silence silence = Silence.TOTAL;
+    private FailureEvidence silence = FailureEvidence.NO_RESPONSE;
     private int expectedNacks;
     private int nacks;
     private boolean stream;
@@ -37,11 +37,11 @@ final class Probe {
         return regular;
     }
 
-    long askedAt() {
+    long sentAt() {
         return sentAt;
     }
 
-    long verdictAt() {
+    long deadline() {
         return deadline;
     }
 
@@ -50,7 +50,7 @@ final class Probe {
         return indirectPingsSent ? deadline : Math.min(indirectPingAt, deadline);
     }
 
-    boolean mustAskOthers(long now) {
+    boolean needsIndirectPings(long now) {
         return !indirectPingsSent && now >= indirectPingAt;
     }
 
@@ -59,7 +59,7 @@ final class Probe {
      *
      * @param answersBy the earliest time at which the probe may fail, in case a pause delayed the indirect pings
      */
-    void othersAsked(int nacksExpected, long answersBy) {
+    void recordIndirectPings(int nacksExpected, long answersBy) {
         indirectPingsSent = true;
         deadline = Math.max(deadline, answersBy);
         expectedNacks = nacksExpected;
@@ -79,14 +79,14 @@ final class Probe {
     }
 
     void connected() {
-        silence = Silence.PAUSED;
+        silence = FailureEvidence.PAUSED;
     }
 
-    Silence silence() {
+    FailureEvidence silence() {
         return silence;
     }
 
-    void nacked() {
+    void recordNack() {
         nacks++;
     }
 

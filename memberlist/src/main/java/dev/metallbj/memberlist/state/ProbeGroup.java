@@ -13,7 +13,7 @@ final class ProbeGroup {
     private static final int FULL_SCAN_THRESHOLD = 16;
 
     /** The estimated size of a node without its name and metadata. */
-    static final int BYTES_EACH = 128;
+    static final int NODE_OVERHEAD_BYTES = 128;
 
     private final RandomGenerator random;
     private final int maxBytes;
@@ -40,7 +40,7 @@ final class ProbeGroup {
 
     /** Estimates a node's size, roughly as in a push/pull sync. */
     static int bytes(String name, Bytes meta) {
-        return BYTES_EACH + name.length() + meta.length();
+        return NODE_OVERHEAD_BYTES + name.length() + meta.length();
     }
 
     /** Returns whether this many more bytes fit. {@link #add} does not check it, because listed nodes are exempt. */

@@ -41,12 +41,12 @@ final class Prober {
     private static final int STREAM_PING_PROTOCOL = 3;
 
     private final NodeTable nodes;
-    private final OwnEntry self;
+    private final LocalNode self;
     private final MembershipUpdateRules rules;
-    private final Profiles profiles;
+    private final ParameterSelector profiles;
     private final Awareness awareness;
     private final Outbox outbox;
-    private final Sequence sequence;
+    private final SequenceGenerator sequence;
     private final PairSchedule pairs;
     private final Map<Long, Probe> probes = new HashMap<>();
     /** The probes that may still get an ack, oldest first: those that failed, and those acked only over UDP so far. */
@@ -58,12 +58,12 @@ final class Prober {
 
     Prober(
             NodeTable nodes,
-            OwnEntry self,
+            LocalNode self,
             MembershipUpdateRules rules,
-            Profiles profiles,
+            ParameterSelector profiles,
             Awareness awareness,
             Outbox outbox,
-            Sequence sequence,
+            SequenceGenerator sequence,
             RandomGenerator random,
             long now) {
         this.nodes = nodes;
@@ -121,7 +121,7 @@ final class Prober {
 
     /** Returns when a node of a small group must next be probed or forgotten. */
     private long nextDue() {
-        long next = nodes.hasStrangers() ? nextUnknownProbeAt : Long.MAX_VALUE;
+        long next = nodes.hasUnknown() ? nextUnknownProbeAt : Long.MAX_VALUE;
         for (Node node : nodes.members()) {
             if (!nodes.isSelf(node)) {
                 next = Math.min(next, node.isGone() ? node.since() + deadRetention() + 1 : dueAt(node));
@@ -145,7 +145,7 @@ final class Prober {
 
     private void expireFinished(long now) {
         Iterator<Probe> oldest = finished.values().iterator();
-        while (oldest.hasNext() && now - oldest.next().verdictAt() > LATE_ACK_WINDOW) {
+        while (oldest.hasNext() && now - oldest.next().deadline() > LATE_ACK_WINDOW) {
             oldest.remove();
         }
     }
@@ -169,7 +169,7 @@ final class Prober {
     private void probeUnknownMember(long now) {
         if (now >= nextUnknownProbeAt) {
             nextUnknownProbeAt = now + UNKNOWN_MEMBER_PROBE_INTERVAL;
-            Node unknown = nodes.nextStranger(now, deadRetention(), n -> !n.isGone() && !isBeingProbed(n));
+            Node unknown = nodes.nextUnknownToProbe(now, deadRetention(), n -> !n.isGone() && !isBeingProbed(n));
             if (unknown != null) {
                 startProbe(unknown, true, now);
             }
@@ -197,7 +197,7 @@ final class Prober {
                 now + (regular ? awareness.scale(Math.max(interval, CPU_QUOTA_PERIOD)) : interval));
         probes.put(probe.sequence(), probe);
         if (regular) {
-            node.asked(now);
+            node.recordProbe(now);
         }
         Message.Ping ping = ping(probe);
         if (node.isSuspect()) {
@@ -226,10 +226,10 @@ final class Prober {
             probes.remove(probe.sequence());
             return;
         }
-        if (probe.mustAskOthers(now)) {
+        if (probe.needsIndirectPings(now)) {
             long answersBy = now + profiles.of(node).probeTimeout().toNanos();
-            boolean pingsIndirectly = probe.isRegular() && !node.isStranger();
-            probe.othersAsked(
+            boolean pingsIndirectly = probe.isRegular() && !node.isUnknown();
+            probe.recordIndirectPings(
                     pingsIndirectly ? sendIndirectPings(node, probe) : 0, probe.isRegular() ? answersBy : now);
             if (probe.isRegular()) {
                 sendTcpPing(node, probe);
@@ -267,16 +267,16 @@ final class Prober {
     private void sendTcpPing(Node node, Probe probe) {
         if (!profiles.own().disableTcpPings() && node.versions().protocolMax() >= STREAM_PING_PROTOCOL) {
             probe.streamOpened();
-            outbox.add(new Output.PingByStream(node.endpoint(), ping(probe), probe.verdictAt()));
+            outbox.add(new Output.PingByStream(node.endpoint(), ping(probe), probe.deadline()));
         }
     }
 
     private void handleTimeout(Node node, Probe probe, long now) {
-        if (node.heardAt() > probe.askedAt()) {
+        if (node.heardAt() > probe.sentAt()) {
             // The node has shown that it is alive since the probe started.
             return;
         }
-        if (probe.isRegular() && !node.isStranger()) {
+        if (probe.isRegular() && !node.isUnknown()) {
             awareness.apply(probe.awarenessDelta());
             outbox.note(Note.SUSPECTED, node.name());
         }
@@ -285,15 +285,15 @@ final class Prober {
             if (probe.isRegular()) {
                 suspicion.firstHand();
             }
-            if (probe.silence() == Silence.TOTAL) {
-                suspicion.observe(Silence.TOTAL, now);
+            if (probe.silence() == FailureEvidence.NO_RESPONSE) {
+                suspicion.observe(FailureEvidence.NO_RESPONSE, now);
             }
         });
     }
 
-    private void observe(Node node, Silence silence, long now) {
+    private void observe(Node node, FailureEvidence silence, long now) {
         node.suspicion().ifPresent(suspicion -> {
-            if (silence == Silence.PAUSED && suspicion.silence() != Silence.PAUSED) {
+            if (silence == FailureEvidence.PAUSED && suspicion.silence() != FailureEvidence.PAUSED) {
                 outbox.note(Note.PAUSED, node.name());
             }
             suspicion.observe(silence, now);
@@ -301,29 +301,29 @@ final class Prober {
     }
 
     /** Records a ping from another node. */
-    void askedBy(Endpoint sender, long now) {
+    void handlePing(Endpoint sender, long now) {
         if (isSmallGroup()) {
             for (Node node : nodes.members()) {
                 if (node.endpoint().equals(sender)) {
-                    node.hasAsked(now);
+                    node.recordPingReceived(now);
                 }
             }
         }
     }
 
     /** Rechecks a suspect over UDP and TCP at once. */
-    void look(Node node, long now) {
-        node.suspicion().ifPresent(suspicion -> suspicion.looked(now));
+    void recheck(Node node, long now) {
+        node.suspicion().ifPresent(suspicion -> suspicion.recordRecheck(now));
         sendTcpPing(node, startProbe(node, false, now));
     }
 
     /** Handles a UDP ack, and returns whether it belongs to a probe of this node. */
-    boolean acked(long number, Endpoint from, long now) {
+    boolean handleAck(long number, Endpoint from, long now) {
         Probe probe = probes.remove(number);
         if (probe == null) {
             return handleLateAck(number, way(from), now);
         }
-        if (probe.isRegular() && !nodes.isStranger(probe.node())) {
+        if (probe.isRegular() && !nodes.isUnknown(probe.node())) {
             awareness.apply(-1);
         }
         if (probe.hasStream()) {
@@ -334,10 +334,10 @@ final class Prober {
         return true;
     }
 
-    void nacked(long number) {
+    void handleNack(long number) {
         Probe probe = probes.get(number);
         if (probe != null) {
-            probe.nacked();
+            probe.recordNack();
         }
     }
 
@@ -345,9 +345,9 @@ final class Prober {
         Probe probe = find(number);
         Node node = probe == null ? null : nodes.find(probe.node());
         if (probe != null && node != null) {
-            node.kernelSeen(now);
+            node.recordKernelResponse(now);
             probe.connected();
-            observe(node, Silence.PAUSED, now);
+            observe(node, FailureEvidence.PAUSED, now);
         }
     }
 
@@ -396,9 +396,9 @@ final class Prober {
     private void recordAck(Probe probe, Function<Node, Output.Way> way, long now) {
         Node node = nodes.find(probe.node());
         if (node != null) {
-            node.proven(now);
-            node.suspicion().ifPresent(Suspicion::answered);
-            outbox.add(new Output.Answered(node.name(), now - probe.askedAt(), way.apply(node)));
+            node.recordAck(now);
+            node.suspicion().ifPresent(Suspicion::recordAck);
+            outbox.add(new Output.Answered(node.name(), now - probe.sentAt(), way.apply(node)));
         }
     }
 }

@@ -29,7 +29,7 @@ final class PushPullScheduler {
     private static final int MAX_BATCHES = 20;
 
     private final NodeTable nodes;
-    private final OwnEntry self;
+    private final LocalNode self;
     private final MembershipUpdateRules rules;
     private final Outbox outbox;
     private final Parameters parameters;
@@ -50,7 +50,7 @@ final class PushPullScheduler {
 
     PushPullScheduler(
             NodeTable nodes,
-            OwnEntry self,
+            LocalNode self,
             MembershipUpdateRules rules,
             Outbox outbox,
             Parameters parameters,
@@ -69,19 +69,19 @@ final class PushPullScheduler {
     }
 
     /** Sets the listed peers. New ones are contacted immediately. */
-    void peersAre(Map<String, InetAddress> addresses, long now) {
+    void setPeers(Map<String, InetAddress> addresses, long now) {
         peers = addresses;
         allLive = false;
         nextRoundAt = now;
     }
 
     /** Brings the periodic sync forward, to catch up after a pause. */
-    void soon(long now) {
+    void expedite(long now) {
         nextPeriodicAt = Math.min(nextPeriodicAt, now);
     }
 
     /** Resumes the rounds on their original schedule if a peer may be missing. Called after each step. */
-    void follow(long now) {
+    void resumeIfNeeded(long now) {
         if (allLive && nodes.revision() != revisionOfRound) {
             allLive = false;
             nextRoundAt = Math.max(nextRoundAt, now + Math.floorMod(nextRoundAt - now, PEER_RETRY_INTERVAL));
@@ -102,9 +102,9 @@ final class PushPullScheduler {
             return;
         }
         if (now >= nextPeriodicAt) {
-            nextPeriodicAt = now + GroupSize.pushPullInterval(parameters.pushPullInterval(), nodes.known());
+            nextPeriodicAt = now + GroupScaling.pushPullInterval(parameters.pushPullInterval(), nodes.known());
             List<Node> partner = nodes.choose(1, Node::isAlive);
-            (partner.isEmpty() ? nodes.chooseStranger(Node::isAlive) : partner)
+            (partner.isEmpty() ? nodes.chooseUnknown(Node::isAlive) : partner)
                     .forEach(node -> outbox.add(new Output.Exchange(node.endpoint(), false)));
         }
         if (!allLive && now >= nextRoundAt) {
@@ -164,7 +164,7 @@ final class PushPullScheduler {
     void merge(Message.PushPull remote, Optional<Endpoint> dialled, long now) {
         // Unknown members are checked individually, so that they cannot split the group.
         List<NodeState> members = new ArrayList<>(remote.nodes());
-        members.removeIf(node -> nodes.isStranger(node.name()));
+        members.removeIf(node -> nodes.isUnknown(node.name()));
         adoptVersions(members, now);
         Optional<String> rejection = VersionCheck.refusal(members, nodes.members());
         if (rejection.isPresent()) {
@@ -210,7 +210,7 @@ final class PushPullScheduler {
                 .map(NodeState::versions)
                 .findFirst()
                 .filter(versions -> !versions.equals(self.node().versions()))
-                .filter(MembershipUpdateRules::areSane)
+                .filter(MembershipUpdateRules::areValid)
                 .ifPresent(versions -> self.adoptVersions(versions, now));
     }
 

@@ -37,7 +37,7 @@ final class Suspicion {
     private final long max;
     private final long startedAt;
     private final List<String> from = new ArrayList<>();
-    private Silence silence = Silence.HEARSAY;
+    private FailureEvidence silence = FailureEvidence.SECOND_HAND;
     /** When the suspect's kernel last accepted a connection. */
     private long kernelSeenAt = Node.NEVER;
 
@@ -62,7 +62,7 @@ final class Suspicion {
             long min,
             long max,
             long startedAt,
-            Silence silence) {
+            FailureEvidence silence) {
         this.recheckInterval = recheckInterval;
         this.expectedConfirmations = expectedConfirmations;
         this.min = min;
@@ -75,15 +75,15 @@ final class Suspicion {
     /**
      * Starts a suspicion with the protocol's timeouts for a group of the given size.
      *
-     * @param isWatched whether {@link SuspectWatch} rechecks members of the suspect's implementation
+     * @param isWatched whether {@link SuspectRechecker} rechecks members of the suspect's implementation
      */
     static Suspicion of(
-            String accuser, Parameters parameters, boolean isWatched, int nodes, long now, Silence silence) {
+            String accuser, Parameters parameters, boolean isWatched, int nodes, long now, FailureEvidence silence) {
         int expectedConfirmations = parameters.suspicionMult() - 2;
         if (nodes - 2 < expectedConfirmations) {
             expectedConfirmations = 0;
         }
-        long min = GroupSize.suspicionTimeout(parameters.suspicionMult(), nodes, parameters.probeInterval());
+        long min = GroupScaling.suspicionTimeout(parameters.suspicionMult(), nodes, parameters.probeInterval());
         long recheckInterval = isWatched ? parameters.probeTimeout().toNanos() : 0;
         long max = parameters.suspicionMaxTimeoutMult() * min;
         return new Suspicion(accuser, expectedConfirmations, recheckInterval, min, max, now, silence);
@@ -102,7 +102,7 @@ final class Suspicion {
         return from.size() - 1;
     }
 
-    int wanted() {
+    int expectedConfirmations() {
         return expectedConfirmations;
     }
 
@@ -128,9 +128,9 @@ final class Suspicion {
     }
 
     /** Records this node's own observation. */
-    void observe(Silence seen, long now) {
+    void observe(FailureEvidence seen, long now) {
         silence = seen;
-        if (seen == Silence.PAUSED) {
+        if (seen == FailureEvidence.PAUSED) {
             kernelSeenAt = now;
             rechecks = 0;
         }
@@ -146,14 +146,14 @@ final class Suspicion {
     }
 
     /** Records an extra probe of the suspect. */
-    void looked(long now) {
+    void recordRecheck(long now) {
         if (++rechecks <= requiredRechecks()) {
             rechecksDoneAt = now + recheckInterval;
         }
     }
 
     /** Records that the suspect acked a probe. */
-    void answered() {
+    void recordAck() {
         rechecks = 0;
     }
 
@@ -161,7 +161,7 @@ final class Suspicion {
         return firstHand && kernelSeenAt == Node.NEVER ? RECHECKS : CAUTIOUS_RECHECKS;
     }
 
-    Silence silence() {
+    FailureEvidence silence() {
         return silence;
     }
 
@@ -180,7 +180,8 @@ final class Suspicion {
      */
     long deadline(long provenAt) {
         long slowDeadline = startedAt + Math.max(timeout(), UNVERIFIED_TIMEOUT) + postponed;
-        long byFormula = silence == Silence.HEARSAY ? slowDeadline : Math.min(slowDeadline, quickDeadline());
+        long byFormula =
+                silence == FailureEvidence.SECOND_HAND ? slowDeadline : Math.min(slowDeadline, quickDeadline());
         return Math.max(byFormula, provenAt + min);
     }
 

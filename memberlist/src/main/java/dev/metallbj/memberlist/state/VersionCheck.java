@@ -22,7 +22,7 @@ final class VersionCheck {
     private VersionCheck() {}
 
     /** Returns whether two nodes are compatible with each other. */
-    static boolean fit(Versions one, Versions other) {
+    static boolean areCompatible(Versions one, Versions other) {
         VersionCheck check = new VersionCheck();
         check.restrict(one);
         check.restrict(other);

@@ -34,7 +34,7 @@ final class Compression {
     }
 
     /** Reads the envelope after its type byte. */
-    static Frame frame(MsgpackReader in) throws Malformed {
+    static Frame frame(MsgpackReader in) throws MalformedMessageException {
         long algorithm = LZW;
         int from = 0;
         int to = 0;
@@ -48,13 +48,13 @@ final class Compression {
             }
         }
         if (algorithm != LZW) {
-            throw new Malformed(DropReason.UNKNOWN_COMPRESSION);
+            throw new MalformedMessageException(DropReason.UNKNOWN_COMPRESSION);
         }
         return new Frame(from, to);
     }
 
     /** Decompresses the frame, up to the limit of {@code sink}. */
-    void unwrap(byte[] buffer, Frame frame, ByteWriter sink) throws Malformed {
+    void unwrap(byte[] buffer, Frame frame, ByteWriter sink) throws MalformedMessageException {
         decoder.decompress(buffer, frame.from(), frame.to(), sink);
     }
 }

@@ -46,13 +46,13 @@ public final class DatagramDecoder {
         decompressionBudget = limits.maxDecompressed();
         try {
             decrypt(packet, offset, offset + length);
-        } catch (Malformed e) {
+        } catch (MalformedMessageException e) {
             drops.add(e.reason());
         }
         return new Datagram(messages, drops);
     }
 
-    private void decrypt(byte[] buffer, int from, int to) throws Malformed {
+    private void decrypt(byte[] buffer, int from, int to) throws MalformedMessageException {
         if (cipher == null) {
             verifyChecksum(buffer, from, to);
             return;
@@ -60,7 +60,7 @@ public final class DatagramDecoder {
         byte[] plain;
         try {
             plain = cipher.open(buffer, from, to, NO_ADDITIONAL_DATA);
-        } catch (Malformed e) {
+        } catch (MalformedMessageException e) {
             if (requiresEncryption) {
                 throw e;
             }
@@ -70,13 +70,13 @@ public final class DatagramDecoder {
         verifyChecksum(plain, 0, plain.length);
     }
 
-    private void verifyChecksum(byte[] buffer, int from, int to) throws Malformed {
+    private void verifyChecksum(byte[] buffer, int from, int to) throws MalformedMessageException {
         if (from >= to) {
-            throw new Malformed(DropReason.EMPTY);
+            throw new MalformedMessageException(DropReason.EMPTY);
         }
         int type = buffer[from] & 0xff;
         if (type == MessageType.HAS_LABEL) {
-            throw new Malformed(DropReason.LABELLED);
+            throw new MalformedMessageException(DropReason.LABELLED);
         }
         if (type != MessageType.HAS_CRC) {
             decodePart(buffer, from, to, 0);
@@ -84,18 +84,18 @@ public final class DatagramDecoder {
         }
         int content = from + Crc.OVERHEAD;
         if (content > to) {
-            throw new Malformed(DropReason.TRUNCATED);
+            throw new MalformedMessageException(DropReason.TRUNCATED);
         }
         int sent = u16(buffer, from + 1) << 16 | u16(buffer, from + 3);
         if (sent != Crc.of(buffer, content, to)) {
-            throw new Malformed(DropReason.WRONG_CRC);
+            throw new MalformedMessageException(DropReason.WRONG_CRC);
         }
         decodePart(buffer, content, to, 0);
     }
 
-    private void decodePart(byte[] buffer, int from, int to, int depth) throws Malformed {
+    private void decodePart(byte[] buffer, int from, int to, int depth) throws MalformedMessageException {
         if (from >= to) {
-            throw new Malformed(DropReason.EMPTY);
+            throw new MalformedMessageException(DropReason.EMPTY);
         }
         int type = buffer[from] & 0xff;
         MsgpackReader in = new MsgpackReader(buffer, from + 1, to);
@@ -110,18 +110,18 @@ public final class DatagramDecoder {
             case MessageType.ALIVE -> messages.add(MessageDecoder.alive(in));
             case MessageType.DEAD -> messages.add(MessageDecoder.dead(in));
             case MessageType.USER -> messages.add(new Message.User(Bytes.of(buffer, from + 1, to - from - 1)));
-            default -> throw new Malformed(DropReason.UNKNOWN_TYPE);
+            default -> throw new MalformedMessageException(DropReason.UNKNOWN_TYPE);
         }
     }
 
-    private int nextDepth(int depth) throws Malformed {
+    private int nextDepth(int depth) throws MalformedMessageException {
         if (depth >= limits.maxDepth()) {
-            throw new Malformed(DropReason.TOO_DEEP);
+            throw new MalformedMessageException(DropReason.TOO_DEEP);
         }
         return depth + 1;
     }
 
-    private void decompress(byte[] buffer, Compression.Frame frame, int depth) throws Malformed {
+    private void decompress(byte[] buffer, Compression.Frame frame, int depth) throws MalformedMessageException {
         ByteWriter plain = new ByteWriter(decompressionBudget);
         try {
             compression.unwrap(buffer, frame, plain);
@@ -132,24 +132,24 @@ public final class DatagramDecoder {
     }
 
     /** Decodes a compound. If it is truncated, its complete parts are still delivered. */
-    private void decodeCompound(byte[] buffer, int from, int to, int depth) throws Malformed {
+    private void decodeCompound(byte[] buffer, int from, int to, int depth) throws MalformedMessageException {
         if (from >= to) {
-            throw new Malformed(DropReason.TRUNCATED);
+            throw new MalformedMessageException(DropReason.TRUNCATED);
         }
         int count = buffer[from] & 0xff;
         int lengths = from + 1;
         int start = lengths + 2 * count;
         if (start > to) {
-            throw new Malformed(DropReason.TRUNCATED);
+            throw new MalformedMessageException(DropReason.TRUNCATED);
         }
         for (int i = 0; i < count; i++) {
             int end = start + u16(buffer, lengths + 2 * i);
             if (end > to) {
-                throw new Malformed(DropReason.TRUNCATED);
+                throw new MalformedMessageException(DropReason.TRUNCATED);
             }
             try {
                 decodePart(buffer, start, end, depth);
-            } catch (Malformed e) {
+            } catch (MalformedMessageException e) {
                 drops.add(e.reason());
             }
             start = end;

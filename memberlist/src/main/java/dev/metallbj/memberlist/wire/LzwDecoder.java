@@ -36,9 +36,9 @@ final class LzwDecoder {
      * Decompresses a complete stream, ignoring any bytes after the end code.
      *
      * @param sink receives the output, including the bytes before an error
-     * @throws Malformed with BAD_COMPRESSION, or with TOO_LARGE if the sink is full
+     * @throws MalformedMessageException with BAD_COMPRESSION, or with TOO_LARGE if the sink is full
      */
-    void decompress(byte[] source, int from, int to, ByteWriter sink) throws Malformed {
+    void decompress(byte[] source, int from, int to, ByteWriter sink) throws MalformedMessageException {
         out = sink;
         input = source;
         position = from;
@@ -61,9 +61,9 @@ final class LzwDecoder {
         previous = NONE;
     }
 
-    private void expand(int code) throws Malformed {
+    private void expand(int code) throws MalformedMessageException {
         if (code > nextCode) {
-            throw new Malformed(DropReason.BAD_COMPRESSION);
+            throw new MalformedMessageException(DropReason.BAD_COMPRESSION);
         }
         boolean unfinished = code == nextCode && previous != NONE;
         // A code may be used one step before it is defined. Its string then ends with its own first byte.
@@ -98,10 +98,10 @@ final class LzwDecoder {
     }
 
     /** Appends the string of {@code code} and leaves room for {@code extra} bytes after it. Returns its first byte. */
-    private byte write(int code, int extra) throws Malformed {
+    private byte write(int code, int extra) throws MalformedMessageException {
         int length = lengthOf(code);
         if (!out.hasRoomFor(length + extra)) {
-            throw new Malformed(DropReason.TOO_LARGE);
+            throw new MalformedMessageException(DropReason.TOO_LARGE);
         }
         int start = out.extend(length + extra);
         byte[] target = out.array();
@@ -118,10 +118,10 @@ final class LzwDecoder {
         return code < CLEAR ? 1 : lengths[code];
     }
 
-    private int readCode() throws Malformed {
+    private int readCode() throws MalformedMessageException {
         while (bitCount < width) {
             if (position >= end) {
-                throw new Malformed(DropReason.BAD_COMPRESSION);
+                throw new MalformedMessageException(DropReason.BAD_COMPRESSION);
             }
             bits |= (input[position++] & 0xff) << bitCount;
             bitCount += 8;

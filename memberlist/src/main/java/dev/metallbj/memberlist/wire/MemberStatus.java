@@ -17,13 +17,13 @@ public enum MemberStatus {
         this.code = code;
     }
 
-    static MemberStatus of(long code) throws Malformed {
+    static MemberStatus of(long code) throws MalformedMessageException {
         for (MemberStatus status : values()) {
             if (status.code == code) {
                 return status;
             }
         }
-        throw new Malformed(DropReason.OUT_OF_RANGE);
+        throw new MalformedMessageException(DropReason.OUT_OF_RANGE);
     }
 
     /** Returns the wire value. */

@@ -9,7 +9,7 @@ import dev.metallbj.memberlist.wire.MsgpackReader.Fields;
 final class MessageDecoder {
     private MessageDecoder() {}
 
-    static Message.Ping ping(MsgpackReader in) throws Malformed {
+    static Message.Ping ping(MsgpackReader in) throws MalformedMessageException {
         long sequence = 0;
         String node = "";
         ReplyToBuilder replyTo = new ReplyToBuilder();
@@ -24,7 +24,7 @@ final class MessageDecoder {
         return new Message.Ping(sequence, node, replyTo.build());
     }
 
-    static Message.IndirectPing indirectPing(MsgpackReader in) throws Malformed {
+    static Message.IndirectPing indirectPing(MsgpackReader in) throws MalformedMessageException {
         long sequence = 0;
         Bytes target = Bytes.EMPTY;
         int port = 0;
@@ -45,7 +45,7 @@ final class MessageDecoder {
         return new Message.IndirectPing(sequence, target, port, node, nack, replyTo.build());
     }
 
-    static Message.Ack ack(MsgpackReader in) throws Malformed {
+    static Message.Ack ack(MsgpackReader in) throws MalformedMessageException {
         long sequence = 0;
         Bytes payload = Bytes.EMPTY;
         Fields fields = in.fields(FieldNames.ACK);
@@ -59,7 +59,7 @@ final class MessageDecoder {
         return new Message.Ack(sequence, payload);
     }
 
-    static Message.Nack nack(MsgpackReader in) throws Malformed {
+    static Message.Nack nack(MsgpackReader in) throws MalformedMessageException {
         long sequence = 0;
         Fields fields = in.fields(FieldNames.NACK);
         for (int field = fields.next(); field != Fields.END; field = fields.next()) {
@@ -68,7 +68,7 @@ final class MessageDecoder {
         return new Message.Nack(sequence);
     }
 
-    static Message.Failure failure(MsgpackReader in) throws Malformed {
+    static Message.Failure failure(MsgpackReader in) throws MalformedMessageException {
         String text = "";
         Fields fields = in.fields(FieldNames.FAILURE);
         for (int field = fields.next(); field != Fields.END; field = fields.next()) {
@@ -77,17 +77,17 @@ final class MessageDecoder {
         return new Message.Failure(text);
     }
 
-    static Message.Suspect suspect(MsgpackReader in) throws Malformed {
+    static Message.Suspect suspect(MsgpackReader in) throws MalformedMessageException {
         Accusation accusation = accusation(in);
         return new Message.Suspect(accusation.incarnation, accusation.node, accusation.from);
     }
 
-    static Message.Dead dead(MsgpackReader in) throws Malformed {
+    static Message.Dead dead(MsgpackReader in) throws MalformedMessageException {
         Accusation accusation = accusation(in);
         return new Message.Dead(accusation.incarnation, accusation.node, accusation.from);
     }
 
-    static Message.Alive alive(MsgpackReader in) throws Malformed {
+    static Message.Alive alive(MsgpackReader in) throws MalformedMessageException {
         long incarnation = 0;
         String node = "";
         Bytes address = Bytes.EMPTY;
@@ -108,7 +108,7 @@ final class MessageDecoder {
         return new Message.Alive(incarnation, node, address, port, meta, versions);
     }
 
-    static NodeState nodeState(MsgpackReader in) throws Malformed {
+    static NodeState nodeState(MsgpackReader in) throws MalformedMessageException {
         String name = "";
         Bytes address = Bytes.EMPTY;
         int port = 0;
@@ -131,13 +131,13 @@ final class MessageDecoder {
         return new NodeState(name, address, port, meta, incarnation, status, versions);
     }
 
-    private static int port(MsgpackReader in) throws Malformed {
+    private static int port(MsgpackReader in) throws MalformedMessageException {
         return (int) in.unsigned(MessageRanges.MAX_U16);
     }
 
     private record Accusation(long incarnation, String node, String from) {}
 
-    private static Accusation accusation(MsgpackReader in) throws Malformed {
+    private static Accusation accusation(MsgpackReader in) throws MalformedMessageException {
         long incarnation = 0;
         String node = "";
         String from = "";
@@ -158,7 +158,7 @@ final class MessageDecoder {
         private int port;
         private String node = "";
 
-        void read(int field, MsgpackReader in) throws Malformed {
+        void read(int field, MsgpackReader in) throws MalformedMessageException {
             switch (field) {
                 case 0 -> address = in.bytes();
                 case 1 -> port = port(in);

@@ -45,7 +45,7 @@ final class MsgpackReader {
     }
 
     /** Starts reading a message, which is a map, an array in the order of {@code names}, or nil for all zeros. */
-    Fields fields(FieldNames names) throws Malformed {
+    Fields fields(FieldNames names) throws MalformedMessageException {
         int head = next();
         if (head == NIL) {
             return new Fields(names, 0, true);
@@ -56,7 +56,7 @@ final class MsgpackReader {
         }
         count = arrayCount(head);
         if (count < 0) {
-            throw new Malformed(DropReason.WRONG_TYPE);
+            throw new MalformedMessageException(DropReason.WRONG_TYPE);
         }
         return new Fields(names, count, false);
     }
@@ -77,7 +77,7 @@ final class MsgpackReader {
         }
 
         /** Returns the next field's index in the {@link FieldNames}, or {@link #END}. Unknown fields are skipped. */
-        int next() throws Malformed {
+        int next() throws MalformedMessageException {
             while (done < count) {
                 int field = keyed ? key() : (int) Math.min(done, Integer.MAX_VALUE);
                 done++;
@@ -89,7 +89,7 @@ final class MsgpackReader {
             return END;
         }
 
-        private int key() throws Malformed {
+        private int key() throws MalformedMessageException {
             int length = rawLength(MsgpackReader.this.next());
             int index = names.indexOf(buffer, position, length);
             position += length;
@@ -98,29 +98,29 @@ final class MsgpackReader {
     }
 
     /** Reads an integer from 0 to {@code max}. */
-    long unsigned(long max) throws Malformed {
+    long unsigned(long max) throws MalformedMessageException {
         long value = integer();
         if (value < 0 || value > max) {
-            throw new Malformed(DropReason.OUT_OF_RANGE);
+            throw new MalformedMessageException(DropReason.OUT_OF_RANGE);
         }
         return value;
     }
 
-    boolean bool() throws Malformed {
+    boolean bool() throws MalformedMessageException {
         return switch (next()) {
             case NIL, 0xc2 -> false;
             case 0xc3 -> true;
-            default -> throw new Malformed(DropReason.WRONG_TYPE);
+            default -> throw new MalformedMessageException(DropReason.WRONG_TYPE);
         };
     }
 
-    Bytes bytes() throws Malformed {
+    Bytes bytes() throws MalformedMessageException {
         int start = skipBytes();
         return Bytes.of(buffer, start, position - start);
     }
 
     /** Reads an identifier, which must be valid UTF-8. */
-    String name() throws Malformed {
+    String name() throws MalformedMessageException {
         int start = skipBytes();
         String lenient = new String(buffer, start, position - start, StandardCharsets.UTF_8);
         // Avoids a CharsetDecoder, which costs as much as the rest of a ping.
@@ -133,24 +133,24 @@ final class MsgpackReader {
                     .decode(ByteBuffer.wrap(buffer, start, position - start))
                     .toString();
         } catch (CharacterCodingException e) {
-            throw new Malformed(DropReason.NOT_TEXT);
+            throw new MalformedMessageException(DropReason.NOT_TEXT);
         }
     }
 
     /** Reads text for display, replacing invalid UTF-8. */
-    String text() throws Malformed {
+    String text() throws MalformedMessageException {
         int start = skipBytes();
         return new String(buffer, start, position - start, StandardCharsets.UTF_8);
     }
 
     /** Reads the next {@code length} raw bytes. */
-    Bytes take(int length) throws Malformed {
+    Bytes take(int length) throws MalformedMessageException {
         advance(length);
         return Bytes.of(buffer, position - length, length);
     }
 
     /** Skips a byte string and returns its offset, for reading in place. It ends at {@link #position()}. */
-    int skipBytes() throws Malformed {
+    int skipBytes() throws MalformedMessageException {
         int head = next();
         int length = head == NIL ? 0 : rawLength(head);
         int start = position;
@@ -159,7 +159,7 @@ final class MsgpackReader {
     }
 
     /** Skips one value. Each element takes at least one byte, so a false count fails at the end of the input. */
-    private void skip() throws Malformed {
+    private void skip() throws MalformedMessageException {
         for (long pending = 1; pending > 0; pending--) {
             int head = next();
             long entries = mapCount(head);
@@ -173,7 +173,7 @@ final class MsgpackReader {
     }
 
     /** Returns the size of a scalar's content, after its first byte and any length field. */
-    private long scalarLength(int head) throws Malformed {
+    private long scalarLength(int head) throws MalformedMessageException {
         if (isRaw(head)) {
             return rawLength(head);
         }
@@ -190,14 +190,14 @@ final class MsgpackReader {
             case 0xc7 -> 1 + number(1);
             case 0xc8 -> 1 + number(2);
             case 0xc9 -> 1 + number(4);
-            default -> throw new Malformed(DropReason.WRONG_TYPE);
+            default -> throw new MalformedMessageException(DropReason.WRONG_TYPE);
         };
     }
 
     /**
      * Reads an integer of any width and sign; nil is 0. A value that overflows a long is out of every field's range.
      */
-    private long integer() throws Malformed {
+    private long integer() throws MalformedMessageException {
         int head = next();
         if (head <= 0x7f) {
             return head;
@@ -214,7 +214,7 @@ final class MsgpackReader {
             case 0xd0 -> (byte) number(1);
             case 0xd1 -> (short) number(2);
             case 0xd2 -> (int) number(4);
-            default -> throw new Malformed(DropReason.WRONG_TYPE);
+            default -> throw new MalformedMessageException(DropReason.WRONG_TYPE);
         };
     }
 
@@ -223,26 +223,26 @@ final class MsgpackReader {
     }
 
     /** Reads the length of a string, and checks that the whole string is present. */
-    private int rawLength(int head) throws Malformed {
+    private int rawLength(int head) throws MalformedMessageException {
         long length = switch (head) {
             case 0xc4, 0xd9 -> number(1);
             case 0xc5, 0xda -> number(2);
             case 0xc6, 0xdb -> number(4);
             default -> {
                 if (!isRaw(head)) {
-                    throw new Malformed(DropReason.WRONG_TYPE);
+                    throw new MalformedMessageException(DropReason.WRONG_TYPE);
                 }
                 yield head & 0x1f;
             }
         };
         if (length > end - position) {
-            throw new Malformed(DropReason.TRUNCATED);
+            throw new MalformedMessageException(DropReason.TRUNCATED);
         }
         return (int) length;
     }
 
     /** Returns the number of entries, or -1 if {@code head} does not start a map. */
-    private long mapCount(int head) throws Malformed {
+    private long mapCount(int head) throws MalformedMessageException {
         if ((head & 0xf0) == 0x80) {
             return head & 0x0f;
         }
@@ -254,7 +254,7 @@ final class MsgpackReader {
     }
 
     /** Returns the number of elements, or -1 if {@code head} does not start an array. */
-    private long arrayCount(int head) throws Malformed {
+    private long arrayCount(int head) throws MalformedMessageException {
         if ((head & 0xf0) == 0x90) {
             return head & 0x0f;
         }
@@ -265,14 +265,14 @@ final class MsgpackReader {
         };
     }
 
-    private int next() throws Malformed {
+    private int next() throws MalformedMessageException {
         if (position >= end) {
-            throw new Malformed(DropReason.TRUNCATED);
+            throw new MalformedMessageException(DropReason.TRUNCATED);
         }
         return buffer[position++] & 0xff;
     }
 
-    private long number(int width) throws Malformed {
+    private long number(int width) throws MalformedMessageException {
         long value = 0;
         for (int i = 0; i < width; i++) {
             value = value << 8 | next();
@@ -280,9 +280,9 @@ final class MsgpackReader {
         return value;
     }
 
-    private void advance(long count) throws Malformed {
+    private void advance(long count) throws MalformedMessageException {
         if (count > end - position) {
-            throw new Malformed(DropReason.TRUNCATED);
+            throw new MalformedMessageException(DropReason.TRUNCATED);
         }
         position += (int) count;
     }

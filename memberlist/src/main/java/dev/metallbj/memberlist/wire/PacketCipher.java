@@ -58,36 +58,36 @@ final class PacketCipher {
     }
 
     /** Decrypts the bytes from {@code from} to {@code to}. */
-    byte[] open(byte[] buffer, int from, int to, byte[] additional) throws Malformed {
+    byte[] open(byte[] buffer, int from, int to, byte[] additional) throws MalformedMessageException {
         int version = from < to ? buffer[from] & 0xff : -1;
         if (version != VERSION && version != PADDED_VERSION) {
-            throw new Malformed(version < 0 ? DropReason.EMPTY : DropReason.NOT_ENCRYPTED);
+            throw new MalformedMessageException(version < 0 ? DropReason.EMPTY : DropReason.NOT_ENCRYPTED);
         }
         int smallest = version == VERSION ? OVERHEAD : OVERHEAD + BLOCK;
         if (to - from < smallest) {
-            throw new Malformed(DropReason.TOO_SHORT_TO_DECRYPT);
+            throw new MalformedMessageException(DropReason.TOO_SHORT_TO_DECRYPT);
         }
         byte[] plain = decrypt(buffer, from, to, additional);
         return version == VERSION ? plain : withoutPadding(plain);
     }
 
-    private byte[] decrypt(byte[] buffer, int from, int to, byte[] additional) throws Malformed {
+    private byte[] decrypt(byte[] buffer, int from, int to, byte[] additional) throws MalformedMessageException {
         try {
             GCMParameterSpec parameters = new GCMParameterSpec(8 * TAG_LENGTH, buffer, from + 1, NONCE_LENGTH);
             cipher.init(Cipher.DECRYPT_MODE, key.spec(), parameters);
             cipher.updateAAD(additional);
             return cipher.doFinal(buffer, from + HEADER, to - from - HEADER);
         } catch (AEADBadTagException e) {
-            throw new Malformed(DropReason.WRONG_KEY);
+            throw new MalformedMessageException(DropReason.WRONG_KEY);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("AES-GCM rejected its parameters", e);
         }
     }
 
-    private static byte[] withoutPadding(byte[] padded) throws Malformed {
+    private static byte[] withoutPadding(byte[] padded) throws MalformedMessageException {
         int count = padded[padded.length - 1];
         if (count < 1 || count > BLOCK || count > padded.length) {
-            throw new Malformed(DropReason.BAD_PADDING);
+            throw new MalformedMessageException(DropReason.BAD_PADDING);
         }
         return Arrays.copyOf(padded, padded.length - count);
     }

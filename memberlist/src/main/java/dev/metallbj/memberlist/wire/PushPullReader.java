@@ -28,9 +28,9 @@ final class PushPullReader {
      * Continues reading.
      *
      * @param in covers all bytes of the message that have arrived
-     * @throws Malformed with TRUNCATED if more bytes are needed; call it again when they arrive
+     * @throws MalformedMessageException with TRUNCATED if more bytes are needed; call it again when they arrive
      */
-    Message.PushPull read(MsgpackReader in) throws Malformed {
+    Message.PushPull read(MsgpackReader in) throws MalformedMessageException {
         in.seek(position);
         Header known = header;
         if (known == null) {
@@ -44,7 +44,7 @@ final class PushPullReader {
         return new Message.PushPull(known.join, nodes, in.take(known.userState));
     }
 
-    private Header readHeader(MsgpackReader in) throws Malformed {
+    private Header readHeader(MsgpackReader in) throws MalformedMessageException {
         long count = 0;
         long userState = 0;
         boolean join = false;
@@ -57,7 +57,7 @@ final class PushPullReader {
             }
         }
         if (count > limits.maxNodes() || userState > limits.maxContent()) {
-            throw new Malformed(DropReason.TOO_LARGE);
+            throw new MalformedMessageException(DropReason.TOO_LARGE);
         }
         commit(in);
         return new Header((int) count, (int) userState, join);

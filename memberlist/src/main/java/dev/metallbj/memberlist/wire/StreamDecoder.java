@@ -87,20 +87,20 @@ public final class StreamDecoder {
                 return decrypt();
             }
             if (type == MessageType.HAS_LABEL) {
-                throw new Malformed(DropReason.LABELLED);
+                throw new MalformedMessageException(DropReason.LABELLED);
             }
             if (requiresEncryption) {
-                throw new Malformed(DropReason.NOT_ENCRYPTED);
+                throw new MalformedMessageException(DropReason.NOT_ENCRYPTED);
             }
             return decodePlain(type);
-        } catch (Malformed e) {
+        } catch (MalformedMessageException e) {
             return new Outcome.Dropped(e.reason());
         }
     }
 
-    private Outcome decrypt() throws Malformed {
+    private Outcome decrypt() throws MalformedMessageException {
         if (cipher == null) {
-            throw new Malformed(DropReason.ENCRYPTED);
+            throw new MalformedMessageException(DropReason.ENCRYPTED);
         }
         if (received.length() < ENCRYPT_HEADER) {
             return INCOMPLETE;
@@ -111,7 +111,7 @@ public final class StreamDecoder {
             length = length << 8 | buffer[i] & 0xff;
         }
         if (length > limits.maxContent()) {
-            throw new Malformed(DropReason.TOO_LARGE);
+            throw new MalformedMessageException(DropReason.TOO_LARGE);
         }
         int end = ENCRYPT_HEADER + (int) length;
         if (received.length() < end) {
@@ -123,9 +123,9 @@ public final class StreamDecoder {
     }
 
     /** Decodes complete content, so a truncated value is an error. */
-    private Outcome decodeComplete(byte[] content) throws Malformed {
+    private Outcome decodeComplete(byte[] content) throws MalformedMessageException {
         if (content.length == 0) {
-            throw new Malformed(DropReason.EMPTY);
+            throw new MalformedMessageException(DropReason.EMPTY);
         }
         int type = content[0] & 0xff;
         MsgpackReader in = new MsgpackReader(content, 1, content.length);
@@ -134,17 +134,17 @@ public final class StreamDecoder {
                 : new Outcome.Complete(decodeMessage(type, in));
     }
 
-    private Outcome decompress(byte[] buffer, Compression.Frame frame) throws Malformed {
+    private Outcome decompress(byte[] buffer, Compression.Frame frame) throws MalformedMessageException {
         ByteWriter content = new ByteWriter(limits.maxDecompressed());
         new LzwDecoder().decompress(buffer, frame.from(), frame.to(), content);
         if (content.length() == 0) {
-            throw new Malformed(DropReason.EMPTY);
+            throw new MalformedMessageException(DropReason.EMPTY);
         }
         byte[] plain = content.array();
         return new Outcome.Complete(decodeMessage(plain[0] & 0xff, new MsgpackReader(plain, 1, content.length())));
     }
 
-    private Outcome decodePlain(int type) throws Malformed {
+    private Outcome decodePlain(int type) throws MalformedMessageException {
         byte[] buffer = received.array();
         MsgpackReader in = new MsgpackReader(buffer, 1, received.length());
         Compression.Frame frame;
@@ -153,19 +153,19 @@ public final class StreamDecoder {
                 return new Outcome.Complete(decodeMessage(type, in));
             }
             frame = Compression.frame(in);
-        } catch (Malformed e) {
+        } catch (MalformedMessageException e) {
             if (e.reason() != DropReason.TRUNCATED) {
                 throw e;
             }
             if (in.scanned() > MAX_INCOMPLETE_BYTES) {
-                throw new Malformed(DropReason.TOO_LARGE);
+                throw new MalformedMessageException(DropReason.TOO_LARGE);
             }
             return INCOMPLETE;
         }
         return decompress(buffer, frame);
     }
 
-    private Message decodeMessage(int type, MsgpackReader in) throws Malformed {
+    private Message decodeMessage(int type, MsgpackReader in) throws MalformedMessageException {
         return switch (type) {
             case MessageType.PING -> MessageDecoder.ping(in);
             case MessageType.ACK -> MessageDecoder.ack(in);
@@ -178,7 +178,7 @@ public final class StreamDecoder {
                 }
                 yield reader.read(in);
             }
-            default -> throw new Malformed(DropReason.UNKNOWN_TYPE);
+            default -> throw new MalformedMessageException(DropReason.UNKNOWN_TYPE);
         };
     }
 }

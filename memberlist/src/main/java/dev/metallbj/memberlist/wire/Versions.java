@@ -21,12 +21,12 @@ public record Versions(
     static final int LENGTH = 6;
 
     /** Parses the versions. As in hashicorp/memberlist, bytes after the sixth are ignored. */
-    static Versions of(Bytes bytes) throws Malformed {
+    static Versions of(Bytes bytes) throws MalformedMessageException {
         if (bytes.isEmpty()) {
             return NONE;
         }
         if (bytes.length() < LENGTH) {
-            throw new Malformed(DropReason.BAD_VERSIONS);
+            throw new MalformedMessageException(DropReason.BAD_VERSIONS);
         }
         return new Versions(
                 bytes.at(0) & 0xff,

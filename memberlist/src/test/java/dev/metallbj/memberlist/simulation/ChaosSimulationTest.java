@@ -28,13 +28,13 @@ final class ChaosSimulationTest {
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             int size = 3 + (int) (seed * 7 % 20);
             Simulation simulation = Simulation.started(size, Parameters.FAST, seed);
-            Chaos chaos = new Chaos(simulation);
+            FaultInjector chaos = new FaultInjector(simulation);
             chaos.run(CHAOS_DURATION);
             List<Host> dead = List.of(simulation.host((int) (seed % size)));
             chaos.end(dead);
-            times.add(simulation.untilViewsAreRight(CONVERGENCE_TIMEOUT));
+            times.add(simulation.untilConverged(CONVERGENCE_TIMEOUT));
             simulation.run(Duration.ofMinutes(1));
-            assertTrue(simulation.viewsAreRight(), "seed " + seed + ": " + simulation.describeViews());
+            assertTrue(simulation.isConverged(), "seed " + seed + ": " + simulation.describeViews());
             assertEquals(List.of(), simulation.resurrections(), "seed " + seed);
             assertTrue(chaos.mostQueued() <= 2 * size, "seed " + seed + ": " + chaos.mostQueued() + " queued");
             assertTrue(chaos.mostPending() <= 200 * size, "seed " + seed + ": " + chaos.mostPending() + " pending");
@@ -58,7 +58,7 @@ final class ChaosSimulationTest {
             simulation.host(2).cutPower();
             simulation.run(Duration.ofSeconds(65));
             assertEquals(List.of(), simulation.resurrections(), "seed " + seed);
-            assertTrue(simulation.viewsAreRight(), simulation::describeViews);
+            assertTrue(simulation.isConverged(), simulation::describeViews);
         }
     }
 
@@ -67,16 +67,16 @@ final class ChaosSimulationTest {
         int size = 200;
         Simulation simulation = Simulation.started(size, Parameters.FAST, FIRST_SEED);
         simulation.network().lose(0.01);
-        simulation.untilViewsAreRight(Duration.ofSeconds(5));
+        simulation.untilConverged(Duration.ofSeconds(5));
         for (Host host : simulation.hosts().subList(0, 20)) {
             host.kill();
             simulation.run(Duration.ofMillis(300));
             simulation.start(host);
         }
-        Duration rolling = simulation.untilViewsAreRight(Duration.ofSeconds(10));
+        Duration rolling = simulation.untilConverged(Duration.ofSeconds(10));
         simulation.hosts().forEach(Host::kill);
         simulation.hosts().forEach(simulation::start);
-        Duration atOnce = simulation.untilViewsAreRight(Duration.ofSeconds(10));
+        Duration atOnce = simulation.untilConverged(Duration.ofSeconds(10));
         System.out.println("soak: %d members, 20 restarted one by one: converged in %d ms; all at once: in %d ms"
                 .formatted(size, rolling.toMillis(), atOnce.toMillis()));
         assertEquals(List.of(), simulation.resurrections());

@@ -34,7 +34,7 @@ final class DaySimulationTest {
                 Arrays.stream(MEMBERS.split(",")).mapToInt(Integer::parseInt).toArray();
         for (int size : sizes) {
             Duration time = Duration.ofSeconds(MINUTES > 0 ? MINUTES * 60L : 3000 / size);
-            Observed observed = Observed.of(size, Parameters.FAST, LOSS, load, time, SEED);
+            GroupStatistics observed = GroupStatistics.of(size, Parameters.FAST, LOSS, load, time, SEED);
             System.out.println("soak: %d members, 1%% loss, %s, seed %d, %s".formatted(size, load, SEED, observed));
             assertEquals(0, observed.falseDeaths(), observed::toString);
             assertTrue(observed.mostQueued() <= 2 * size, observed::toString);

@@ -26,7 +26,9 @@ final class DetectionSimulationTest {
     @ParameterizedTest
     @ValueSource(ints = {3, 4, 5, 8})
     void repeatedPowerCutsAreDetectedQuicklyInSmallGroups(int size) {
-        Durations times = new Detection(size, Parameters.FAST, 0, Load.CALM, Detection.Fault.POWER_CUT).measure(60, 1);
+        Durations times = new DetectionBenchmark(
+                        size, Parameters.FAST, 0, Load.NONE, DetectionBenchmark.Fault.POWER_CUT)
+                .measure(60, 1);
         System.out.println("fast, " + size + " members, repeated power cuts: " + times);
         assertTrue(times.quantile(0.5).toMillis() <= 320, times::toString);
         // Up to 160 ms until the next exchange just after a join, 100 ms for the probe and 160 ms for the suspicion.
@@ -38,7 +40,7 @@ final class DetectionSimulationTest {
         for (int seed = 0; seed < 10; seed++) {
             Simulation simulation = Simulation.started(8, Parameters.FAST, seed);
             simulation.hosts().subList(0, 3).forEach(Host::cutPower);
-            Duration time = simulation.untilViewsAreRight(Duration.ofMinutes(1));
+            Duration time = simulation.untilConverged(Duration.ofMinutes(1));
             assertTrue(time.toMillis() <= 600, time::toString);
         }
     }
@@ -47,7 +49,7 @@ final class DetectionSimulationTest {
     @ParameterizedTest
     @CsvSource({"3, 14", "8, 19"})
     void idleSmallGroupsSendFewPackets(int size, int packetsPerSecond) {
-        Observed idle = Observed.of(size, Parameters.FAST, 0, Load.CALM, Duration.ofSeconds(30), 1);
+        GroupStatistics idle = GroupStatistics.of(size, Parameters.FAST, 0, Load.NONE, Duration.ofSeconds(30), 1);
         assertTrue(idle.packetsSent() <= packetsPerSecond, idle::toString);
     }
 
@@ -79,7 +81,7 @@ final class DetectionSimulationTest {
             Simulation simulation = Simulation.started(3, Parameters.FAST, seed);
             simulation.run(Duration.ofSeconds(20));
             simulation.host(1).kill();
-            times.add(simulation.untilViewsAreRight(Duration.ofSeconds(5)));
+            times.add(simulation.untilConverged(Duration.ofSeconds(5)));
         }
         System.out.println("fast, 3 members, process killed: " + times);
         assertTrue(times.quantile(1).toMillis() <= 600, times::toString);
@@ -90,7 +92,7 @@ final class DetectionSimulationTest {
         for (int seed = 0; seed < 20; seed++) {
             Simulation simulation = Simulation.started(10, Parameters.FAST, seed);
             Host leaver = simulation.host(4);
-            leaver.give(new Input.Leave());
+            leaver.deliver(new Input.Leave());
             simulation.run(Duration.ofMillis(200));
             for (Host host : simulation.hosts()) {
                 if (host != leaver) {
@@ -100,7 +102,7 @@ final class DetectionSimulationTest {
             leaver.kill();
             simulation.run(Duration.ofSeconds(10));
             assertEquals(List.of(), simulation.deaths(), "a leave is not a death");
-            assertTrue(simulation.viewsAreRight());
+            assertTrue(simulation.isConverged());
         }
     }
 
@@ -111,7 +113,7 @@ final class DetectionSimulationTest {
             simulation.network().lose(loss);
             simulation.run(Duration.ofMillis(1000 + 37L * seed));
             simulation.host(seed % size).cutPower();
-            times.add(simulation.untilViewsAreRight(Duration.ofMinutes(2)));
+            times.add(simulation.untilConverged(Duration.ofMinutes(2)));
         }
         return times;
     }

@@ -37,7 +37,7 @@ final class Host {
     private long pausedUntil;
     private long plannedTick = Long.MAX_VALUE;
     /** The indexes of the hosts that consider this one dead or departed. */
-    private final BitSet buriedBy = new BitSet();
+    private final BitSet declaredDeadBy = new BitSet();
 
     private final Map<Host, Long> deadIncarnations = new HashMap<>();
     private long downSince;
@@ -69,22 +69,22 @@ final class Host {
     }
 
     /** Records that an observer declared this incarnation dead. */
-    void buriedBy(Host observer, long incarnation) {
-        buriedBy.set(observer.index);
+    void declaredDeadBy(Host observer, long incarnation) {
+        declaredDeadBy.set(observer.index);
         deadIncarnations.put(observer, incarnation);
     }
 
     /** Returns the incarnation that the observer has declared dead since this host last started, or -1. */
-    long buriedIncarnation(Host observer) {
-        return buriedBy.get(observer.index) ? deadIncarnations.getOrDefault(observer, -1L) : -1;
+    long deadIncarnation(Host observer) {
+        return declaredDeadBy.get(observer.index) ? deadIncarnations.getOrDefault(observer, -1L) : -1;
     }
 
     long downSince() {
         return downSince;
     }
 
-    BitSet buriedBy() {
-        return buriedBy;
+    BitSet declaredDeadBy() {
+        return declaredDeadBy;
     }
 
     Membership membership() {
@@ -123,7 +123,7 @@ final class Host {
         simulation.agenda().at(pausedUntil, () -> ifSameProcess(currentGeneration, this::resume));
     }
 
-    void give(Input input) {
+    void deliver(Input input) {
         if (process.isEmpty()) {
             return;
         }
@@ -220,7 +220,7 @@ final class Host {
             if (!datagram.drops().isEmpty()) {
                 throw new AssertionError("our own packet was dropped: " + datagram.drops());
             }
-            datagram.messages().forEach(message -> give(new Input.Received(from, message)));
+            datagram.messages().forEach(message -> deliver(new Input.Received(from, message)));
         }
     }
 
@@ -229,18 +229,18 @@ final class Host {
                 other,
                 giveUpAt,
                 () -> {
-                    give(new Input.StreamConnected(ping.sequence()));
+                    deliver(new Input.StreamConnected(ping.sequence()));
                     other.whenRunning(() -> {
                         if (other.membership().isForSelf(ping)) {
                             simulation.network().segment(other.index, index, 100, () -> {
                                 if (simulation.agenda().now() <= giveUpAt) {
-                                    give(new Input.StreamAcked(ping.sequence()));
+                                    deliver(new Input.StreamAcked(ping.sequence()));
                                 }
                             });
                         }
                     });
                 },
-                () -> give(new Input.StreamRefused(ping.sequence())));
+                () -> deliver(new Input.StreamRefused(ping.sequence())));
     }
 
     private void exchange(Host other, boolean join) {
@@ -261,14 +261,14 @@ final class Host {
                                     () -> other.whenRunning(() -> {
                                         Message.PushPull theirs =
                                                 other.membership().localState(false);
-                                        other.give(new Input.Exchanged(mine, Optional.empty()));
+                                        other.deliver(new Input.Exchanged(mine, Optional.empty()));
                                         simulation
                                                 .network()
                                                 .segment(
                                                         other.index,
                                                         index,
                                                         size,
-                                                        () -> give(new Input.Exchanged(
+                                                        () -> deliver(new Input.Exchanged(
                                                                 theirs, Optional.of(other.endpoint))));
                                     }));
                 },

@@ -5,7 +5,7 @@ import java.time.Duration;
 /** The patterns of process pauses. The kernels keep running. */
 enum Load {
     /** No pauses. */
-    CALM,
+    NONE,
     /**
      * Every tenth member, and at least one, runs 10 ms of each 100 ms. Each member also pauses for a second about every
      * 70 s.
@@ -23,7 +23,7 @@ enum Load {
     void on(Simulation simulation) {
         int size = simulation.hosts().size();
         switch (this) {
-            case CALM -> {}
+            case NONE -> {}
             case BUSY -> {
                 for (int i = 0; i < size; i += 10) {
                     throttle(simulation, i);

@@ -16,7 +16,7 @@ final class Network {
     /** The size of a SYN beyond the common headers. */
     private static final int SYN_BYTES = 32;
 
-    private final Agenda agenda;
+    private final EventScheduler agenda;
     private final RandomGenerator random;
     private final int hosts;
     /** The broken paths, indexed by {@code from * hosts + to}. */
@@ -28,7 +28,7 @@ final class Network {
     private long jitter = Duration.ofMillis(1).toNanos();
     private final Traffic traffic;
 
-    Network(Agenda agenda, int hosts, RandomGenerator random) {
+    Network(EventScheduler agenda, int hosts, RandomGenerator random) {
         this.hosts = hosts;
         this.traffic = new Traffic(hosts);
         this.agenda = agenda;

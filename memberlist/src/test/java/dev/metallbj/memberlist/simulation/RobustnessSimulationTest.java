@@ -18,7 +18,7 @@ final class RobustnessSimulationTest {
             simulation.host(2).pause(Duration.ofMillis(2500).toNanos());
             simulation.run(Duration.ofSeconds(10));
             assertEquals(List.of(), simulation.deaths());
-            assertTrue(simulation.viewsAreRight());
+            assertTrue(simulation.isConverged());
         }
     }
 
@@ -29,7 +29,7 @@ final class RobustnessSimulationTest {
         simulation.run(Duration.ofSeconds(5));
         assertFalse(simulation.viewOf(simulation.host(0)).contains("node-2"));
         simulation.run(Duration.ofSeconds(5));
-        simulation.untilViewsAreRight(Duration.ofSeconds(2));
+        simulation.untilConverged(Duration.ofSeconds(2));
     }
 
     @Test
@@ -48,10 +48,10 @@ final class RobustnessSimulationTest {
                     host.name() + " does not know after 1 s");
         }
         // A hashicorp/memberlist member that misses the broadcast uses its own timeouts, or waits for the next sync.
-        Duration fastDetection = simulation.untilViewsAreRight(Duration.ofSeconds(30));
+        Duration fastDetection = simulation.untilConverged(Duration.ofSeconds(30));
 
         simulation.host(1).cutPower();
-        Duration lanDetection = simulation.untilViewsAreRight(Duration.ofMinutes(2));
+        Duration lanDetection = simulation.untilConverged(Duration.ofMinutes(2));
         assertTrue(lanDetection.toMillis() >= 4000, "a hashicorp member was declared dead after " + lanDetection);
         System.out.println(
                 "4 fast and 2 hashicorp members: detected a fast member's death within 1 s (" + fastDetection.toMillis()
@@ -68,7 +68,7 @@ final class RobustnessSimulationTest {
             assertEquals(2, simulation.viewOf(simulation.host(0)).size());
             assertEquals(4, simulation.viewOf(simulation.host(5)).size());
             simulation.network().heal();
-            times.add(simulation.untilViewsAreRight(Duration.ofSeconds(10)));
+            times.add(simulation.untilConverged(Duration.ofSeconds(10)));
         }
         System.out.println("6 members, partition of 15 s healed: " + times);
         assertTrue(times.quantile(1).toMillis() <= 2000, times::toString);
@@ -79,7 +79,7 @@ final class RobustnessSimulationTest {
         Simulation simulation = Simulation.started(5, Parameters.FAST, 3);
         simulation.network().cut(0, 1);
         simulation.run(Duration.ofMinutes(1));
-        assertTrue(simulation.viewsAreRight(), "indirect pings must reach both");
+        assertTrue(simulation.isConverged(), "indirect pings must reach both");
     }
 
     @Test
@@ -90,7 +90,7 @@ final class RobustnessSimulationTest {
         simulation.run(Duration.ofSeconds(3));
         assertEquals(1, simulation.viewOf(simulation.host(7)).size());
         simulation.hosts().stream().filter(host -> !host.isUp()).forEach(simulation::start);
-        Duration time = simulation.untilViewsAreRight(Duration.ofSeconds(5));
+        Duration time = simulation.untilConverged(Duration.ofSeconds(5));
         System.out.println("10 members after a power cut: converged in " + time.toMillis() + " ms");
     }
 
@@ -102,7 +102,7 @@ final class RobustnessSimulationTest {
             host.kill();
             simulation.run(Duration.ofMillis(simulation.random().nextInt(2000)));
             simulation.start(host);
-            simulation.untilViewsAreRight(Duration.ofSeconds(5));
+            simulation.untilConverged(Duration.ofSeconds(5));
         }
     }
 
@@ -112,7 +112,7 @@ final class RobustnessSimulationTest {
         simulation.network().lose(0.3);
         simulation.run(Duration.ofMinutes(1));
         simulation.network().lose(0);
-        simulation.untilViewsAreRight(Duration.ofSeconds(5));
+        simulation.untilConverged(Duration.ofSeconds(5));
     }
 
     @Test

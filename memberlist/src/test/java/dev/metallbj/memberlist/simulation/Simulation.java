@@ -29,7 +29,7 @@ final class Simulation {
     private static final long MAX_UPDATE_DELAY = Duration.ofSeconds(30).toNanos();
     private static final Bytes OUR_META = Bytes.of(new byte[] {'M', 1});
 
-    private final Agenda agenda = new Agenda();
+    private final EventScheduler agenda = new EventScheduler();
     private final RandomGenerator random;
     private final Network network;
     private final Parameters parameters;
@@ -95,7 +95,7 @@ final class Simulation {
         return simulation;
     }
 
-    Agenda agenda() {
+    EventScheduler agenda() {
         return agenda;
     }
 
@@ -141,8 +141,8 @@ final class Simulation {
     }
 
     void start(Host host) {
-        hosts.forEach(other -> other.buriedBy().clear(host.index()));
-        host.buriedBy().clear();
+        hosts.forEach(other -> other.declaredDeadBy().clear(host.index()));
+        host.declaredDeadBy().clear();
         boolean isHashicorp = host.index() < hashicorpMembers;
         host.start(() -> new Membership(
                 new Self(host.name(), host.endpoint(), isHashicorp ? Bytes.EMPTY : OUR_META, Versions.MEMBERLIST),
@@ -151,8 +151,8 @@ final class Simulation {
                 0,
                 random,
                 agenda.now()));
-        host.give(new Input.Peers(peers()));
-        host.give(new Input.Successions(peers().keySet()));
+        host.deliver(new Input.Peers(peers()));
+        host.deliver(new Input.Successions(peers().keySet()));
     }
 
     private Map<String, InetAddress> peers() {
@@ -176,7 +176,7 @@ final class Simulation {
 
     private void gone(Host observer, Member member) {
         Host host = host(member.endpoint()).orElseThrow();
-        host.buriedBy(observer, member.incarnation());
+        host.declaredDeadBy(observer, member.incarnation());
         if (member.status() == MemberStatus.DEAD) {
             boolean reachable =
                     network.isOpen(observer.index(), host.index()) && network.isOpen(host.index(), observer.index());
@@ -187,18 +187,18 @@ final class Simulation {
     private void joined(Host observer, Member member) {
         Host host = host(member.endpoint()).orElseThrow();
         // An alive message with a higher incarnation may still have been in transit when the host died.
-        boolean isStale = member.incarnation() <= host.buriedIncarnation(observer)
+        boolean isStale = member.incarnation() <= host.deadIncarnation(observer)
                 || agenda.now() - host.downSince() > MAX_UPDATE_DELAY;
         if (!host.isUp() && isStale) {
             resurrections.add(new Resurrection(agenda.now(), observer.name(), member.name()));
         }
-        host.buriedBy().clear(observer.index());
+        host.declaredDeadBy().clear(observer.index());
     }
 
     private boolean isDeadForAll(Host dead) {
         return hosts.stream()
                 .filter(host -> host.isUp() && host != dead)
-                .allMatch(host -> dead.buriedBy().get(host.index()));
+                .allMatch(host -> dead.declaredDeadBy().get(host.index()));
     }
 
     /** Returns the names of the members that the host considers live. */
@@ -213,14 +213,14 @@ final class Simulation {
     }
 
     /** Returns whether every running host sees exactly the running hosts. */
-    boolean viewsAreRight() {
+    boolean isConverged() {
         Set<String> up = new TreeSet<>();
         hosts.stream().filter(Host::isUp).forEach(host -> up.add(host.name()));
         return hosts.stream().filter(Host::isUp).allMatch(host -> viewOf(host).equals(up));
     }
 
     /** Runs until all running hosts have declared this one dead, and returns the elapsed time. */
-    Duration untilAllBury(Host dead, Duration timeout) {
+    Duration untilDeclaredDead(Host dead, Duration timeout) {
         long start = agenda.now();
         long step = Duration.ofMillis(1).toNanos();
         while (!isDeadForAll(dead)) {
@@ -233,10 +233,10 @@ final class Simulation {
     }
 
     /** Runs until the views are correct, and returns the elapsed time. */
-    Duration untilViewsAreRight(Duration timeout) {
+    Duration untilConverged(Duration timeout) {
         long start = agenda.now();
         long step = Duration.ofMillis(5).toNanos();
-        while (!viewsAreRight()) {
+        while (!isConverged()) {
             if (agenda.now() - start > timeout.toNanos()) {
                 throw new AssertionError("views still differ after " + timeout + ": " + describeViews());
             }

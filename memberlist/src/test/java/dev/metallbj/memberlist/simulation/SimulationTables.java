@@ -72,19 +72,19 @@ public final class SimulationTables {
                         profile,
                         size,
                         "power cut",
-                        Load.CALM,
-                        Detection.Fault.POWER_CUT,
+                        Load.NONE,
+                        DetectionBenchmark.Fault.POWER_CUT,
                         fast ? Math.max(200, runs) : runs);
-                row(table, profile, size, "process killed", Load.CALM, Detection.Fault.KILLED, runs);
+                row(table, profile, size, "process killed", Load.NONE, DetectionBenchmark.Fault.KILLED, runs);
                 if (fast) {
-                    row(table, profile, size, "process paused", Load.CALM, Detection.Fault.STOPPED, runs / 10);
+                    row(table, profile, size, "process paused", Load.NONE, DetectionBenchmark.Fault.STOPPED, runs / 10);
                     row(
                             table,
                             profile,
                             size,
                             "power cut, all others busy",
                             Load.ALL_BUSY,
-                            Detection.Fault.POWER_CUT,
+                            DetectionBenchmark.Fault.POWER_CUT,
                             runs / 3);
                 }
             }
@@ -93,8 +93,14 @@ public final class SimulationTables {
     }
 
     private static void row(
-            StringBuilder table, Profile profile, int size, String what, Load load, Detection.Fault fault, int runs) {
-        Durations times = new Detection(size, profile.parameters(), LOSS, load, fault).measure(runs, SEED);
+            StringBuilder table,
+            Profile profile,
+            int size,
+            String what,
+            Load load,
+            DetectionBenchmark.Fault fault,
+            int runs) {
+        Durations times = new DetectionBenchmark(size, profile.parameters(), LOSS, load, fault).measure(runs, SEED);
         table.append("| %s | %d | %s | %s | %s | %s | %,d |%n"
                 .formatted(
                         profile.name(),
@@ -115,7 +121,7 @@ public final class SimulationTables {
                 for (Load load : Load.values()) {
                     for (double loss : new double[] {0.01, 0.05}) {
                         Duration time = Duration.ofMinutes(size == 100 ? 3 : 60);
-                        Observed seen = Observed.of(size, profile.parameters(), loss, load, time, SEED);
+                        GroupStatistics seen = GroupStatistics.of(size, profile.parameters(), loss, load, time, SEED);
                         table.append(String.format(
                                 Locale.ROOT,
                                 "| %s | %d | %s | %.0f%% | %.1f | %d | %,.0f | %.1f | %,.0f | %,.0f |%n",
@@ -146,13 +152,13 @@ public final class SimulationTables {
             long before = usedBytes();
             Simulation simulation = Simulation.started(size, Profile.FAST.parameters(), SEED);
             simulation.network().lose(LOSS);
-            Observed seen = Observed.of(simulation, Duration.ofSeconds(20));
+            GroupStatistics seen = GroupStatistics.of(simulation, Duration.ofSeconds(20));
             long each = (usedBytes() - before) / size;
             // The hosts stay down, because a group of 1,000 needs 80 virtual seconds to settle after each restart.
             Durations times = new Durations();
             for (Host host : simulation.hosts().subList(0, 5)) {
                 host.cutPower();
-                times.add(simulation.untilAllBury(host, Duration.ofSeconds(30)));
+                times.add(simulation.untilDeclaredDead(host, Duration.ofSeconds(30)));
                 simulation.run(Duration.ofSeconds(1));
             }
             table.append(String.format(
@@ -184,17 +190,17 @@ public final class SimulationTables {
                 .append("|---|---|---|---|---|---|---|---|---|\n");
         for (Profile profile : Profile.CANDIDATES) {
             Durations[] times = new Durations[] {
-                powerCuts(profile, 3, Load.CALM, 1000),
-                powerCuts(profile, 10, Load.CALM, 300),
-                powerCuts(profile, 100, Load.CALM, 40)
+                powerCuts(profile, 3, Load.NONE, 1000),
+                powerCuts(profile, 10, Load.NONE, 300),
+                powerCuts(profile, 100, Load.NONE, 40)
             };
             Durations busy = powerCuts(profile, 3, Load.ALL_BUSY, 200);
-            Observed[] calm = new Observed[] {
-                observed(profile, 3, Load.CALM, 0.01, 10),
-                observed(profile, 10, Load.CALM, 0.01, 10),
-                observed(profile, 100, Load.CALM, 0.01, 1)
+            GroupStatistics[] calm = new GroupStatistics[] {
+                observed(profile, 3, Load.NONE, 0.01, 10),
+                observed(profile, 10, Load.NONE, 0.01, 10),
+                observed(profile, 100, Load.NONE, 0.01, 1)
             };
-            Observed stressed = observed(profile, 10, Load.BUSY, 0.05, 240);
+            GroupStatistics stressed = observed(profile, 10, Load.BUSY, 0.05, 240);
             table.append(String.format(
                     Locale.ROOT,
                     "| %s | %s | %s | %s | %s, %s | %.1f | %,.0f | %.0f / %.0f / %.0f | %,.0f / %,.0f / %,.0f |%n",
@@ -217,18 +223,20 @@ public final class SimulationTables {
     }
 
     private static Durations powerCuts(Profile profile, int size, Load load, int runs) {
-        return new Detection(size, profile.parameters(), LOSS, load, Detection.Fault.POWER_CUT).measure(runs, SEED);
+        return new DetectionBenchmark(size, profile.parameters(), LOSS, load, DetectionBenchmark.Fault.POWER_CUT)
+                .measure(runs, SEED);
     }
 
-    private static Observed observed(Profile profile, int size, Load load, double loss, int minutes) {
-        return Observed.of(size, profile.parameters(), loss, load, Duration.ofMinutes(minutes), SEED);
+    private static GroupStatistics observed(Profile profile, int size, Load load, double loss, int minutes) {
+        return GroupStatistics.of(size, profile.parameters(), loss, load, Duration.ofMinutes(minutes), SEED);
     }
 
     private static String partitions() {
         StringBuilder table = new StringBuilder(
                 "| profile | members | p50 (s) | p99 (s) | max (s) | runs |\n|---|---|---|---|---|---|\n");
         for (int size : List.of(3, 10, 100)) {
-            Durations times = Partition.measure(size, Profile.FAST.parameters(), LOSS, size == 100 ? 20 : 200, SEED);
+            Durations times =
+                    PartitionBenchmark.measure(size, Profile.FAST.parameters(), LOSS, size == 100 ? 20 : 200, SEED);
             table.append("| fast | %d | %s | %s | %s | %,d |%n"
                     .formatted(
                             size,
@@ -242,7 +250,7 @@ public final class SimulationTables {
 
     private static String describe(Load load) {
         return switch (load) {
-            case CALM -> "none";
+            case NONE -> "none";
             case BUSY -> "some busy";
             case ALL_BUSY -> "all busy";
         };

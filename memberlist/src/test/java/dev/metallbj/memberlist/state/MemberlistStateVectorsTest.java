@@ -191,7 +191,7 @@ final class MemberlistStateVectorsTest {
 
     private static String describe(Node node) {
         String suspicion = node.suspicion()
-                .map(s -> s.confirmations() + "/" + s.wanted() + " "
+                .map(s -> s.confirmations() + "/" + s.expectedConfirmations() + " "
                         + s.from().stream().sorted().toList())
                 .orElse("");
         Versions v = node.versions();

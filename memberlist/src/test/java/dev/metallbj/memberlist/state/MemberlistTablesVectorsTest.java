@@ -47,8 +47,8 @@ final class MemberlistTablesVectorsTest {
     void suspicionTimeoutsMatch() {
         for (JsonNode c : table("suspicion")) {
             Suspicion suspicion =
-                    Suspicion.of("accuser 0", parameters(c), false, c.get("n").asInt(), 0, Silence.TOTAL);
-            assertEquals(c.get("k").asInt(), suspicion.wanted(), c::toString);
+                    Suspicion.of("accuser 0", parameters(c), false, c.get("n").asInt(), 0, FailureEvidence.NO_RESPONSE);
+            assertEquals(c.get("k").asInt(), suspicion.expectedConfirmations(), c::toString);
             assertEquals(c.get("min_ms").asDouble(), suspicion.min() / NANOS_PER_MILLI, 0.001, c::toString);
             JsonNode timeouts = c.get("timeout_ms_by_confirmations");
             for (int i = 0; i < timeouts.size(); i++) {
@@ -84,8 +84,8 @@ final class MemberlistTablesVectorsTest {
     @Test
     void retransmitLimitsMatch() {
         for (JsonNode c : table("retransmitLimit")) {
-            int limit =
-                    GroupSize.retransmitLimit(c.get("mult").asInt(), c.get("n").asInt());
+            int limit = GroupScaling.retransmitLimit(
+                    c.get("mult").asInt(), c.get("n").asInt());
             assertEquals(c.get("limit").asInt(), limit, c::toString);
         }
     }
@@ -94,8 +94,8 @@ final class MemberlistTablesVectorsTest {
     void pushPullIntervalsMatch() {
         for (JsonNode c : table("pushPullScale")) {
             int nodes = c.get("n").asInt();
-            assertMillis(c.get("lan_ms"), GroupSize.pushPullInterval(Parameters.LAN.pushPullInterval(), nodes));
-            assertMillis(c.get("wan_ms"), GroupSize.pushPullInterval(Parameters.WAN.pushPullInterval(), nodes));
+            assertMillis(c.get("lan_ms"), GroupScaling.pushPullInterval(Parameters.LAN.pushPullInterval(), nodes));
+            assertMillis(c.get("wan_ms"), GroupScaling.pushPullInterval(Parameters.WAN.pushPullInterval(), nodes));
         }
     }
 

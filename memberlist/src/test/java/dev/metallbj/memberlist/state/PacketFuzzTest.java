@@ -62,7 +62,8 @@ final class PacketFuzzTest {
                 assertTrue(membership.queued() <= 2 * members + 5, "the queue grows");
             }
         }
-        assertTrue(most > 5 && most <= NodeTable.MAX_UNLISTED / ProbeGroup.BYTES_EACH, most + " members");
+        assertTrue(
+                most > 5 && most <= NodeTable.MAX_UNLISTED_BYTES / ProbeGroup.NODE_OVERHEAD_BYTES, most + " members");
         assertStillAcks();
     }
 

@@ -34,27 +34,29 @@ final class ProtocolFormulasTest {
     @ParameterizedTest
     @CsvSource({"0, 0", "1, 5", "9, 5", "10, 10", "99, 10", "100, 15", "2500, 20"})
     void retransmitLimitGrowsWithEachDigitOfTheGroupSize(int nodes, int limit) {
-        assertEquals(limit, GroupSize.retransmitLimit(5, nodes));
+        assertEquals(limit, GroupScaling.retransmitLimit(5, nodes));
     }
 
     @ParameterizedTest
     @CsvSource({"2, 7", "32, 7", "33, 14", "64, 14", "65, 21", "128, 21", "700, 42"})
     void pushPullIntervalGrowsWithEachDoublingAbove32Nodes(int nodes, int seconds) {
-        assertEquals(Duration.ofSeconds(seconds).toNanos(), GroupSize.pushPullInterval(Duration.ofSeconds(7), nodes));
+        assertEquals(
+                Duration.ofSeconds(seconds).toNanos(), GroupScaling.pushPullInterval(Duration.ofSeconds(7), nodes));
     }
 
     /** The timeout is multiplier * max(1, log10(nodes)) * interval, with the logarithm truncated to three decimals. */
     @ParameterizedTest
     @CsvSource({"1, 6000", "10, 6000", "40, 9612", "700, 17070"})
     void minimumSuspicionTimeout(int nodes, int millis) {
-        assertEquals(Duration.ofMillis(millis).toNanos(), GroupSize.suspicionTimeout(3, nodes, Duration.ofSeconds(2)));
+        assertEquals(
+                Duration.ofMillis(millis).toNanos(), GroupScaling.suspicionTimeout(3, nodes, Duration.ofSeconds(2)));
     }
 
     /** Lifeguard: max - (max - min) * log(confirmations + 1) / log(expected + 1), rounded down to a millisecond. */
     @Test
     void confirmationsShortenTheSuspicion() {
-        Suspicion suspicion = Suspicion.of("first", Parameters.WAN, false, 7, 0, Silence.TOTAL);
-        assertEquals(4, suspicion.wanted());
+        Suspicion suspicion = Suspicion.of("first", Parameters.WAN, false, 7, 0, FailureEvidence.NO_RESPONSE);
+        assertEquals(4, suspicion.expectedConfirmations());
         assertEquals(Duration.ofSeconds(30).toNanos(), suspicion.min());
         assertEquals(Duration.ofMinutes(3).toNanos(), suspicion.timeout());
         assertFalse(suspicion.confirm("first"), "the accuser cannot confirm its own suspicion");
@@ -71,8 +73,8 @@ final class ProtocolFormulasTest {
     @ParameterizedTest
     @CsvSource({"5, 0, 30", "6, 4, 180"})
     void aGroupWithTooFewWitnessesExpectsNoConfirmations(int nodes, int expected, int seconds) {
-        Suspicion suspicion = Suspicion.of("first", Parameters.WAN, false, nodes, 0, Silence.TOTAL);
-        assertEquals(expected, suspicion.wanted());
+        Suspicion suspicion = Suspicion.of("first", Parameters.WAN, false, nodes, 0, FailureEvidence.NO_RESPONSE);
+        assertEquals(expected, suspicion.expectedConfirmations());
         assertEquals(Duration.ofSeconds(seconds).toNanos(), suspicion.timeout());
     }
 

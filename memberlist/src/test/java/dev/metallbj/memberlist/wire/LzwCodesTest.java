@@ -20,13 +20,13 @@ final class LzwCodesTest {
     private int bitCount;
 
     @Test
-    void emptyInputIsAClearCodeAndAnEndCode() throws Malformed {
+    void emptyInputIsAClearCodeAndAnEndCode() throws MalformedMessageException {
         write(9, CLEAR, END);
         assertBothDirections(new byte[0]);
     }
 
     @Test
-    void aCodeCanReferToTheEntryThatItDefines() throws Malformed {
+    void aCodeCanReferToTheEntryThatItDefines() throws MalformedMessageException {
         write(9, CLEAR, 'w', 258, 259, END);
         assertBothDirections("wwwwww".getBytes(UTF_8));
     }
@@ -34,7 +34,7 @@ final class LzwCodesTest {
     /** The input repeats no pair of bytes, so each byte becomes one literal code and adds one table entry. */
     @ParameterizedTest
     @ValueSource(ints = {254, 255, 256, 766, 767, 768, 1790, 1791, 1792, 3837, 3838, 3839, 4200})
-    void codesWidenAsTheTableGrowsAndAFullTableIsCleared(int length) throws Malformed {
+    void codesWidenAsTheTableGrowsAndAFullTableIsCleared(int length) throws MalformedMessageException {
         byte[] plain = new byte[length];
         write(9, CLEAR);
         int entries = 0;
@@ -52,7 +52,7 @@ final class LzwCodesTest {
     }
 
     @Test
-    void clearCodesAreOptionalAndBytesAfterTheEndAreIgnored() throws Malformed {
+    void clearCodesAreOptionalAndBytesAfterTheEndAreIgnored() throws MalformedMessageException {
         write(9, 'l', CLEAR, CLEAR, 'b', END, 500, 'x');
         assertArrayEquals("lb".getBytes(UTF_8), decompress());
     }
@@ -62,7 +62,7 @@ final class LzwCodesTest {
         write(9, CLEAR, 'l', 'b', 260, END);
         assertEquals(
                 DropReason.BAD_COMPRESSION,
-                assertThrows(Malformed.class, this::decompress).reason());
+                assertThrows(MalformedMessageException.class, this::decompress).reason());
     }
 
     @Test
@@ -70,7 +70,7 @@ final class LzwCodesTest {
         write(9, CLEAR, 'l', 'b', CLEAR, 258, END);
         assertEquals(
                 DropReason.BAD_COMPRESSION,
-                assertThrows(Malformed.class, this::decompress).reason());
+                assertThrows(MalformedMessageException.class, this::decompress).reason());
     }
 
     @Test
@@ -78,7 +78,7 @@ final class LzwCodesTest {
         write(9, CLEAR, 'l', 'b');
         assertEquals(
                 DropReason.BAD_COMPRESSION,
-                assertThrows(Malformed.class, this::decompress).reason());
+                assertThrows(MalformedMessageException.class, this::decompress).reason());
     }
 
     /** Returns the number of bits of the highest code. */
@@ -99,14 +99,14 @@ final class LzwCodesTest {
         return Arrays.copyOf(bits.toByteArray(), Math.ceilDiv(bitCount, 8));
     }
 
-    private byte[] decompress() throws Malformed {
+    private byte[] decompress() throws MalformedMessageException {
         byte[] compressed = written();
         ByteWriter plain = new ByteWriter();
         new LzwDecoder().decompress(compressed, 0, compressed.length, plain);
         return plain.toArray();
     }
 
-    private void assertBothDirections(byte[] plain) throws Malformed {
+    private void assertBothDirections(byte[] plain) throws MalformedMessageException {
         ByteWriter compressed = new ByteWriter();
         new LzwEncoder().compress(plain, compressed);
         assertArrayEquals(written(), compressed.toArray());

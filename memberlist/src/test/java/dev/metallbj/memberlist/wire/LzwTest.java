@@ -15,7 +15,7 @@ final class LzwTest {
     private final LzwDecoder decoder = new LzwDecoder();
 
     @Test
-    void decodesAKnownCodeSequence() throws Malformed {
+    void decodesAKnownCodeSequence() throws MalformedMessageException {
         // Nine bits each, low bits first: 256 (clear), 'a', 'b', 258 ("ab"), 257 (end).
         byte[] compressed = HexFormat.of().parseHex("00c388111810");
         ByteWriter plain = new ByteWriter();
@@ -24,7 +24,7 @@ final class LzwTest {
     }
 
     @Test
-    void randomDataRoundTrips() throws Malformed {
+    void randomDataRoundTrips() throws MalformedMessageException {
         Random random = new Random(1400);
         for (int round = 0; round < 300; round++) {
             byte[] plain = new byte[random.nextInt(12_000)];
@@ -45,8 +45,9 @@ final class LzwTest {
         ByteWriter compressed = new ByteWriter();
         encoder.compress(new byte[1_000_000], compressed);
         ByteWriter small = new ByteWriter(999_999);
-        Malformed e = assertThrows(
-                Malformed.class, () -> decoder.decompress(compressed.array(), 0, compressed.length(), small));
+        MalformedMessageException e = assertThrows(
+                MalformedMessageException.class,
+                () -> decoder.decompress(compressed.array(), 0, compressed.length(), small));
         assertEquals(DropReason.TOO_LARGE, e.reason());
     }
 }

@@ -22,8 +22,10 @@ final class LzwVectorsTest {
             byte[] compressed = HEX.parseHex(c.get("compressed").asText());
             ByteWriter plain = new ByteWriter();
             if (c.has("error")) {
-                Malformed e = assertThrows(
-                        Malformed.class, () -> decoder.decompress(compressed, 0, compressed.length, plain), id(c));
+                MalformedMessageException e = assertThrows(
+                        MalformedMessageException.class,
+                        () -> decoder.decompress(compressed, 0, compressed.length, plain),
+                        id(c));
                 assertEquals(DropReason.BAD_COMPRESSION, e.reason(), id(c));
                 assertEquals(c.get("plainBeforeError").asText(), HEX.formatHex(plain.toArray()), id(c));
             } else {
@@ -64,7 +66,7 @@ final class LzwVectorsTest {
     private void decompress(byte[] compressed, ByteWriter plain, JsonNode c) {
         try {
             decoder.decompress(compressed, 0, compressed.length, plain);
-        } catch (Malformed e) {
+        } catch (MalformedMessageException e) {
             throw new AssertionError(id(c), e);
         }
     }

@@ -64,7 +64,7 @@ final class ApiReviewer implements Reviewer {
 
     /** Creates a review and returns its {@code status}. */
     private JsonNode post(String url, ObjectNode review) {
-        String response = requests.make(client -> client.raw(url, "POST", review.toString()));
+        String response = requests.send(client -> client.raw(url, "POST", review.toString()));
         try {
             return json.readTree(response).path("status");
         } catch (JsonProcessingException e) {

@@ -44,7 +44,7 @@ public final class ClusterAccess implements Access {
     private final String path;
     private final LongSupplier nanos;
     private final DecisionCache<Decision.Allowed> granted = new DecisionCache<>(CACHE_SIZE);
-    private final DecisionCache<Decision.Refused> refused = new DecisionCache<>(CACHE_SIZE);
+    private final DecisionCache<Decision.Denied> refused = new DecisionCache<>(CACHE_SIZE);
     private final TokenBucket reviewLimiter;
     private long lastLogged;
 
@@ -69,7 +69,7 @@ public final class ClusterAccess implements Access {
     @Override
     public Decision decide(Optional<String> token) {
         if (token.isEmpty()) {
-            return new Decision.Refused(
+            return new Decision.Denied(
                     401,
                     "no token: send the header \"Authorization: Bearer TOKEN\" with the token of a service account of this cluster;"
                             + " in Prometheus set authorization.credentials_file or bearerTokenFile");
@@ -88,7 +88,7 @@ public final class ClusterAccess implements Access {
         return Optional.of(earlierGrantOr(
                 hash,
                 now,
-                new Decision.Refused(
+                new Decision.Denied(
                         429,
                         "too many unknown tokens are being verified at once: use the same token for every"
                                 + " scrape, or try again later")));
@@ -110,7 +110,7 @@ public final class ClusterAccess implements Access {
                 refuse(
                         hash,
                         now,
-                        new Decision.Refused(
+                        new Decision.Denied(
                                 403,
                                 "user \""
                                         + denied.user()
@@ -123,7 +123,7 @@ public final class ClusterAccess implements Access {
                 refuse(
                         hash,
                         now,
-                        new Decision.Refused(
+                        new Decision.Denied(
                                 401,
                                 "the API server rejected this token"
                                         + (unknown.reason().isEmpty() ? "" : " (" + unknown.reason() + ")")
@@ -131,13 +131,13 @@ public final class ClusterAccess implements Access {
         };
     }
 
-    private Decision refuse(TokenHash hash, long now, Decision.Refused refusal) {
+    private Decision refuse(TokenHash hash, long now, Decision.Denied refusal) {
         granted.forget(hash);
         return refused.put(hash, refusal, now, DENIAL_TTL.toNanos(), DENIAL_TTL.toNanos());
     }
 
     /** Falls back to an expired grant when the token cannot be reviewed now. */
-    private Decision earlierGrantOr(TokenHash hash, long now, Decision.Refused otherwise) {
+    private Decision earlierGrantOr(TokenHash hash, long now, Decision.Denied otherwise) {
         return granted.extend(hash, now, RETRY_INTERVAL.toNanos())
                 .<Decision>map(allowed -> allowed)
                 .orElse(otherwise);
@@ -153,6 +153,6 @@ public final class ClusterAccess implements Access {
             lastLogged = now;
             LOG.atWarn().addKeyValue("cause", Causes.line(failed)).log("rejected a metrics scrape: " + message);
         }
-        return earlierGrantOr(hash, now, new Decision.Refused(503, message));
+        return earlierGrantOr(hash, now, new Decision.Denied(503, message));
     }
 }

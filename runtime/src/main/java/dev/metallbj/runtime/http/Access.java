@@ -24,6 +24,6 @@ public interface Access {
          * @param status an HTTP status, 4xx or 5xx
          * @param message one line that states the problem and the fix
          */
-        record Refused(int status, String message) implements Decision {}
+        record Denied(int status, String message) implements Decision {}
     }
 }

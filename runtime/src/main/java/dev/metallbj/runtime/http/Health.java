@@ -53,7 +53,7 @@ public final class Health {
     }
 
     /** Returns the reasons why the component is not live, or an empty list if it is. */
-    public List<String> stuck() {
+    public List<String> livenessFailures() {
         return loops.stream()
                 .filter(Loop::isStuck)
                 .map(loop -> loop.name + ": has been stuck for " + loop.seconds() + " s")
@@ -61,7 +61,7 @@ public final class Health {
     }
 
     /** Returns the reasons why the component is not ready, or an empty list if it is. */
-    public List<String> missing() {
+    public List<String> readinessFailures() {
         return conditions.stream()
                 .filter(condition -> !condition.reason.isEmpty())
                 .map(condition -> condition.name + ": " + condition.reason)
@@ -79,7 +79,7 @@ public final class Health {
         }
 
         /** Records an iteration. This costs one volatile write. */
-        public void turned() {
+        public void heartbeat() {
             lastIteration = nanos.getAsLong();
         }
 

@@ -31,7 +31,8 @@ public final class HealthHttp {
     }
 
     static HttpPort open(Optional<IpAddress> address, int port, Health health) throws StartupException {
-        Map<String, Supplier<List<String>>> reasons = Map.of("/healthz", health::stuck, "/readyz", health::missing);
+        Map<String, Supplier<List<String>>> reasons =
+                Map.of("/healthz", health::livenessFailures, "/readyz", health::readinessFailures);
         try {
             InetSocketAddress socket = address.isEmpty()
                     ? new InetSocketAddress(port)

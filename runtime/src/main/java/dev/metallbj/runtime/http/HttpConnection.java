@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.metallbj.runtime.http.OpenConnections.Phase;
 import dev.metallbj.runtime.thread.WorkThreads;
+import dev.metallbj.runtime.tls.ServerTls;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;

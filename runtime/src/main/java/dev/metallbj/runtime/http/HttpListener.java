@@ -1,6 +1,7 @@
 package dev.metallbj.runtime.http;
 
 import dev.metallbj.runtime.thread.WorkThreads;
+import dev.metallbj.runtime.tls.ServerTls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

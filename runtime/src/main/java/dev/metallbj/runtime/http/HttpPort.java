@@ -3,6 +3,7 @@ package dev.metallbj.runtime.http;
 import com.sun.net.httpserver.HttpHandler;
 import dev.metallbj.runtime.cli.Flag;
 import dev.metallbj.runtime.cli.StartupException;
+import dev.metallbj.runtime.tls.ServerTls;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;

@@ -8,6 +8,11 @@ import dev.metallbj.runtime.cli.StartupException;
 import dev.metallbj.runtime.cli.UsageException;
 import dev.metallbj.runtime.http.Access.Decision;
 import dev.metallbj.runtime.metrics.Metrics;
+import dev.metallbj.runtime.tls.CertificateDirectory;
+import dev.metallbj.runtime.tls.SelfSignedCertificate;
+import dev.metallbj.runtime.tls.ServerTls;
+import dev.metallbj.runtime.tls.TlsIdentity;
+import dev.metallbj.runtime.tls.TlsSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -72,7 +77,7 @@ public final class MetricsHttp {
     private static void scrapeIfAllowed(HttpExchange exchange, Metrics metrics, Access access) throws IOException {
         switch (access.decide(token(exchange))) {
             case Decision.Allowed _ -> scrape(exchange, metrics);
-            case Decision.Refused refused -> deny(exchange, refused);
+            case Decision.Denied refused -> deny(exchange, refused);
         }
     }
 
@@ -84,7 +89,7 @@ public final class MetricsHttp {
                 .filter(token -> !token.isEmpty());
     }
 
-    private static void deny(HttpExchange exchange, Decision.Refused refused) throws IOException {
+    private static void deny(HttpExchange exchange, Decision.Denied refused) throws IOException {
         byte[] body = (refused.message() + "\n").getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
         if (refused.status() == 401) {

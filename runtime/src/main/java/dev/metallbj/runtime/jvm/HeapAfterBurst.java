@@ -51,7 +51,7 @@ public final class HeapAfterBurst {
      * Runs a full collection if a burst has ended, which is the case when no collection has happened since the previous
      * call. Call it every few seconds.
      */
-    public void look() {
+    public void collectIfBurstEnded() {
         long now = collections.getAsLong();
         if (now != countAtLastCall) {
             countAtLastCall = now;

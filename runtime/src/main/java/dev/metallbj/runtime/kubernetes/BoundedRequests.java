@@ -54,7 +54,7 @@ public final class BoundedRequests {
      * @throws KubernetesClientException if the request fails or times out; after a timeout, it is unknown whether the
      *     API server applied it
      */
-    public <T> T make(Function<KubernetesClient, T> request) {
+    public <T> T send(Function<KubernetesClient, T> request) {
         Interrupter interrupter = new Interrupter(limit);
         try {
             return request.apply(client);

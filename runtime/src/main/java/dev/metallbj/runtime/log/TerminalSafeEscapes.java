@@ -3,7 +3,7 @@ package dev.metallbj.runtime.log;
 import com.fasterxml.jackson.core.SerializableString;
 import com.fasterxml.jackson.core.io.CharacterEscapes;
 import com.fasterxml.jackson.core.io.SerializedString;
-import dev.metallbj.text.Unseen;
+import dev.metallbj.text.ControlCharacters;
 import org.jspecify.annotations.Nullable;
 
 /** Also escapes the characters that JSON allows but that a terminal would interpret. Log lines contain user input. */
@@ -25,6 +25,8 @@ final class TerminalSafeEscapes extends CharacterEscapes {
     @Override
     public @Nullable SerializableString getEscapeSequence(int character) {
         char c = (char) character;
-        return Unseen.is(c) ? new SerializedString(Unseen.escaped(String.valueOf(c))) : null;
+        return ControlCharacters.needsEscaping(c)
+                ? new SerializedString(ControlCharacters.escape(String.valueOf(c)))
+                : null;
     }
 }

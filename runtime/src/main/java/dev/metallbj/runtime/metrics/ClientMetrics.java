@@ -47,13 +47,13 @@ public final class ClientMetrics {
     }
 
     /** Records that the latest configuration is invalid. The last valid one, if any, stays in use. */
-    public synchronized void configRefused() {
+    public synchronized void configRejected() {
         configRejected = true;
         updateStaleGauge();
     }
 
     /** Records whether a BGP resource is invalid. BGP resources are validated separately from the pools. */
-    public synchronized void bgpRefused(boolean refused) {
+    public synchronized void bgpRejected(boolean refused) {
         bgpRejected = refused;
         updateStaleGauge();
     }

@@ -51,7 +51,7 @@ public final class BatchedWrites {
          * @return false if the permit does not allow a write now
          * @throws KubernetesClientException if the write fails; after 404 or 409, the watch will deliver a newer state
          */
-        boolean send(Licence permit);
+        boolean send(WritePermission permit);
     }
 
     /**
@@ -63,11 +63,12 @@ public final class BatchedWrites {
      * @param nanos a monotonic clock
      * @param random from 0 (inclusive) to 1 (exclusive), for the jitter of retries
      */
-    public record Machine(Executor owner, Timer timer, Executor requests, LongSupplier nanos, DoubleSupplier random) {
+    public record Scheduling(
+            Executor owner, Timer timer, Executor requests, LongSupplier nanos, DoubleSupplier random) {
         /** Runs everything on one thread, which exits when there is nothing to write. */
-        public static Machine onOneThread(String name) {
+        public static Scheduling onOneThread(String name) {
             ScheduledThreadPoolExecutor thread = WorkThreads.scheduledOnDemand(name);
-            return new Machine(
+            return new Scheduling(
                     thread,
                     (delay, task) -> {
                         var _ = thread.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
@@ -85,10 +86,10 @@ public final class BatchedWrites {
     }
 
     private final String description;
-    private final Machine executors;
+    private final Scheduling executors;
     private final Supplier<? extends List<? extends Write>> due;
     private final Map<String, Failing> failing = new HashMap<>();
-    private Optional<Licence> permit = Optional.empty();
+    private Optional<WritePermission> permit = Optional.empty();
     /** Changes whenever a term begins or ends, so that the tasks of an earlier term can be ignored. */
     private long termNumber;
 
@@ -109,7 +110,7 @@ public final class BatchedWrites {
      * @param description describes the written data in the log, for example {@code status of a pool}
      * @param due returns a write for each object that differs from its cached state; called on the owning thread
      */
-    public BatchedWrites(String description, Machine executors, Supplier<? extends List<? extends Write>> due) {
+    public BatchedWrites(String description, Scheduling executors, Supplier<? extends List<? extends Write>> due) {
         this.description = description;
         this.executors = executors;
         this.due = due;
@@ -117,7 +118,7 @@ public final class BatchedWrites {
     }
 
     /** Begins a term, in which this component is allowed to write. */
-    public void begin(Licence permit) {
+    public void begin(WritePermission permit) {
         termNumber++;
         this.permit = Optional.of(permit);
         failing.clear();
@@ -195,7 +196,7 @@ public final class BatchedWrites {
     }
 
     /** Sends the writes in order, and stops at a failure that would affect the remaining ones too. */
-    private static List<Result> attempt(List<Write> writes, Licence current) {
+    private static List<Result> attempt(List<Write> writes, WritePermission current) {
         List<Result> results = new ArrayList<>(writes.size());
         for (Write write : writes) {
             WriteOutcome outcome = WriteOutcome.of(() -> write.send(current));
@@ -218,8 +219,8 @@ public final class BatchedWrites {
                     failing.remove(result.write().object());
                 }
                 // A watch event usually triggers the retry. The timer is a fallback.
-                case WriteOutcome.Overtaken _ -> retry(result.write());
-                case WriteOutcome.Refused _ -> {
+                case WriteOutcome.Conflict _ -> retry(result.write());
+                case WriteOutcome.Rejected _ -> {
                     if (retry(result.write()) == 1) {
                         newlyRejected.add(result);
                     }
@@ -259,7 +260,7 @@ public final class BatchedWrites {
     }
 
     private void logRejections(List<Result> rejected) {
-        if (!rejected.isEmpty() && rejected.getFirst().outcome() instanceof WriteOutcome.Refused(String cause)) {
+        if (!rejected.isEmpty() && rejected.getFirst().outcome() instanceof WriteOutcome.Rejected(String cause)) {
             LOG.atWarn()
                     .addKeyValue("event", "writeFailed")
                     .addKeyValue("object", rejected.getFirst().write().object())

@@ -1,7 +1,7 @@
 package dev.metallbj.runtime.report;
 
+import dev.metallbj.text.ControlCharacters;
 import dev.metallbj.text.Truncation;
-import dev.metallbj.text.Unseen;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -16,8 +16,8 @@ public final class BoundedText {
     private BoundedText() {}
 
     /** Escapes invisible characters, and truncates the result to {@link #LIMIT} with a note of the omitted length. */
-    public static String of(String message) {
-        String text = Unseen.escaped(message);
+    public static String message(String message) {
+        String text = ControlCharacters.escape(message);
         if (text.length() <= LIMIT) {
             return text;
         }

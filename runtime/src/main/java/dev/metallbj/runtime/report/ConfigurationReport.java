@@ -2,9 +2,9 @@ package dev.metallbj.runtime.report;
 
 import dev.metallbj.crd.ConfigurationState;
 import dev.metallbj.crd.ParsedConfig;
-import dev.metallbj.runtime.kubernetes.Informers;
-import dev.metallbj.runtime.kubernetes.ObjectCache;
-import dev.metallbj.runtime.kubernetes.Selection;
+import dev.metallbj.runtime.kubernetes.informer.Informers;
+import dev.metallbj.runtime.kubernetes.informer.ObjectCache;
+import dev.metallbj.runtime.kubernetes.informer.Selection;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ public final class ConfigurationReport {
     private final InstantSource clock;
     private final BatchedWrites writes;
     private Optional<Watch> watch = Optional.empty();
-    private Optional<ConfigurationVerdict> verdict = Optional.empty();
+    private Optional<DesiredConfigurationStatus> verdict = Optional.empty();
     private Collection<String> awayFromHome = List.of();
     private NodeReport node = NodeReport.NONE;
 
@@ -71,7 +71,7 @@ public final class ConfigurationReport {
             KubernetesClient client,
             String namespace,
             Component component,
-            BatchedWrites.Machine executors,
+            BatchedWrites.Scheduling executors,
             InstantSource clock) {
         this.client = client;
         this.namespace = namespace;
@@ -82,7 +82,7 @@ public final class ConfigurationReport {
     }
 
     /** Starts watching and writing the object. */
-    public void begin(Licence permit) {
+    public void begin(WritePermission permit) {
         // The controller does not use a JOSDK cache for this. All of those must sync before an IP is assigned, and a
         // role from before an upgrade may not allow this watch.
         AtomicBoolean listed = new AtomicBoolean();
@@ -108,7 +108,7 @@ public final class ConfigurationReport {
 
     /** Reports the result of parsing the configuration. */
     public void read(ParsedConfig parsed) {
-        verdict = Optional.of(ConfigurationVerdict.of(component.condition(), parsed));
+        verdict = Optional.of(DesiredConfigurationStatus.of(component.condition(), parsed));
         writes.changed();
     }
 
@@ -140,9 +140,9 @@ public final class ConfigurationReport {
             return List.of();
         }
         Optional<ConfigurationState> present = objects.get(namespace + "/" + component.name());
-        List<Statement> others = new ArrayList<>(node.statements());
+        List<DesiredCondition> others = new ArrayList<>(node.statements());
         ServicesAwayFromHome.of(awayFromHome).ifPresent(others::add);
-        ConfigurationVerdict all = verdict.get().with(others);
+        DesiredConfigurationStatus all = verdict.get().with(others);
         boolean same = present.isPresent() && all.isIn(present.get().getStatus());
         return same ? List.of() : List.of(new StateWrite(all, present));
     }
@@ -150,10 +150,10 @@ public final class ConfigurationReport {
     /** Creates the object if it is missing, and writes its status. */
     private final class StateWrite implements BatchedWrites.Write {
 
-        private final ConfigurationVerdict verdict;
+        private final DesiredConfigurationStatus verdict;
         private final Optional<ConfigurationState> present;
 
-        StateWrite(ConfigurationVerdict verdict, Optional<ConfigurationState> present) {
+        StateWrite(DesiredConfigurationStatus verdict, Optional<ConfigurationState> present) {
             this.verdict = verdict;
             this.present = present;
         }
@@ -164,7 +164,7 @@ public final class ConfigurationReport {
         }
 
         @Override
-        public boolean send(Licence permit) {
+        public boolean send(WritePermission permit) {
             Optional<ConfigurationState> object = present.or(() -> permit.write(this::create));
             return object.isPresent()
                     && permit.write(writer -> patch(writer, object.get())).isPresent();

@@ -2,7 +2,7 @@ package dev.metallbj.runtime.report;
 
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.NetworkDigest;
-import dev.metallbj.runtime.kubernetes.Times;
+import dev.metallbj.runtime.kubernetes.model.Times;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -63,8 +63,8 @@ public record ElectionReport(
         return new ElectionReport(0, ignoreExcludeLabel, 0, false, false, List.of(), Map.of());
     }
 
-    List<Statement> statements() {
-        Statement settings = NodeReport.reported(
+    List<DesiredCondition> statements() {
+        DesiredCondition settings = NodeReport.reported(
                 SETTINGS_TYPE,
                 "ruleSet=" + ruleSet + " ignoreExcludeLB=" + ignoreExcludeLabel + " gossipPort=" + gossipPort
                         + " starting=" + starting + " complete=" + complete

@@ -113,8 +113,8 @@ public record NodeReport(String version, List<Link> links, List<Problem> problem
     }
 
     /** Returns the conditions to write. */
-    List<Statement> statements() {
-        List<Statement> all = new ArrayList<>();
+    List<DesiredCondition> statements() {
+        List<DesiredCondition> all = new ArrayList<>();
         if (!version.isEmpty()) {
             all.add(reported(VERSION_TYPE, truncate(version)));
         }
@@ -142,11 +142,11 @@ public record NodeReport(String version, List<Link> links, List<Problem> problem
         return all;
     }
 
-    static Statement reported(String type, String message) {
-        return new Statement(type, ConditionStatus.TRUE, REPORTED, message);
+    static DesiredCondition reported(String type, String message) {
+        return new DesiredCondition(type, ConditionStatus.TRUE, REPORTED, message);
     }
 
-    private static Statement statement(String kind, Collection<Problem> sameKind) {
+    private static DesiredCondition statement(String kind, Collection<Problem> sameKind) {
         Problem first = sameKind.iterator().next();
         List<String> lines = new ArrayList<>(
                 sameKind.stream().limit(MAX_SUBJECTS).map(Problem::line).toList());
@@ -154,7 +154,7 @@ public record NodeReport(String version, List<Link> links, List<Problem> problem
             String more = (sameKind.size() - MAX_SUBJECTS) + " more with the same problem";
             lines.add(new Problem(first.severity(), kind, OTHERS, more, first.remedy()).line());
         }
-        return new Statement(kind, ConditionStatus.TRUE, first.severity().reason, String.join("\n", lines));
+        return new DesiredCondition(kind, ConditionStatus.TRUE, first.severity().reason, String.join("\n", lines));
     }
 
     /** Parses a speaker's status, which is null until it is first written. Unknown conditions are ignored. */

@@ -24,7 +24,7 @@ public final class ServicesAwayFromHome {
     private ServicesAwayFromHome() {}
 
     /** Lists as many Services as fit, in sorted order. The rest are listed once these have been handled. */
-    static Optional<Statement> of(Collection<String> services) {
+    static Optional<DesiredCondition> of(Collection<String> services) {
         StringBuilder message = new StringBuilder();
         for (String service : new TreeSet<>(services)) {
             int length = message.isEmpty() ? 0 : SEPARATOR.length();
@@ -35,6 +35,6 @@ public final class ServicesAwayFromHome {
         }
         return message.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Statement(TYPE, ConditionStatus.TRUE, ANNOUNCED_HERE, message.toString()));
+                : Optional.of(new DesiredCondition(TYPE, ConditionStatus.TRUE, ANNOUNCED_HERE, message.toString()));
     }
 }

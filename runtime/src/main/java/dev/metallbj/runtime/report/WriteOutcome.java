@@ -12,13 +12,13 @@ sealed interface WriteOutcome {
     record Done() implements WriteOutcome {}
 
     /** The object has changed or been deleted since the write was computed. The watch will deliver that change. */
-    record Overtaken() implements WriteOutcome {}
+    record Conflict() implements WriteOutcome {}
 
     /** The permit did not allow the write, so nothing was sent. */
     record NotAllowed() implements WriteOutcome {}
 
     /** The API server rejected this object, for example with 403 or 422. */
-    record Refused(String cause) implements WriteOutcome {}
+    record Rejected(String cause) implements WriteOutcome {}
 
     /** A failure that would affect every write: a server error, rejected credentials, or no response. */
     record Unreachable(String cause) implements WriteOutcome {}
@@ -33,12 +33,12 @@ sealed interface WriteOutcome {
             return request.getAsBoolean() ? new Done() : new NotAllowed();
         } catch (KubernetesClientException e) {
             return switch (Failure.of(e)) {
-                case GONE, CONFLICT -> new Overtaken();
-                case FORBIDDEN, BAD_REQUEST -> new Refused(Causes.line(e));
+                case GONE, CONFLICT -> new Conflict();
+                case FORBIDDEN, BAD_REQUEST -> new Rejected(Causes.line(e));
                 case SERVER -> new Unreachable(Causes.line(e));
             };
         } catch (RuntimeException e) {
-            return new Refused(e.toString());
+            return new Rejected(e.toString());
         }
     }
 }

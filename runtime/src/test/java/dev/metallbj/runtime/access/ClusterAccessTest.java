@@ -161,7 +161,7 @@ class ClusterAccessTest {
     }
 
     private void assertDenied(int status, String words, Optional<String> token) {
-        Decision.Refused refused = assertInstanceOf(Decision.Refused.class, access.decide(token));
+        Decision.Denied refused = assertInstanceOf(Decision.Denied.class, access.decide(token));
         assertEquals(status, refused.status());
         assertTrue(refused.message().contains(words), refused.message());
     }

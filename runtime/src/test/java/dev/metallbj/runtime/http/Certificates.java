@@ -1,5 +1,7 @@
 package dev.metallbj.runtime.http;
 
+import dev.metallbj.runtime.tls.CertificateDirectory;
+import dev.metallbj.runtime.tls.TlsIdentity;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

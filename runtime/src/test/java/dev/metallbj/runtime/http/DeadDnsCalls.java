@@ -3,6 +3,8 @@ package dev.metallbj.runtime.http;
 import com.sun.net.httpserver.HttpExchange;
 import dev.metallbj.runtime.cli.Flag;
 import dev.metallbj.runtime.cli.ValueType;
+import dev.metallbj.runtime.tls.ServerTls;
+import dev.metallbj.runtime.tls.TlsSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

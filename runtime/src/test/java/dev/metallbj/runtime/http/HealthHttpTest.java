@@ -54,10 +54,10 @@ class HealthHttpTest {
         assertEquals("200 ok\n", get("/healthz"));
         nanos.addAndGet(Duration.ofSeconds(60).toNanos());
         assertEquals("200 ok\n", get("/healthz"));
-        other.turned();
+        other.heartbeat();
         nanos.addAndGet(Duration.ofSeconds(1).toNanos());
         assertEquals("503 announcer: has been stuck for 61 s\n", get("/healthz"));
-        loop.turned();
+        loop.heartbeat();
         assertEquals("200 ok\n", get("/healthz"));
     }
 
@@ -101,11 +101,11 @@ class HealthHttpTest {
     })
     void stalledAndIdleClientsDoNotDelayProbes(int count, String data) throws Exception {
         int threads = Thread.activeCount();
-        try (Crowd clients = new Crowd()) {
+        try (SlowClients clients = new SlowClients()) {
             clients.join(count, 2, port.port(), data.replace("|", "\r\n"));
             for (int client : new int[] {1, 2, 3, 1, 2, 3}) {
                 long begin = System.nanoTime();
-                String response = Crowd.ask(client, port.port(), PROBE);
+                String response = SlowClients.ask(client, port.port(), PROBE);
                 Duration took = Duration.ofNanos(System.nanoTime() - begin);
                 assertTrue(response.startsWith("HTTP/1.1 200 OK\r\n") && response.endsWith("\r\n\r\nok\n"), response);
                 assertTrue(took.compareTo(MAX_LATENCY) < 0, took::toString);
@@ -117,7 +117,7 @@ class HealthHttpTest {
     @Test
     void resetConnectionsDoNotDelayProbes() throws Exception {
         for (int i = 0; i < 500; i++) {
-            Socket socket = Crowd.connect(2, port.port());
+            Socket socket = SlowClients.connect(2, port.port());
             socket.setSoLinger(true, 0); // close with a reset
             socket.close();
         }
@@ -128,7 +128,7 @@ class HealthHttpTest {
 
     @Test
     void aSilentClientIsDisconnected() throws Exception {
-        try (Socket silent = Crowd.connect(2, port.port())) {
+        try (Socket silent = SlowClients.connect(2, port.port())) {
             long begin = System.nanoTime();
             assertEquals(-1, silent.getInputStream().read());
             Duration took = Duration.ofNanos(System.nanoTime() - begin);
@@ -138,11 +138,13 @@ class HealthHttpTest {
 
     @Test
     void aMalformedRequestGetsAnErrorResponse() throws Exception {
-        assertTrue(Crowd.ask(1, port.port(), "\u0016\u0003\u0001\n").startsWith("HTTP/1.1 400 Bad Request\r\n"));
-        assertTrue(Crowd.ask(1, port.port(), "GET /" + "x".repeat(100_000)).startsWith("HTTP/1.1 400 "));
-        assertTrue(Crowd.ask(1, port.port(), "GET /healthz HTTP/1.0\r\n\r\n").endsWith("\r\n\r\nok\n"));
+        assertTrue(SlowClients.ask(1, port.port(), "\u0016\u0003\u0001\n").startsWith("HTTP/1.1 400 Bad Request\r\n"));
         assertTrue(
-                Crowd.ask(1, port.port(), "GET /healthz?verbose HTTP/1.1\r\n").endsWith("\r\n\r\nok\n"));
+                SlowClients.ask(1, port.port(), "GET /" + "x".repeat(100_000)).startsWith("HTTP/1.1 400 "));
+        assertTrue(
+                SlowClients.ask(1, port.port(), "GET /healthz HTTP/1.0\r\n\r\n").endsWith("\r\n\r\nok\n"));
+        assertTrue(SlowClients.ask(1, port.port(), "GET /healthz?verbose HTTP/1.1\r\n")
+                .endsWith("\r\n\r\nok\n"));
         assertEquals("200 ok\n", get("/healthz"));
     }
 

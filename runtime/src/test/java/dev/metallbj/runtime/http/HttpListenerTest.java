@@ -65,7 +65,7 @@ class HttpListenerTest {
     }
 
     private String ask(String request) throws IOException {
-        return Crowd.ask(1, listener.port(), request);
+        return SlowClients.ask(1, listener.port(), request);
     }
 
     @Test
@@ -94,7 +94,7 @@ class HttpListenerTest {
 
     @Test
     void sends100ContinueWhenExpected() throws IOException {
-        try (Socket socket = Crowd.connect(1, listener.port())) {
+        try (Socket socket = SlowClients.connect(1, listener.port())) {
             socket.getOutputStream()
                     .write(
                             ascii(
@@ -164,7 +164,7 @@ class HttpListenerTest {
         List<Socket> stalled = new ArrayList<>();
         try {
             for (int i = 0; i < 10; i++) {
-                Socket socket = Crowd.connect(2, listener.port());
+                Socket socket = SlowClients.connect(2, listener.port());
                 stalled.add(socket);
                 socket.getOutputStream().write(ascii("GET /much HTTP/1.1\r\n\r\n"));
             }

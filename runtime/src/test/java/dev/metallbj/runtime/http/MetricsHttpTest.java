@@ -14,6 +14,8 @@ import dev.metallbj.runtime.http.Access.Decision;
 import dev.metallbj.runtime.metrics.ExpositionText;
 import dev.metallbj.runtime.metrics.GaugeFamily;
 import dev.metallbj.runtime.metrics.Metrics;
+import dev.metallbj.runtime.tls.ServerTls;
+import dev.metallbj.runtime.tls.TlsSettings;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -107,7 +109,7 @@ class MetricsHttpTest {
         Certificates.write(directory, "EC", "pkcs8");
         access = token -> token.equals(Optional.of("right"))
                 ? new Decision.Allowed()
-                : new Decision.Refused(token.isEmpty() ? 401 : 403, "want another than " + token.orElse("none"));
+                : new Decision.Denied(token.isEmpty() ? 401 : 403, "want another than " + token.orElse("none"));
         try (HttpPort port = https("--tls-min-version=VersionTLS13");
                 HttpClient client = HttpClient.newBuilder()
                         .sslContext(TrustsAnyone.context())

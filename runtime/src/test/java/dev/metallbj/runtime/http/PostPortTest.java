@@ -8,6 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpExchange;
 import dev.metallbj.runtime.cli.Flag;
 import dev.metallbj.runtime.cli.ValueType;
+import dev.metallbj.runtime.tls.CertificateDirectory;
+import dev.metallbj.runtime.tls.ServerTls;
+import dev.metallbj.runtime.tls.TlsIdentity;
+import dev.metallbj.runtime.tls.TlsSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -138,14 +142,14 @@ class PostPortTest {
     /** Covers new connections from the flooding address and from another one, and existing connections. */
     @Test
     void manyConnectionsFromOneClientDoNotBlockRequests() throws Exception {
-        try (Crowd crowd = new Crowd();
-                SSLSocket kept = secured(Crowd.connect(3, port.port()))) {
+        try (SlowClients crowd = new SlowClients();
+                SSLSocket kept = secured(SlowClients.connect(3, port.port()))) {
             post(kept, "first");
             crowd.join(150, 2, port.port());
             crowd.join(150, 2, port.port(), HALF_A_HANDSHAKE);
             for (int client : new int[] {1, 2, 1, 2, 1, 2}) {
                 long begin = System.nanoTime();
-                try (SSLSocket socket = secured(Crowd.connect(client, port.port()))) {
+                try (SSLSocket socket = secured(SlowClients.connect(client, port.port()))) {
                     post(socket, "body");
                 }
                 Duration took = Duration.ofNanos(System.nanoTime() - begin);
@@ -161,13 +165,13 @@ class PostPortTest {
         List<SSLSocket> kept = new ArrayList<>();
         try {
             for (int i = 0; i < 110; i++) {
-                SSLSocket socket = secured(Crowd.connect(2, port.port()));
+                SSLSocket socket = secured(SlowClients.connect(2, port.port()));
                 kept.add(socket);
                 write(socket, "GET /echo HTTP/1.1\r\nHost: x\r\n\r\n");
                 assertEquals('H', socket.getInputStream().read());
             }
             for (int client : new int[] {1, 2}) {
-                try (SSLSocket socket = secured(Crowd.connect(client, port.port()))) {
+                try (SSLSocket socket = secured(SlowClients.connect(client, port.port()))) {
                     post(socket, "body");
                 }
             }
@@ -184,14 +188,14 @@ class PostPortTest {
         List<SSLSocket> stopped = new ArrayList<>();
         try {
             for (int i = 0; i < 8; i++) {
-                SSLSocket socket = secured(Crowd.connect(2, port.port()));
+                SSLSocket socket = secured(SlowClients.connect(2, port.port()));
                 stopped.add(socket);
                 write(socket, "POST /echo HTTP/1.1\r\nHost: x\r\nContent-Length: 100000\r\n\r\n" + "x".repeat(50_000));
             }
             Thread.sleep(200);
             for (int client : new int[] {1, 1, 1, 2}) {
                 long begin = System.nanoTime();
-                try (SSLSocket socket = secured(Crowd.connect(client, port.port()))) {
+                try (SSLSocket socket = secured(SlowClients.connect(client, port.port()))) {
                     post(socket, "body");
                 }
                 Duration took = Duration.ofNanos(System.nanoTime() - begin);

@@ -9,6 +9,10 @@ import dev.metallbj.runtime.cli.CommandLine;
 import dev.metallbj.runtime.cli.CommonFlags;
 import dev.metallbj.runtime.http.Access.Decision;
 import dev.metallbj.runtime.metrics.Metrics;
+import dev.metallbj.runtime.tls.SelfSignedCertificate;
+import dev.metallbj.runtime.tls.ServerTls;
+import dev.metallbj.runtime.tls.TlsIdentity;
+import dev.metallbj.runtime.tls.TlsSettings;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -102,7 +106,7 @@ class SecureMetricsTest {
         try (HttpPort port = MetricsHttp.start(
                         arguments("--metrics-secure", "--port=" + number),
                         metrics,
-                        () -> _ -> new Decision.Refused(403, "want another"));
+                        () -> _ -> new Decision.Denied(403, "want another"));
                 HttpClient client = client()) {
             assertEquals(403, get(client, "127.0.0.1", port.port()).statusCode());
         }

@@ -12,18 +12,18 @@ class HeapAfterBurstTest {
     @Test
     void collectsOnceAfterABurstHasEnded() {
         young = 10;
-        heap.look();
+        heap.collectIfBurstEnded();
         young = 20;
-        heap.look();
+        heap.collectIfBurstEnded();
         assertEquals(0, full, "during the burst");
-        heap.look();
+        heap.collectIfBurstEnded();
         assertEquals(1, full, "after the burst");
-        heap.look();
-        heap.look();
+        heap.collectIfBurstEnded();
+        heap.collectIfBurstEnded();
         assertEquals(1, full, "once");
         young = 30;
-        heap.look();
-        heap.look();
+        heap.collectIfBurstEnded();
+        heap.collectIfBurstEnded();
         assertEquals(2, full, "after the next burst");
     }
 
@@ -31,8 +31,8 @@ class HeapAfterBurstTest {
     void occasionalCollectionsAreNotABurst() {
         for (int i = 0; i < 10; i++) {
             young++;
-            heap.look();
-            heap.look();
+            heap.collectIfBurstEnded();
+            heap.collectIfBurstEnded();
         }
         assertEquals(0, full);
     }

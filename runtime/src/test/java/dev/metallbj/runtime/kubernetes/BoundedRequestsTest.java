@@ -108,7 +108,7 @@ class BoundedRequestsTest {
     }
 
     private static Service write(BoundedRequests requests) {
-        return requests.make(PATCH::write);
+        return requests.send(PATCH::write);
     }
 
     private void accept() {

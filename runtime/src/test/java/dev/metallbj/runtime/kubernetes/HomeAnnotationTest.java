@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import dev.metallbj.config.HomeNode;
+import dev.metallbj.runtime.kubernetes.informer.TrimmedStore;
 import dev.metallbj.runtime.kubernetes.model.Condition;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import dev.metallbj.runtime.kubernetes.model.ServiceStatus;

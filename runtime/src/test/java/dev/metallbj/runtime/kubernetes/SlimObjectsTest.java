@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.HomeNode;
+import dev.metallbj.runtime.kubernetes.informer.TrimmedStore;
 import dev.metallbj.runtime.kubernetes.model.Condition;
 import dev.metallbj.runtime.kubernetes.model.EndpointSlice;
 import dev.metallbj.runtime.kubernetes.model.Node;

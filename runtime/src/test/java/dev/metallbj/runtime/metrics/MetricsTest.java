@@ -183,11 +183,11 @@ class MetricsTest {
     void theClientSeriesTrackUpdatesAndTheConfiguration() {
         ClientMetrics client = new ClientMetrics(metrics);
         assertEquals(Map.of("loaded", 0.0, "stale", 0.0), config());
-        client.configRefused();
+        client.configRejected();
         assertEquals(Map.of("loaded", 0.0, "stale", 1.0), config());
         client.configLoaded();
         assertEquals(Map.of("loaded", 1.0, "stale", 0.0), config());
-        client.configRefused();
+        client.configRejected();
         assertEquals(Map.of("loaded", 1.0, "stale", 1.0), config(), "the last valid configuration stays in use");
         client.updated();
         client.updateFailed();

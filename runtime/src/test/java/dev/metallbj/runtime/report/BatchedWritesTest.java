@@ -27,7 +27,7 @@ class BatchedWritesTest {
     private final VirtualTimer agenda = new VirtualTimer();
     private final BatchedWrites writes = new BatchedWrites(
             "status of a test",
-            new BatchedWrites.Machine(
+            new BatchedWrites.Scheduling(
                     Runnable::run,
                     agenda::after,
                     task -> agenda.after(Duration.ofMillis(5), task),
@@ -52,7 +52,7 @@ class BatchedWritesTest {
         }
 
         @Override
-        public boolean send(Licence term) {
+        public boolean send(WritePermission term) {
             sent.add(object + "@" + agenda.now() / 1_000_000);
             Deque<Integer> codes = differing.get(object);
             int code = codes == null || codes.isEmpty() ? 200 : codes.removeFirst();
@@ -92,8 +92,8 @@ class BatchedWritesTest {
     }
 
     /** Returns a distinct permit. It never sends a request. */
-    private static Licence term() {
-        return new Licence() {
+    private static WritePermission term() {
+        return new WritePermission() {
             @Override
             public <T> Optional<T> write(Function<KubernetesClient, T> request) {
                 return Optional.empty();

@@ -35,7 +35,7 @@ class NodeReportTest {
     }
 
     private static ConfigurationState.Status written(NodeReport report) {
-        ConfigurationVerdict verdict = ConfigurationVerdict.of(
+        DesiredConfigurationStatus verdict = DesiredConfigurationStatus.of(
                         "configReconcilerValid", new ParsedConfig.Valid(Config.EMPTY, List.of()))
                 .with(report.statements());
         return new ConfigurationState.Status(
@@ -54,7 +54,7 @@ class NodeReportTest {
     @Test
     void theOrderOfProblemsDoesNotMatter() {
         List<Problem> found = new ArrayList<>(List.of(problem("A", "b"), problem("B", "a"), problem("A", "c")));
-        List<Statement> before = new NodeReport("", List.of(), found).statements();
+        List<DesiredCondition> before = new NodeReport("", List.of(), found).statements();
         Collections.reverse(found);
         assertEquals(before, new NodeReport("", List.of(), found).statements());
     }

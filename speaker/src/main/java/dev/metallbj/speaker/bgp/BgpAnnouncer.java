@@ -14,7 +14,7 @@ import dev.metallbj.crd.bgp.ParsedBgp;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.runtime.http.Health;
-import dev.metallbj.runtime.kubernetes.EventRecorder;
+import dev.metallbj.runtime.kubernetes.events.EventRecorder;
 import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.runtime.thread.WorkThreads;
 import dev.metallbj.speaker.bgp.peering.PeerMetrics;
@@ -27,12 +27,12 @@ import dev.metallbj.speaker.bgp.routes.RouteDecision.Withhold;
 import dev.metallbj.speaker.bgp.routes.RouteRules;
 import dev.metallbj.speaker.bgp.routes.RouteTable;
 import dev.metallbj.speaker.bgp.successor.SuccessorCheck;
-import dev.metallbj.speaker.kubernetes.ClusterCaches;
-import dev.metallbj.speaker.kubernetes.ClusterFollower;
+import dev.metallbj.speaker.cluster.ClusterCaches;
+import dev.metallbj.speaker.cluster.ClusterListener;
 import dev.metallbj.speaker.layer2.ownership.ClusterView.Lookup;
 import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
-import dev.metallbj.speaker.report.BgpStatuses;
-import dev.metallbj.speaker.report.SpeakerReports;
+import dev.metallbj.speaker.status.BgpStatuses;
+import dev.metallbj.speaker.status.StatusReporter;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Duration;
@@ -55,7 +55,7 @@ import org.slf4j.LoggerFactory;
  * processed all Services, because an incomplete set of routes would move traffic twice. The public methods are
  * thread-safe.
  */
-public final class BgpAnnouncer implements ClusterFollower {
+public final class BgpAnnouncer implements ClusterListener {
     private static final Logger LOG = LoggerFactory.getLogger(BgpAnnouncer.class);
     private static final int REPORT_BATCH_SIZE = 50;
 
@@ -69,7 +69,7 @@ public final class BgpAnnouncer implements ClusterFollower {
     public record Shared(
             KubernetesClient client,
             ClusterCaches cluster,
-            SpeakerReports reports,
+            StatusReporter reports,
             EventRecorder events,
             Metrics metrics,
             AnnounceMetrics announced,
@@ -107,7 +107,7 @@ public final class BgpAnnouncer implements ClusterFollower {
     public BgpAnnouncer(BgpSettings settings, Shared shared) {
         this.settings = settings;
         cluster = shared.cluster();
-        SpeakerReports reports = shared.reports();
+        StatusReporter reports = shared.reports();
         caches = new BgpCaches(shared.client(), settings.namespace(), this::clusterChanged);
         statuses = reports.bgpStatuses();
         metrics = new PeerMetrics(shared.metrics());
@@ -119,14 +119,14 @@ public final class BgpAnnouncer implements ClusterFollower {
         successorCheck = new SuccessorCheck(shared.client(), settings.namespace(), settings.pod(), settings.node());
         localDelay = new LocalDelay(settings.localDelay());
         // A speaker that is already ready stays ready when the first peer is created.
-        starting = shared.health().missing().isEmpty()
+        starting = shared.health().readinessFailures().isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         shared.health().condition("bgp", "no connection to the BGP peers has been attempted yet"));
     }
 
     public void start() {
-        cluster.follow(this);
+        cluster.setListener(this);
         caches.start();
         starting.ifPresent(ready -> schedule(READINESS_TIMEOUT, ready::holds));
     }
@@ -214,7 +214,7 @@ public final class BgpAnnouncer implements ClusterFollower {
         }
         updateReadiness();
         if (serviceReporter.flush(REPORT_BATCH_SIZE)) {
-            statuses.begin();
+            statuses.start();
         } else {
             scheduleReconcile();
         }
@@ -234,7 +234,7 @@ public final class BgpAnnouncer implements ClusterFollower {
                 Optional.of(objects.peers().isEmpty() ? Set.of() : advertisedPools(objects, pools.pools()));
         if (!advertised.equals(advertisedPools)) {
             advertisedPools = advertised;
-            cluster.followerChanged();
+            cluster.listenerPoolsChanged();
         }
         RouteRules next = new RouteRules(
                 pools, own.isPresent() ? parsed.config() : BgpConfig.EMPTY, node, settings.ignoreExcludeLabel());

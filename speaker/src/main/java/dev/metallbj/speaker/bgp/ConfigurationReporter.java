@@ -3,11 +3,11 @@ package dev.metallbj.speaker.bgp;
 import dev.metallbj.config.ConfigProblem;
 import dev.metallbj.crd.ParsedConfig;
 import dev.metallbj.crd.bgp.ParsedBgp;
-import dev.metallbj.runtime.kubernetes.EventRecorder;
+import dev.metallbj.runtime.kubernetes.events.EventRecorder;
 import dev.metallbj.runtime.report.NodeReport.Problem;
 import dev.metallbj.runtime.report.NodeReport.Severity;
-import dev.metallbj.speaker.report.Source;
-import dev.metallbj.speaker.report.SpeakerReports;
+import dev.metallbj.speaker.status.ProblemSource;
+import dev.metallbj.speaker.status.StatusReporter;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,18 +22,18 @@ final class ConfigurationReporter {
 
     private final BgpCaches caches;
     private final EventRecorder events;
-    private final SpeakerReports reports;
+    private final StatusReporter reports;
     private List<ConfigProblem> problems = List.of();
     private List<ConfigProblem> warnings = List.of();
 
-    ConfigurationReporter(BgpCaches caches, EventRecorder events, SpeakerReports reports) {
+    ConfigurationReporter(BgpCaches caches, EventRecorder events, StatusReporter reports) {
         this.caches = caches;
         this.events = events;
         this.reports = reports;
     }
 
     void report(ParsedBgp parsed) {
-        reports.readBgp(
+        reports.bgpConfigParsed(
                 parsed.problems(),
                 parsed.warnings().stream().map(ConfigProblem::toString).toList());
         if (!parsed.problems().isEmpty() && !parsed.problems().equals(problems)) {
@@ -48,7 +48,7 @@ final class ConfigurationReporter {
                     .filter(warning -> !warnings.contains(warning))
                     .forEach(this::warn);
             reports.problems(
-                    Source.BGP_CONFIGURATION,
+                    ProblemSource.BGP_CONFIGURATION,
                     parsed.warnings().stream()
                             .map(ConfigurationReporter::nodeProblem)
                             .toList());

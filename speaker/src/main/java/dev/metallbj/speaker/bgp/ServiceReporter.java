@@ -6,8 +6,8 @@ import dev.metallbj.speaker.bgp.routes.RouteDecision.Announce;
 import dev.metallbj.speaker.bgp.routes.RouteTable;
 import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
 import dev.metallbj.speaker.layer2.telemetry.ServiceEvents;
-import dev.metallbj.speaker.layer2.telemetry.ServiceLines;
-import dev.metallbj.speaker.report.BgpStatuses;
+import dev.metallbj.speaker.layer2.telemetry.ServiceLogFormatter;
+import dev.metallbj.speaker.status.BgpStatuses;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +28,7 @@ final class ServiceReporter {
     private record Transition(String service, Optional<Announce> before, RouteDecision after) {}
 
     private final String node;
-    private final ServiceLines lines;
+    private final ServiceLogFormatter lines;
     private final ServiceEvents events;
     private final AnnounceMetrics metrics;
     private final BgpStatuses statuses;
@@ -39,7 +39,7 @@ final class ServiceReporter {
     ServiceReporter(
             String node, ServiceEvents events, AnnounceMetrics metrics, BgpStatuses statuses, RouteTable table) {
         this.node = node;
-        this.lines = new ServiceLines(LOG, "bgp", node);
+        this.lines = new ServiceLogFormatter(LOG, "bgp", node);
         this.events = events;
         this.metrics = metrics;
         this.statuses = statuses;
@@ -65,7 +65,7 @@ final class ServiceReporter {
         List<IpAddress> before = transition.before().map(Announce::ips).orElse(List.of());
         switch (transition.after()) {
             case Announce now -> {
-                statuses.service(service, now.peers());
+                statuses.putService(service, now.peers());
                 if (!now.ips().equals(before)) {
                     metrics.byBgp(service, before, now.ips());
                     lines.announced(service, now.pool(), now.ips());
@@ -74,7 +74,7 @@ final class ServiceReporter {
                 reportConflict(service, table.conflicting(now));
             }
             case RouteDecision.Withhold(String reason) -> {
-                statuses.service(service, List.of());
+                statuses.putService(service, List.of());
                 metrics.byBgp(service, before, List.of());
                 conflicting.remove(service);
                 lines.withdrawn(service, before, reason);

@@ -1,7 +1,7 @@
 package dev.metallbj.speaker.bgp;
 
 import dev.metallbj.config.bgp.Peer;
-import dev.metallbj.runtime.kubernetes.EventRecorder;
+import dev.metallbj.runtime.kubernetes.events.EventRecorder;
 import dev.metallbj.runtime.report.NodeReport.Problem;
 import dev.metallbj.runtime.report.NodeReport.Severity;
 import dev.metallbj.speaker.bgp.peering.PeerListener;
@@ -9,9 +9,9 @@ import dev.metallbj.speaker.bgp.peering.PeerStatus;
 import dev.metallbj.speaker.bgp.state.Effect;
 import dev.metallbj.speaker.bgp.state.SessionState;
 import dev.metallbj.speaker.bgp.state.SessionWarning;
-import dev.metallbj.speaker.report.BgpStatuses;
-import dev.metallbj.speaker.report.Source;
-import dev.metallbj.speaker.report.SpeakerReports;
+import dev.metallbj.speaker.status.BgpStatuses;
+import dev.metallbj.speaker.status.ProblemSource;
+import dev.metallbj.speaker.status.StatusReporter;
 import dev.metallbj.text.ProblemFormats;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -39,7 +39,7 @@ final class SessionReporter implements PeerListener {
     private final BgpCaches caches;
     private final EventRecorder events;
     private final BgpStatuses statuses;
-    private final SpeakerReports reports;
+    private final StatusReporter reports;
     private final Runnable onChange;
     private final Map<String, TrackedSession> sessions = new HashMap<>();
 
@@ -49,7 +49,7 @@ final class SessionReporter implements PeerListener {
             BgpCaches caches,
             EventRecorder events,
             BgpStatuses statuses,
-            SpeakerReports reports,
+            StatusReporter reports,
             Runnable onChange) {
         this.node = node;
         this.thread = thread;
@@ -102,7 +102,7 @@ final class SessionReporter implements PeerListener {
             sessions.put(peer.name(), new TrackedSession(status, since));
             // Report Active throughout the retries. Otherwise, every attempt would cause more writes.
             SessionState state = status.reason().isEmpty() ? status.state() : SessionState.ACTIVE;
-            statuses.session(new BgpStatuses.SessionFacts(
+            statuses.putSession(new BgpStatuses.SessionSummary(
                     peer, state.toString(), status.bfdUp(), status.announced(), since, status.reason()));
             reportWarnings(peer, before == null ? List.of() : before.status().warnings(), status.warnings());
             onChange.run();
@@ -163,7 +163,7 @@ final class SessionReporter implements PeerListener {
         thread.execute(() -> {
             sessions.remove(peer.name());
             publishWarnings();
-            statuses.noSession(peer.name());
+            statuses.removeSession(peer.name());
             withPeerKeys(peer, LOG.atInfo().addKeyValue("event", "peerRemoved")).log("BGP peer removed");
         });
     }
@@ -196,7 +196,7 @@ final class SessionReporter implements PeerListener {
                         ProblemFormats.formatPeer(peer),
                         warnings.stream().map(SessionWarning::text).collect(Collectors.joining("; ")),
                         capitalize(warnings.stream().map(SessionWarning::remedy).collect(Collectors.joining("; ")))))));
-        reports.problems(Source.BGP_SESSIONS, problems);
+        reports.problems(ProblemSource.BGP_SESSIONS, problems);
     }
 
     /** Turns a clause into a sentence, which is the form that the remedy of a node problem has. */

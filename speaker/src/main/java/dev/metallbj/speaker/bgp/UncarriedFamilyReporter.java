@@ -5,8 +5,8 @@ import dev.metallbj.config.IpFamily;
 import dev.metallbj.runtime.report.NodeReport.Problem;
 import dev.metallbj.runtime.report.NodeReport.Severity;
 import dev.metallbj.speaker.layer2.telemetry.ServiceEvents;
-import dev.metallbj.speaker.report.Source;
-import dev.metallbj.speaker.report.SpeakerReports;
+import dev.metallbj.speaker.status.ProblemSource;
+import dev.metallbj.speaker.status.StatusReporter;
 import dev.metallbj.text.ProblemFormats;
 import java.util.HashMap;
 import java.util.Map;
@@ -39,11 +39,11 @@ final class UncarriedFamilyReporter {
 
     private final String node;
     private final ServiceEvents events;
-    private final SpeakerReports reports;
+    private final StatusReporter reports;
     private final Map<String, PoolFamily> services = new HashMap<>();
     private final Map<PoolFamily, Integer> serviceCounts = new HashMap<>();
 
-    UncarriedFamilyReporter(String node, ServiceEvents events, SpeakerReports reports) {
+    UncarriedFamilyReporter(String node, ServiceEvents events, StatusReporter reports) {
         this.node = node;
         this.events = events;
         this.reports = reports;
@@ -81,7 +81,7 @@ final class UncarriedFamilyReporter {
 
     private void publish() {
         reports.problems(
-                Source.BGP_ROUTES,
+                ProblemSource.BGP_ROUTES,
                 serviceCounts.keySet().stream().map(PoolFamily::problem).toList());
     }
 }

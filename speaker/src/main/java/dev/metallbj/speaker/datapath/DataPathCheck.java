@@ -2,25 +2,25 @@ package dev.metallbj.speaker.datapath;
 
 import dev.metallbj.config.Config;
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.config.L2Advertisement;
+import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.config.Pool;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.runtime.metrics.GaugeFamily;
 import dev.metallbj.runtime.metrics.Metrics;
-import dev.metallbj.speaker.datapath.judgement.AdvertisedPool;
-import dev.metallbj.speaker.datapath.judgement.DataPathAnalyzer;
-import dev.metallbj.speaker.datapath.judgement.Finding;
-import dev.metallbj.speaker.datapath.judgement.KernelSettings;
-import dev.metallbj.speaker.datapath.judgement.NetworkSnapshot;
-import dev.metallbj.speaker.datapath.judgement.Risk;
-import dev.metallbj.speaker.datapath.judgement.SubnetCheck;
-import dev.metallbj.speaker.gossip.Group;
-import dev.metallbj.speaker.link.Link;
-import dev.metallbj.speaker.link.LocalAddress;
-import dev.metallbj.speaker.link.NodeNetwork;
-import dev.metallbj.speaker.memberlist.meta.MemberMeta;
+import dev.metallbj.speaker.datapath.analysis.AdvertisedPool;
+import dev.metallbj.speaker.datapath.analysis.DataPathAnalyzer;
+import dev.metallbj.speaker.datapath.analysis.Finding;
+import dev.metallbj.speaker.datapath.analysis.KernelSettings;
+import dev.metallbj.speaker.datapath.analysis.NetworkSnapshot;
+import dev.metallbj.speaker.datapath.analysis.Risk;
+import dev.metallbj.speaker.datapath.analysis.SubnetCheck;
+import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
+import dev.metallbj.speaker.netlink.Link;
+import dev.metallbj.speaker.netlink.LocalAddress;
+import dev.metallbj.speaker.netlink.NodeNetwork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -61,7 +61,7 @@ public final class DataPathCheck {
             Supplier<NodeNetwork> network,
             Supplier<Config> config,
             Supplier<Collection<NodeView>> nodes,
-            Supplier<Group> group,
+            Supplier<GroupSnapshot> group,
             Supplier<Set<String>> announced,
             Function<String, List<IpAddress>> serviceIps) {}
 
@@ -226,9 +226,10 @@ public final class DataPathCheck {
         return Map.of();
     }
 
-    private static Optional<Interfaces> interfaces(List<L2Advertisement> advertisements, Map<String, String> labels) {
+    private static Optional<Interfaces> interfaces(
+            List<Layer2Advertisement> advertisements, Map<String, String> labels) {
         Optional<Interfaces> union = Optional.empty();
-        for (L2Advertisement one : advertisements) {
+        for (Layer2Advertisement one : advertisements) {
             if (one.selectsNode(labels)) {
                 Interfaces on =
                         one.interfaces().isEmpty() ? Interfaces.ALL : Interfaces.named(Set.copyOf(one.interfaces()));

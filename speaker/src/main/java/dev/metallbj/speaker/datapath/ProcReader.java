@@ -1,7 +1,7 @@
 package dev.metallbj.speaker.datapath;
 
-import dev.metallbj.speaker.datapath.judgement.KernelRoutes;
-import dev.metallbj.speaker.datapath.judgement.KernelSettings;
+import dev.metallbj.speaker.datapath.analysis.KernelRoutes;
+import dev.metallbj.speaker.datapath.analysis.KernelSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteOrder;

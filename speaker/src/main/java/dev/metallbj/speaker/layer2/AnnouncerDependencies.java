@@ -1,14 +1,14 @@
 package dev.metallbj.speaker.layer2;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.gossip.Gossip;
 import dev.metallbj.speaker.layer2.ownership.ClusterView;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.send.OpenLinks;
 import dev.metallbj.speaker.layer2.telemetry.AnnouncedServices;
 import dev.metallbj.speaker.layer2.telemetry.ServiceEvents;
-import dev.metallbj.speaker.link.Carrier;
-import dev.metallbj.speaker.link.Links;
+import dev.metallbj.speaker.membership.Gossip;
+import dev.metallbj.speaker.netlink.Carrier;
+import dev.metallbj.speaker.netlink.Links;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,10 +20,10 @@ import java.util.function.Supplier;
  *
  * @param links this node's interfaces
  * @param carrier the carrier state of the gossip interface, if it is known
- * @param neighbours the kernel's neighbor table
+ * @param neighborTable the kernel's neighbor table
  * @param events receives Events about Services
  * @param announced is notified of the Services that this node announces
- * @param nanoTime monotonic nanoseconds, on the same clock as the argument of {@link Announcer#turn}
+ * @param nanoTime monotonic nanoseconds, on the same clock as the argument of {@link Announcer#iterate}
  * @param wallMillis epoch milliseconds, on the same clock as captured frames
  */
 public record AnnouncerDependencies(
@@ -31,7 +31,7 @@ public record AnnouncerDependencies(
         Gossip gossip,
         Supplier<Links> links,
         Supplier<Optional<Carrier>> carrier,
-        Supplier<Map<MacAddress, List<IpAddress>>> neighbours,
+        Supplier<Map<MacAddress, List<IpAddress>>> neighborTable,
         OpenLinks open,
         Inbox inbox,
         ServiceEvents events,

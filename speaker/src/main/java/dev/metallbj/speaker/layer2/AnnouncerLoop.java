@@ -66,9 +66,9 @@ public final class AnnouncerLoop {
         inbox.attach();
         try {
             while (!stopping) {
-                long due = turn();
-                alive.turned();
-                if (!inbox.hasNews() && !stopping) {
+                long due = iterate();
+                alive.heartbeat();
+                if (!inbox.hasUpdates() && !stopping) {
                     LockSupport.parkNanos(this, due - System.nanoTime());
                 }
             }
@@ -81,17 +81,17 @@ public final class AnnouncerLoop {
 
     private void handOver() {
         announcer.leave(replaced);
-        for (long due = turn(); !announcer.isDone() && System.nanoTime() - handOverUntil < 0; due = turn()) {
-            if (!inbox.hasNews()) {
+        for (long due = iterate(); !announcer.isDone() && System.nanoTime() - handOverUntil < 0; due = iterate()) {
+            if (!inbox.hasUpdates()) {
                 LockSupport.parkNanos(this, due - System.nanoTime());
             }
         }
     }
 
-    private long turn() {
+    private long iterate() {
         try {
-            long due = announcer.turn(System.nanoTime());
-            report(announcer.missing());
+            long due = announcer.iterate(System.nanoTime());
+            report(announcer.unreadyReason());
             return due;
         } catch (RuntimeException e) {
             // One failure must not end the loop. The pause keeps a persistent failure from using all the CPU.

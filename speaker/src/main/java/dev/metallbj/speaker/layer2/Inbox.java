@@ -25,16 +25,16 @@ import org.jspecify.annotations.Nullable;
  * <p>All public methods are thread-safe and never block.
  */
 public final class Inbox {
-    private static final int CLAIMS = 1024;
+    private static final int MAX_CLAIMS = 1024;
     private static final int MAX_OBSERVED = 16_384;
 
     private final Set<String> services = ConcurrentHashMap.newKeySet();
-    private final ArrayBlockingQueue<Claim> claims = new ArrayBlockingQueue<>(CLAIMS);
+    private final ArrayBlockingQueue<Claim> claims = new ArrayBlockingQueue<>(MAX_CLAIMS);
     private final Set<MacAddress> spoofCheckAcks = ConcurrentHashMap.newKeySet();
     private final Map<Target, Claim> observed = new ConcurrentHashMap<>();
     private volatile Predicate<IpAddress> urgent = _ -> true;
-    private volatile boolean cluster;
-    private volatile boolean news;
+    private volatile boolean clusterChanged;
+    private volatile boolean hasUpdates;
     private volatile @Nullable Thread loop;
 
     /**
@@ -49,13 +49,13 @@ public final class Inbox {
 
     /** Records that a node, the configuration or the membership changed, so that all Services are evaluated. */
     public void clusterChanged() {
-        cluster = true;
+        clusterChanged = true;
         wake();
     }
 
     /** Wakes the loop after an interface or capture changed. Nothing is stored, because each iteration reads both. */
     public void wake() {
-        news = true;
+        hasUpdates = true;
         Thread thread = loop;
         if (thread != null) {
             LockSupport.unpark(thread);
@@ -85,7 +85,7 @@ public final class Inbox {
 
     /** Records that another speaker has acknowledged the anti-spoofing check sent from this MAC address. */
     public void spoofCheckAcknowledged(MacAddress station) {
-        if (spoofCheckAcks.size() < CLAIMS) {
+        if (spoofCheckAcks.size() < MAX_CLAIMS) {
             spoofCheckAcks.add(station);
             wake();
         }
@@ -102,22 +102,22 @@ public final class Inbox {
     }
 
     /**
-     * Returns whether a notification has arrived since {@link #read}. Older content does not count: an iteration leaves
+     * Returns whether a notification has arrived since {@link #beginIteration}. Older content does not count: an iteration leaves
      * it queued while the speaker is fenced or the caches are not synced, and the loop must not spin on it.
      */
-    public boolean hasNews() {
-        return news;
+    public boolean hasUpdates() {
+        return hasUpdates;
     }
 
     /** Marks the start of an iteration, which covers all notifications so far. */
-    void read() {
-        news = false;
+    void beginIteration() {
+        hasUpdates = false;
     }
 
     /** Returns whether the cluster has changed since the last call. */
     boolean takeClusterChanged() {
-        boolean changed = cluster;
-        cluster = false;
+        boolean changed = clusterChanged;
+        clusterChanged = false;
         return changed;
     }
 

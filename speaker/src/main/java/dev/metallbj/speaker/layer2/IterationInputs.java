@@ -1,8 +1,8 @@
 package dev.metallbj.speaker.layer2;
 
-import dev.metallbj.speaker.gossip.Group;
 import dev.metallbj.speaker.layer2.ownership.OpenInterfaces;
-import dev.metallbj.speaker.link.Links;
+import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.netlink.Links;
 
 /**
  * The inputs of one announcer iteration. They are read once, so that all steps see the same state. Immutable.
@@ -17,7 +17,7 @@ import dev.metallbj.speaker.link.Links;
  */
 record IterationInputs(
         long now,
-        Group group,
+        GroupSnapshot group,
         boolean mayTakeOver,
         Links links,
         OpenInterfaces open,
@@ -25,5 +25,5 @@ record IterationInputs(
         long retryAt) {
     /** The value before the first iteration. */
     static final IterationInputs NOTHING =
-            new IterationInputs(0, Group.OFF, false, Links.NONE, OpenInterfaces.NONE, "", 0);
+            new IterationInputs(0, GroupSnapshot.OFF, false, Links.NONE, OpenInterfaces.NONE, "", 0);
 }

@@ -6,8 +6,8 @@ import java.util.List;
 /**
  * The result of one announcer iteration, before it is published. Immutable.
  *
- * @param isAny whether any Service was evaluated
- * @param begun when the first evaluation began, in monotonic nanoseconds
+ * @param evaluatedAny whether any Service was evaluated
+ * @param startedAt when the first evaluation began, in monotonic nanoseconds
  * @param changes the changes to the IPs that this node replies for and claims
  */
-record IterationResult(boolean isAny, long begun, List<Change> changes) {}
+record IterationResult(boolean evaluatedAny, long startedAt, List<Change> changes) {}

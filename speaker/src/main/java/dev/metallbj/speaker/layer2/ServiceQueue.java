@@ -9,16 +9,16 @@ import java.util.function.Consumer;
 /** A FIFO queue, without duplicates, of the Services to evaluate. Owned by the announcer's loop thread. */
 final class ServiceQueue {
     /** Limits the evaluations per iteration, so that frames do not wait for all of 10,000 Services. */
-    private static final int PER_TURN = 256;
+    private static final int BATCH_SIZE = 256;
 
     /**
      * Urgent batches are smaller, so that with a 100m CPU limit the first IPs recover before the last are evaluated.
      */
-    private static final int URGENT_PER_TURN = 32;
+    private static final int URGENT_BATCH_SIZE = 32;
 
     private final Set<String> urgent = new LinkedHashSet<>();
     private final Set<String> others = new LinkedHashSet<>();
-    private boolean all;
+    private boolean fullSyncRequested;
 
     void add(String service) {
         others.add(service);
@@ -34,21 +34,21 @@ final class ServiceQueue {
     }
 
     /** Queues all Services. */
-    void addEvery() {
-        all = true;
+    void requestFullSync() {
+        fullSyncRequested = true;
     }
 
     /** Returns whether to list all Services now. Listing thousands is slow, so the urgent ones are evaluated first. */
-    boolean takeEvery() {
-        boolean taken = all && urgent.isEmpty();
-        all &= !taken;
+    boolean takeFullSync() {
+        boolean taken = fullSyncRequested && urgent.isEmpty();
+        fullSyncRequested &= !taken;
         return taken;
     }
 
     /** Passes one iteration's batch to the reader, which may queue more Services. */
     void take(Consumer<String> reader) {
         Set<String> due = urgent.isEmpty() ? others : urgent;
-        int limit = urgent.isEmpty() ? PER_TURN : URGENT_PER_TURN;
+        int limit = urgent.isEmpty() ? BATCH_SIZE : URGENT_BATCH_SIZE;
         for (int i = 0; i < limit && !due.isEmpty(); i++) {
             Iterator<String> first = due.iterator();
             String service = first.next();
@@ -62,12 +62,12 @@ final class ServiceQueue {
     }
 
     boolean isEmpty() {
-        return urgent.isEmpty() && others.isEmpty() && !all;
+        return urgent.isEmpty() && others.isEmpty() && !fullSyncRequested;
     }
 
     /** Describes the queue's length. */
     @Override
     public String toString() {
-        return all ? "all" : String.valueOf(others.size() + urgent.size());
+        return fullSyncRequested ? "all" : String.valueOf(others.size() + urgent.size());
     }
 }

@@ -10,27 +10,27 @@ final class ThrottlingDetector {
     static final Duration INTERVAL = Duration.ofMillis(25);
 
     /** A quota of 100m stops a process for 90 ms of each 100. */
-    private static final long LATE = Duration.ofMillis(70).toNanos();
+    private static final long STALL_THRESHOLD = Duration.ofMillis(70).toNanos();
 
-    private static final long RECENT = Duration.ofSeconds(1).toNanos();
+    private static final long STALL_WINDOW = Duration.ofSeconds(1).toNanos();
 
-    private long lookedAt;
+    private long sampledAt;
     private long lastStall;
     private long stallBefore;
 
     ThrottlingDetector(long now) {
-        lookedAt = now;
-        lastStall = now - RECENT;
+        sampledAt = now;
+        lastStall = now - STALL_WINDOW;
         stallBefore = lastStall;
     }
 
     /** Returns whether the process stalled twice in the last second. A single stall may be a garbage collection. */
-    boolean look(long now) {
-        if (now - lookedAt > LATE) {
+    boolean sample(long now) {
+        if (now - sampledAt > STALL_THRESHOLD) {
             stallBefore = lastStall;
             lastStall = now;
         }
-        lookedAt = now;
-        return now - stallBefore < RECENT;
+        sampledAt = now;
+        return now - stallBefore < STALL_WINDOW;
     }
 }

@@ -5,7 +5,7 @@ import dev.metallbj.config.Config;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.IpRange;
-import dev.metallbj.config.L2Advertisement;
+import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.config.Pool;
 import dev.metallbj.election.Endpoints;
@@ -17,12 +17,6 @@ import dev.metallbj.election.RuleSet;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.election.ServiceView.TrafficPolicy;
 import dev.metallbj.runtime.metrics.Metrics;
-import dev.metallbj.speaker.gossip.Gossip;
-import dev.metallbj.speaker.gossip.Group;
-import dev.metallbj.speaker.gossip.Group.Peer;
-import dev.metallbj.speaker.gossip.Group.Phase;
-import dev.metallbj.speaker.gossip.Group.Status;
-import dev.metallbj.speaker.gossip.SpeakerPod;
 import dev.metallbj.speaker.layer2.listen.CaptureFilter;
 import dev.metallbj.speaker.layer2.ownership.ClusterView;
 import dev.metallbj.speaker.layer2.ownership.ClusterView.Lookup;
@@ -38,9 +32,15 @@ import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
 import dev.metallbj.speaker.layer2.telemetry.AnnouncementLog;
 import dev.metallbj.speaker.layer2.telemetry.OwnershipMetrics;
 import dev.metallbj.speaker.layer2.telemetry.ServiceEvents;
-import dev.metallbj.speaker.link.Link;
-import dev.metallbj.speaker.link.Links;
-import dev.metallbj.speaker.memberlist.meta.MemberMeta;
+import dev.metallbj.speaker.membership.Gossip;
+import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
+import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
+import dev.metallbj.speaker.membership.SpeakerPod;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
+import dev.metallbj.speaker.netlink.Link;
+import dev.metallbj.speaker.netlink.Links;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -55,15 +55,15 @@ import java.util.function.Consumer;
  */
 final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
     private static final String NODE = "warm-up-1";
-    private static final String OTHER = "warm-up-2";
+    private static final String PEER = "warm-up-2";
     private static final int SERVICES = 48;
     private static final int ROUNDS = 8;
     private static final long ROUND_NANOS = 5_000_000_000L;
-    private static final long QUESTION_NANOS = 50_000_000L;
-    private static final int QUESTIONS = 4;
+    private static final long PROBE_INTERVAL = 50_000_000L;
+    private static final int PROBES = 4;
     private static final Cidr NETWORK = Cidr.containing(IpAddress.parse("198.51.100.0"), 24);
-    private static final IpAddress OTHERS_ADDRESS = IpAddress.parse("198.51.100.254");
-    private static final MacAddress OTHERS_MAC = MacAddress.parse("02:00:00:00:00:02");
+    private static final IpAddress PEER_ADDRESS = IpAddress.parse("198.51.100.254");
+    private static final MacAddress PEER_MAC = MacAddress.parse("02:00:00:00:00:02");
 
     /** The simulation covers a stand-in first, and then a takeover. */
     private static final Duration STAND_IN = Duration.ofSeconds(1);
@@ -74,7 +74,7 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
             false,
             List.of(new MemberMeta.Interface(
                     "warm-up0",
-                    OTHERS_MAC,
+                    PEER_MAC,
                     Optional.of(new MemberMeta.Reach(
                             Set.of(IpFamily.IPV4),
                             List.of(NetworkDigest.containing(NETWORK.base(), NETWORK.prefixLength())))))),
@@ -93,9 +93,10 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
 
     private static final OpenInterfaces OPEN = new OpenInterfaces(Map.of(IpFamily.IPV4, List.of(LINK)));
 
-    private final Config config = madeUpConfig();
-    private final AnnouncerStages stages = AnnouncerStages.of(
-            new Settings(NODE, Optional.empty(), false, Duration.ZERO, false, STAND_IN, RuleNegotiation.NEWEST),
+    private final Config config = sampleConfig();
+    private final AnnouncerComponents components = AnnouncerComponents.of(
+            new AnnouncerSettings(
+                    NODE, Optional.empty(), false, Duration.ZERO, false, STAND_IN, RuleNegotiation.NEWEST),
             this,
             Gossip.OFF,
             this,
@@ -118,81 +119,85 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
      * @param pause called between steps, so that the warm-up leaves CPU quota for real work
      */
     static void run(Pause pause) throws InterruptedException {
-        new WarmUp().play(pause);
+        new WarmUp().simulate(pause);
     }
 
-    private void play(Pause pause) throws InterruptedException {
-        stages.sender().followLinks(0);
+    private void simulate(Pause pause) throws InterruptedException {
+        components.sender().followLinks(0);
         for (int round = 0; round < ROUNDS; round++) {
-            turn(Status.ALIVE, round * 2L * ROUND_NANOS);
+            iterate(Status.ALIVE, round * 2L * ROUND_NANOS);
             pause.take();
             suspect(round * 2L * ROUND_NANOS + ROUND_NANOS / 2);
-            turn(Status.DEAD, (round * 2L + 1) * ROUND_NANOS);
-            turn(Status.DEAD, (round * 2L + 1) * ROUND_NANOS + STAND_IN.toNanos());
+            iterate(Status.DEAD, (round * 2L + 1) * ROUND_NANOS);
+            iterate(Status.DEAD, (round * 2L + 1) * ROUND_NANOS + STAND_IN.toNanos());
             pause.take();
         }
     }
 
-    private void turn(Status other, long now) {
+    private void iterate(Status other, long now) {
         Peer peer = new Peer(other, Optional.of(META), now, now);
-        Group group = new Group(Phase.JOINED, 0, Map.of(OTHER, peer), 0, Long.MAX_VALUE);
+        GroupSnapshot group = new GroupSnapshot(Phase.JOINED, 0, Map.of(PEER, peer), 0, Long.MAX_VALUE);
         Members members = Members.of(group.live()).with(NODE);
-        stages.planner().follow(new NodeSnapshot(nodes(), members, false, RuleSet.newest()), group);
-        stages.macs().follow(group);
-        stages.planner().follow(group, OPEN, true, now);
+        components.planner().follow(new NodeSnapshot(nodes(), members, false, RuleSet.newest()), group);
+        components.macs().follow(group);
+        components.planner().follow(group, OPEN, true, now);
         if (other == Status.ALIVE) {
             for (int i = 0; i < SERVICES; i++) {
                 IpAddress ip = IpAddress.parse("198.51.100." + i);
-                stages.listener()
-                        .hear(new Claim(ip, OTHERS_MAC, Claim.Form.GRATUITOUS_REPLY, LINK.name()), Links.NONE, now);
+                components
+                        .listener()
+                        .process(new Claim(ip, PEER_MAC, Claim.Form.GRATUITOUS_REPLY, LINK.name()), Links.NONE, now);
             }
         }
-        stages.listener().conclude(now);
+        components.listener().conclude(now);
         for (int i = 0; i < SERVICES; i++) {
-            stages.services().reconcile("warm-up/" + i, now, _ -> {});
+            components.services().reconcile("warm-up/" + i, now, _ -> {});
         }
         long later = now + ROUND_NANOS / 2;
-        stages.planner().tick(later, _ -> {});
-        stages.services().tick(later);
-        List<Change> changes = stages.table().takeChanges();
-        List<Announcement> announced = stages.table().announcements();
+        components.planner().tick(later, _ -> {});
+        components.services().tick(later);
+        List<Change> changes = components.table().takeChanges();
+        List<Announcement> announced = components.table().announcements();
         CaptureFilter.blocks(config, announced, Set.of());
         Announcements published = Announcements.of(announced, Validity.at(now));
         for (Change change : changes) {
-            stages.sender().addressChanged(change, now);
+            components.sender().addressChanged(change, now);
         }
-        stages.sender().sendDue(published, now);
-        stages.planner().takeSuccessions();
+        components.sender().sendDue(published, now);
+        components.planner().takeSuccessions();
     }
 
     /** Makes the simulated peer suspect. It is probed and does not reply. */
     private void suspect(long now) {
         Peer peer = new Peer(Status.SUSPECT, Optional.of(META), now, now);
-        stages.planner().follow(new Group(Phase.JOINED, 0, Map.of(OTHER, peer), 0, Long.MAX_VALUE), OPEN, true, now);
-        stages.planner().tick(now, _ -> {});
-        for (int i = 0; i < QUESTIONS; i++) {
-            stages.listener().conclude(now + i * QUESTION_NANOS);
-            stages.questions().send(now + i * QUESTION_NANOS);
+        components
+                .planner()
+                .follow(new GroupSnapshot(Phase.JOINED, 0, Map.of(PEER, peer), 0, Long.MAX_VALUE), OPEN, true, now);
+        components.planner().tick(now, _ -> {});
+        for (int i = 0; i < PROBES; i++) {
+            components.listener().conclude(now + i * PROBE_INTERVAL);
+            components.probes().send(now + i * PROBE_INTERVAL);
             // Its kernel still replies.
-            stages.listener()
-                    .hear(
-                            new Claim(OTHERS_ADDRESS, OTHERS_MAC, Claim.Form.REPLY, LINK.name()),
+            components
+                    .listener()
+                    .process(
+                            new Claim(PEER_ADDRESS, PEER_MAC, Claim.Form.REPLY, LINK.name()),
                             Links.NONE,
-                            now + i * QUESTION_NANOS);
+                            now + i * PROBE_INTERVAL);
         }
-        stages.planner().standIns().spoofCheckAcknowledged(LINK.mac());
+        components.planner().standIns().spoofCheckAcknowledged(LINK.mac());
     }
 
-    private static Config madeUpConfig() {
+    private static Config sampleConfig() {
         IpRange range = new IpRange(IpAddress.parse("198.51.100.0"), IpAddress.parse("198.51.100.255"));
         Pool pool = new Pool("warm-up", Map.of(), List.of(range), true, false, Optional.empty());
-        L2Advertisement advertisement =
-                new L2Advertisement("warm-up", List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+        Layer2Advertisement advertisement =
+                new Layer2Advertisement("warm-up", List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
         return new Config(List.of(pool), List.of(advertisement));
     }
 
     @Override
-    public boolean isRead() {
+    public boolean isSynced() {
         return true;
     }
 
@@ -207,7 +212,7 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
                 TrafficPolicy.CLUSTER,
                 false,
                 List.of(ip),
-                new Endpoints(true, Set.of(OTHER))));
+                new Endpoints(true, Set.of(PEER))));
     }
 
     @Override
@@ -217,7 +222,7 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
     public Collection<NodeView> nodes() {
         return List.of(
                 new NodeView(NODE, Map.of(), false, false),
-                new NodeView(OTHER, Map.of(), false, false, List.of(OTHERS_ADDRESS)));
+                new NodeView(PEER, Map.of(), false, false, List.of(PEER_ADDRESS)));
     }
 
     @Override

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.layer2.packet.AnnouncedAddresses.Presence;
-import dev.metallbj.speaker.link.Links;
+import dev.metallbj.speaker.netlink.Links;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -17,13 +17,13 @@ class AdvertisedInterfacesTest {
     private static final String WEB_IP = "198.51.100.77";
     private static final String OTHER_IP = "198.51.100.78";
 
-    private final AnnouncerBench bench = new AnnouncerBench();
+    private final AnnouncerFixture bench = new AnnouncerFixture();
 
     @Test
     void ignoresInterfacesThatDoNotExist() {
         advertiseOn(List.of("nowhere", "", "eth0/..", "an interface with a name longer than any"));
         bench.cluster.service("web", WEB_IP);
-        bench.turn();
+        bench.iterate();
         assertFalse(presence(WEB_IP, "eth0") == Presence.HERE);
         assertEquals(List.of(), bench.sent);
 
@@ -32,14 +32,14 @@ class AdvertisedInterfacesTest {
         bench.clusterChanged();
         assertEquals(Presence.HERE, presence(WEB_IP, "eth0"));
         assertEquals(Presence.HERE, presence(OTHER_IP, "eth0"));
-        assertEquals("", bench.announcer.missing());
+        assertEquals("", bench.announcer.unreadyReason());
     }
 
     @Test
     void announcesOnTheOnlyExistingInterfaceOutOfAThousand() {
         advertiseOn(IntStream.range(0, 1_000).mapToObj(i -> "eth" + i).toList());
         bench.cluster.service("web", WEB_IP);
-        bench.turn();
+        bench.iterate();
         assertEquals(Presence.HERE, presence(WEB_IP, "eth0"));
         assertEquals(2, bench.sent.size(), "one round on one interface");
     }
@@ -48,15 +48,15 @@ class AdvertisedInterfacesTest {
     void announcesOnAnInterfaceThatAppearsLater() {
         advertiseOn(List.of("eth1"));
         bench.cluster.service("web", WEB_IP);
-        bench.turn();
+        bench.iterate();
         assertTrue(bench.sent.isEmpty());
         bench.links = new Links(
                 List.of(
-                        AnnouncerBench.link(2, "eth0", "02:00:5e:10:00:02"),
-                        AnnouncerBench.link(3, "eth1", "02:00:5e:10:00:03")),
+                        AnnouncerFixture.link(2, "eth0", "02:00:5e:10:00:02"),
+                        AnnouncerFixture.link(3, "eth1", "02:00:5e:10:00:03")),
                 Map.of());
-        bench.turn();
-        bench.turn();
+        bench.iterate();
+        bench.iterate();
         assertEquals(Presence.HERE, presence(WEB_IP, "eth1"));
         assertFalse(presence(WEB_IP, "eth0") == Presence.HERE);
         assertEquals(2, bench.sent.size(), "on the new interface only");

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.link.Links;
+import dev.metallbj.speaker.netlink.Links;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,14 +20,14 @@ class AnnounceMetricsTest {
     private static final String IPV4 = "198.51.100.21";
     private static final String IPV6 = "2001:db8::21";
 
-    private final AnnouncerBench bench = new AnnouncerBench();
+    private final AnnouncerFixture bench = new AnnouncerFixture();
 
     /** Announces a dual-stack Service and completes its five gratuitous rounds. */
     @BeforeEach
     void announce() {
-        bench.links = new Links(List.of(AnnouncerBench.dualStack(2, "eth0", "02:00:5e:10:00:02")), Map.of());
+        bench.links = new Links(List.of(AnnouncerFixture.dualStack(2, "eth0", "02:00:5e:10:00:02")), Map.of());
         bench.cluster.service("mail", IPV4, IPV6);
-        bench.pass(Duration.ofSeconds(5));
+        bench.advance(Duration.ofSeconds(5));
         bench.published.get().counters(IpAddress.parse(IPV4)).requests().add(7);
         bench.published.get().counters(IpAddress.parse(IPV4)).responses().add(6);
     }
@@ -70,10 +70,10 @@ class AnnounceMetricsTest {
     @Test
     void allSeriesOfAWithdrawnAddressDisappear() throws IOException {
         bench.cluster.service("mail", IPV6);
-        bench.changed("mail");
+        bench.serviceChanged("mail");
         assertEquals(List.of(), scrape(IPV4));
         bench.cluster.services.clear();
-        bench.changed("mail");
+        bench.serviceChanged("mail");
         assertEquals(List.of(), scrape(IPV6));
     }
 

@@ -12,8 +12,8 @@ import dev.metallbj.speaker.layer2.packet.AnnouncedAddresses.Presence;
 import dev.metallbj.speaker.layer2.packet.ArpPacket;
 import dev.metallbj.speaker.layer2.packet.LivenessProbe;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
-import dev.metallbj.speaker.link.Link;
-import dev.metallbj.speaker.link.Links;
+import dev.metallbj.speaker.netlink.Link;
+import dev.metallbj.speaker.netlink.Links;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,12 +27,12 @@ class AnnouncerTest {
     private static final String OTHER_IP = "198.51.100.78";
     private static final String MOVED = "the speaker of the elected node announces";
 
-    private final AnnouncerBench bench = new AnnouncerBench();
+    private final AnnouncerFixture bench = new AnnouncerFixture();
 
     @Test
     void announcesAndWithdrawsImmediately() {
         bench.cluster.service("web", WEB_IP);
-        bench.turn();
+        bench.iterate();
         assertTrue(bench.announces(WEB_IP));
         assertEquals(2, bench.sent.size(), "the first round of one address");
         assertEquals(
@@ -40,25 +40,25 @@ class AnnouncerTest {
                 bench.events);
 
         bench.cluster.service("web", false, WEB_IP);
-        bench.changed("web");
+        bench.serviceChanged("web");
         assertFalse(bench.announces(WEB_IP));
-        bench.pass(Duration.ofSeconds(10));
+        bench.advance(Duration.ofSeconds(10));
         assertEquals(2, bench.sent.size(), "no round after the withdrawal");
     }
 
     @Test
     void announcesNothingBeforeTheCachesAreSynced() {
         bench.cluster.service("web", WEB_IP);
-        bench.cluster.read = false;
-        bench.turn();
+        bench.cluster.synced = false;
+        bench.iterate();
         assertFalse(bench.announces(WEB_IP));
-        assertEquals("caches are not synced yet", bench.announcer.missing());
+        assertEquals("caches are not synced yet", bench.announcer.unreadyReason());
         assertEquals(1, bench.open(IpFamily.IPV4).size(), "interfaces are opened meanwhile");
 
-        bench.cluster.read = true;
-        bench.turn();
+        bench.cluster.synced = true;
+        bench.iterate();
         assertTrue(bench.announces(WEB_IP));
-        assertEquals("", bench.announcer.missing());
+        assertEquals("", bench.announcer.unreadyReason());
     }
 
     /** A rolling update continues once a Pod is ready, and treats a Pod that becomes unready again as broken. */
@@ -67,39 +67,39 @@ class AnnouncerTest {
         for (int i = 0; i < 300; i++) {
             bench.cluster.service("web-" + i, (i < 250 ? "198.51.100." : "203.0.113.") + i % 250);
         }
-        bench.turn();
-        assertEquals("Services not processed yet: 44", bench.announcer.missing(), "256 per iteration");
-        bench.turn();
-        assertEquals("", bench.announcer.missing());
+        bench.iterate();
+        assertEquals("Services not processed yet: 44", bench.announcer.unreadyReason(), "256 per iteration");
+        bench.iterate();
+        assertEquals("", bench.announcer.unreadyReason());
 
         bench.cluster.node("node-2", Map.of());
         bench.inbox.clusterChanged();
-        assertEquals(bench.now, bench.turn(), "more Services are queued");
-        assertEquals("", bench.announcer.missing());
+        assertEquals(bench.now, bench.iterate(), "more Services are queued");
+        assertEquals("", bench.announcer.unreadyReason());
     }
 
     /** A busy loop would take CPU time from the cache sync that it is waiting for. */
     @Test
     void doesNotBusyLoopWhileTheCachesAreNotSynced() {
         bench.cluster.service("web", WEB_IP);
-        bench.cluster.read = false;
+        bench.cluster.synced = false;
         bench.inbox.serviceChanged("default/web");
         bench.inbox.clusterChanged();
-        assertTrue(bench.inbox.hasNews());
-        assertTrue(bench.turn() > bench.now, "the next iteration is not due immediately");
-        assertFalse(bench.inbox.hasNews());
+        assertTrue(bench.inbox.hasUpdates());
+        assertTrue(bench.iterate() > bench.now, "the next iteration is not due immediately");
+        assertFalse(bench.inbox.hasUpdates());
 
-        bench.cluster.read = true;
+        bench.cluster.synced = true;
         bench.inbox.clusterChanged();
-        assertTrue(bench.inbox.hasNews());
-        bench.turn();
+        assertTrue(bench.inbox.hasUpdates());
+        bench.iterate();
         assertTrue(bench.announces(WEB_IP));
     }
 
     @Test
     void burstSendsFiveRoundsWithTheInterfaceMac() {
         bench.cluster.service("web", WEB_IP);
-        bench.pass(Duration.ofSeconds(10));
+        bench.advance(Duration.ofSeconds(10));
         assertEquals(10, bench.sent.size());
         ArpPacket reply = bench.sent.getFirst();
         assertEquals(MacAddress.parse("02:00:5e:10:00:02"), reply.senderMac());
@@ -111,11 +111,11 @@ class AnnouncerTest {
     @Test
     void ignoresUpdatesThatChangeNothing() {
         bench.cluster.service("web", WEB_IP);
-        bench.pass(Duration.ofSeconds(10));
+        bench.advance(Duration.ofSeconds(10));
         int frames = bench.sent.size();
-        bench.changed("web");
+        bench.serviceChanged("web");
         bench.clusterChanged();
-        bench.pass(Duration.ofSeconds(10));
+        bench.advance(Duration.ofSeconds(10));
         assertEquals(frames, bench.sent.size());
         assertEquals(1, bench.events.size());
     }
@@ -124,18 +124,18 @@ class AnnouncerTest {
     void keepsASharedIpWhileAnyServiceUsesIt() throws IOException {
         bench.cluster.service("web", WEB_IP);
         bench.cluster.service("dns", WEB_IP);
-        bench.pass(Duration.ofSeconds(10));
+        bench.advance(Duration.ofSeconds(10));
         int frames = bench.sent.size();
         assertEquals(10, frames, "one burst for both");
 
         bench.cluster.services.remove("default/dns");
-        bench.changed("dns");
+        bench.serviceChanged("dns");
         assertTrue(bench.announces(WEB_IP));
         assertTrue(scrape().contains("service=\"default/web\""));
         assertFalse(scrape().contains("service=\"default/dns\""));
 
         bench.cluster.services.remove("default/web");
-        bench.changed("web");
+        bench.serviceChanged("web");
         assertFalse(bench.announces(WEB_IP));
         assertEquals(frames, bench.sent.size());
         assertFalse(scrape().contains(WEB_IP), "the series of a withdrawn IP are removed");
@@ -144,9 +144,9 @@ class AnnouncerTest {
     @Test
     void followsAChangedServiceIp() {
         bench.cluster.service("web", WEB_IP);
-        bench.turn();
+        bench.iterate();
         bench.cluster.service("web", OTHER_IP);
-        bench.changed("web");
+        bench.serviceChanged("web");
         assertFalse(bench.announces(WEB_IP));
         assertTrue(bench.announces(OTHER_IP));
     }
@@ -159,7 +159,7 @@ class AnnouncerTest {
         for (int i = 1; i <= 50; i++) {
             bench.cluster.service("s" + i, "198.51.100." + i);
         }
-        bench.turn();
+        bench.iterate();
         int before = bench.published.get().size();
         assertTrue(before > 0 && before < 50, before + " of 50");
 
@@ -175,7 +175,7 @@ class AnnouncerTest {
     @Test
     void keepsAnnouncingAfterThePoolIsDeleted() {
         bench.cluster.service("web", WEB_IP);
-        bench.turn();
+        bench.iterate();
         bench.cluster.config = Config.EMPTY;
         bench.clusterChanged();
         assertTrue(bench.announces(WEB_IP));
@@ -183,11 +183,11 @@ class AnnouncerTest {
 
         // A new Service with an IP from the deleted pool was never placed, so no node announces it.
         bench.cluster.service("late", OTHER_IP);
-        bench.changed("late");
+        bench.serviceChanged("late");
         assertFalse(bench.announces(OTHER_IP));
 
         bench.cluster.services.remove("default/web");
-        bench.changed("web");
+        bench.serviceChanged("web");
         assertFalse(bench.announces(WEB_IP));
     }
 
@@ -196,7 +196,7 @@ class AnnouncerTest {
         bench.links = new Links(List.of(eth0(), eth1()), Map.of());
         bench.cluster.config = FakeCluster.config(List.of("eth1"));
         bench.cluster.service("web", WEB_IP);
-        bench.pass(Duration.ofSeconds(10));
+        bench.advance(Duration.ofSeconds(10));
         IpAddress ip = IpAddress.parse(WEB_IP);
         assertEquals(Presence.ELSEWHERE, bench.published.get().presence(ip, "eth0"));
         assertEquals(Presence.HERE, bench.published.get().presence(ip, "eth1"));
@@ -208,7 +208,7 @@ class AnnouncerTest {
     void warnsOnceWithoutAUsableInterfaceAndRecovers() {
         bench.cluster.config = FakeCluster.config(List.of("eth7"));
         bench.cluster.service("web", WEB_IP);
-        bench.turn();
+        bench.iterate();
         bench.clusterChanged();
         assertFalse(bench.announces(WEB_IP));
         assertEquals(
@@ -216,22 +216,22 @@ class AnnouncerTest {
                         + "\" doesn't exist in assigned node \"node-1\" with protocol \"layer2\""),
                 bench.events);
 
-        bench.links = new Links(List.of(eth0(), AnnouncerBench.link(9, "eth7", "02:00:5e:10:00:09")), Map.of());
-        bench.turn();
+        bench.links = new Links(List.of(eth0(), AnnouncerFixture.link(9, "eth7", "02:00:5e:10:00:09")), Map.of());
+        bench.iterate();
         assertTrue(bench.announces(WEB_IP));
     }
 
     @Test
     void announcesNothingUntilTheInterfaceIsOpen() throws IOException {
-        bench.mayOpen = false;
+        bench.canOpenInterfaces = false;
         bench.cluster.service("web", WEB_IP);
-        bench.turn();
+        bench.iterate();
         assertFalse(bench.announces(WEB_IP));
         assertFalse(scrape().contains(WEB_IP));
-        assertEquals("interfaces not yet listening for ARP: 1", bench.announcer.missing());
+        assertEquals("interfaces not yet listening for ARP: 1", bench.announcer.unreadyReason());
 
-        bench.mayOpen = true;
-        bench.turn();
+        bench.canOpenInterfaces = true;
+        bench.iterate();
         assertTrue(bench.announces(WEB_IP));
         assertEquals(2, bench.sent.size());
     }
@@ -239,39 +239,39 @@ class AnnouncerTest {
     @Test
     void sendsABurstWhenAnInterfaceAppearsOrChangesItsMac() {
         bench.cluster.service("web", WEB_IP);
-        bench.pass(Duration.ofSeconds(10));
+        bench.advance(Duration.ofSeconds(10));
         bench.sent.clear();
 
         bench.links = new Links(List.of(eth0(), eth1()), Map.of());
-        bench.pass(Duration.ofSeconds(10));
+        bench.advance(Duration.ofSeconds(10));
         assertEquals(10, bench.sent.size());
         assertEquals(eth1().mac(), bench.sent.getFirst().senderMac());
         bench.sent.clear();
 
-        Link changed = AnnouncerBench.link(2, "eth0", "02:00:5e:10:00:99");
+        Link changed = AnnouncerFixture.link(2, "eth0", "02:00:5e:10:00:99");
         bench.links = new Links(List.of(changed, eth1()), Map.of());
-        bench.pass(Duration.ofSeconds(10));
+        bench.advance(Duration.ofSeconds(10));
         assertEquals(10, bench.sent.size());
         assertEquals(changed.mac(), bench.sent.getFirst().senderMac());
     }
 
     @Test
     void refreshRepeatsOneRound() {
-        AnnouncerBench refreshing = new AnnouncerBench(Duration.ofMinutes(1));
+        AnnouncerFixture refreshing = new AnnouncerFixture(Duration.ofMinutes(1));
         refreshing.cluster.service("web", WEB_IP);
-        refreshing.pass(Duration.ofSeconds(30));
+        refreshing.advance(Duration.ofSeconds(30));
         assertEquals(10, refreshing.sent.size());
-        refreshing.pass(Duration.ofMinutes(3));
+        refreshing.advance(Duration.ofMinutes(3));
         assertEquals(16, refreshing.sent.size());
     }
 
     @Test
     void republishesAnnouncementsAtLeastOnceASecond() {
         bench.cluster.service("web", WEB_IP);
-        bench.pass(Duration.ofSeconds(8));
+        bench.advance(Duration.ofSeconds(8));
         for (int i = 0; i < 10; i++) {
-            long due = bench.turn();
-            assertEquals(bench.now, bench.published.get().turnNanos());
+            long due = bench.iterate();
+            assertEquals(bench.now, bench.published.get().iterationNanos());
             assertTrue(due - bench.now <= Duration.ofSeconds(1).toNanos());
             bench.now = due;
         }
@@ -282,10 +282,10 @@ class AnnouncerTest {
         for (int i = 0; i < 10_000; i++) {
             bench.cluster.service("s" + i, "198.51.100." + i % 256);
         }
-        assertEquals(bench.now, bench.turn(), "the next batch is due immediately");
-        assertFalse(bench.announcer.missing().isEmpty());
-        while (!bench.announcer.missing().isEmpty()) {
-            bench.turn();
+        assertEquals(bench.now, bench.iterate(), "the next batch is due immediately");
+        assertFalse(bench.announcer.unreadyReason().isEmpty());
+        while (!bench.announcer.unreadyReason().isEmpty()) {
+            bench.iterate();
         }
         assertEquals(256, bench.published.get().size());
     }
@@ -293,7 +293,7 @@ class AnnouncerTest {
     @Test
     void stoppingWithdrawsEverythingAndClosesTheInterfaces() throws IOException {
         bench.cluster.service("web", WEB_IP);
-        bench.turn();
+        bench.iterate();
         bench.announcer.stop(bench.now);
         assertFalse(bench.announces(WEB_IP));
         assertTrue(bench.closed);
@@ -307,10 +307,10 @@ class AnnouncerTest {
     }
 
     private static Link eth0() {
-        return AnnouncerBench.link(2, "eth0", "02:00:5e:10:00:02");
+        return AnnouncerFixture.link(2, "eth0", "02:00:5e:10:00:02");
     }
 
     private static Link eth1() {
-        return AnnouncerBench.link(3, "eth1", "02:00:5e:10:00:03");
+        return AnnouncerFixture.link(3, "eth1", "02:00:5e:10:00:03");
     }
 }

@@ -3,16 +3,16 @@ package dev.metallbj.speaker.layer2;
 import dev.metallbj.config.Config;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpRange;
-import dev.metallbj.config.L2Advertisement;
+import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.Pool;
 import dev.metallbj.election.Endpoints;
 import dev.metallbj.election.Members;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.election.ServiceView.TrafficPolicy;
-import dev.metallbj.speaker.gossip.SpeakerPod;
 import dev.metallbj.speaker.layer2.ownership.ClusterView;
 import dev.metallbj.speaker.layer2.ownership.ClusterView.Lookup;
+import dev.metallbj.speaker.membership.SpeakerPod;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -31,7 +31,7 @@ public class FakeCluster implements ClusterView {
     public final Map<String, ServiceView> services = new TreeMap<>();
     public final Map<String, NodeView> nodes = new TreeMap<>();
     Config config = config(List.of());
-    boolean read = true;
+    boolean synced = true;
     boolean ready = true;
     long revision;
     long homeRevision;
@@ -39,8 +39,8 @@ public class FakeCluster implements ClusterView {
     List<SpeakerPod> pods = List.of();
 
     @Override
-    public boolean isRead() {
-        return read;
+    public boolean isSynced() {
+        return synced;
     }
 
     @Override
@@ -131,8 +131,8 @@ public class FakeCluster implements ClusterView {
 
     private static Config config(List<String> interfaces, Stream<IpRange> ranges) {
         Pool pool = new Pool(POOL, Map.of(), ranges.toList(), true, false, Optional.empty());
-        L2Advertisement advertisement =
-                new L2Advertisement("all", List.of(), List.of(), List.of(), interfaces, List.of(), List.of());
+        Layer2Advertisement advertisement =
+                new Layer2Advertisement("all", List.of(), List.of(), List.of(), interfaces, List.of(), List.of());
         return new Config(List.of(pool), List.of(advertisement));
     }
 

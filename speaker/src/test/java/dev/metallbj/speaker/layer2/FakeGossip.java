@@ -1,13 +1,13 @@
 package dev.metallbj.speaker.layer2;
 
-import dev.metallbj.speaker.gossip.Gossip;
-import dev.metallbj.speaker.gossip.Group;
-import dev.metallbj.speaker.gossip.Group.Peer;
-import dev.metallbj.speaker.gossip.Group.Phase;
-import dev.metallbj.speaker.gossip.Group.Status;
-import dev.metallbj.speaker.gossip.PauseDetector;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
-import dev.metallbj.speaker.memberlist.meta.MemberMeta;
+import dev.metallbj.speaker.membership.Gossip;
+import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
+import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
+import dev.metallbj.speaker.membership.PauseDetector;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,23 +23,23 @@ import java.util.function.BiConsumer;
  * peer or a phase.
  */
 final class FakeGossip implements Gossip {
-    static final long FENCE = Duration.ofMillis(200).toNanos();
+    static final long FENCE_THRESHOLD = Duration.ofMillis(200).toNanos();
 
     private final PauseDetector stops;
     private final Map<String, Peer> peers = new TreeMap<>();
-    private Group group = Group.OFF;
+    private GroupSnapshot group = GroupSnapshot.OFF;
     private long confirmedAt = Long.MIN_VALUE / 2;
     final List<String> spoofCheckAcks = new ArrayList<>();
     BiConsumer<String, MacAddress> onAcknowledge = (_, _) -> {};
     boolean opened;
     boolean left;
     int rejoins;
-    long confirmAsked = -1;
+    long confirmRequestedAt = -1;
     Set<String> successions = Set.of();
-    Optional<MemberMeta> described = Optional.empty();
+    Optional<MemberMeta> metadata = Optional.empty();
 
     /** The metadata that had been published when the gossip port was opened. */
-    Optional<MemberMeta> firstSaid = Optional.empty();
+    Optional<MemberMeta> initialMetadata = Optional.empty();
 
     FakeGossip(long now) {
         stops = new PauseDetector(now);
@@ -59,8 +59,8 @@ final class FakeGossip implements Gossip {
     }
 
     void phase(Phase phase, long joinedAt) {
-        group = new Group(phase, joinedAt, peers, confirmedAt, FENCE);
-        stops.countAbove(group.hasLive() ? FENCE : PauseDetector.HARMLESS);
+        group = new GroupSnapshot(phase, joinedAt, peers, confirmedAt, FENCE_THRESHOLD);
+        stops.setThreshold(group.hasLive() ? FENCE_THRESHOLD : PauseDetector.NO_THRESHOLD);
     }
 
     void confirmed(long at) {
@@ -73,28 +73,28 @@ final class FakeGossip implements Gossip {
     }
 
     @Override
-    public Group group() {
+    public GroupSnapshot group() {
         return group;
     }
 
     @Override
-    public PauseDetector stops() {
+    public PauseDetector pauseDetector() {
         return stops;
     }
 
     @Override
     public void open() {
-        firstSaid = opened ? firstSaid : described;
+        initialMetadata = opened ? initialMetadata : metadata;
         opened = true;
     }
 
     @Override
-    public void describe(MemberMeta meta) {
-        described = Optional.of(meta);
+    public void setMetadata(MemberMeta meta) {
+        metadata = Optional.of(meta);
     }
 
     @Override
-    public void successions(Set<String> nodes) {
+    public void setWatchedNodes(Set<String> nodes) {
         successions = new TreeSet<>(nodes);
     }
 
@@ -105,7 +105,7 @@ final class FakeGossip implements Gossip {
 
     @Override
     public void confirm(long since) {
-        confirmAsked = since;
+        confirmRequestedAt = since;
     }
 
     @Override

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.gossip.Group.Peer;
-import dev.metallbj.speaker.gossip.Group.Status;
 import dev.metallbj.speaker.layer2.packet.ArpPacket;
 import dev.metallbj.speaker.layer2.packet.ArpView;
 import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
-import dev.metallbj.speaker.link.Links;
+import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
+import dev.metallbj.speaker.netlink.Links;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ class ForeignHostTest {
     private static final MacAddress FOREIGN = MacAddress.parse("02:00:5e:99:99:99");
     private static final String CONFLICT = "metallb_speaker_address_conflict{ip=\"198.51.100.7\"} 1";
 
-    private AnnouncerBench bench = new AnnouncerBench();
+    private AnnouncerFixture bench = new AnnouncerFixture();
     private boolean foreignHostReplies;
     private MacAddress replyMac = FOREIGN;
 
@@ -43,10 +43,10 @@ class ForeignHostTest {
     @Test
     void broadcastsOneProbeTwoSecondsAfterAnnouncing() {
         bench.cluster.service("web", IP);
-        bench.turn();
-        bench.pass(Duration.ofMillis(1_990));
+        bench.iterate();
+        bench.advance(Duration.ofMillis(1_990));
         assertEquals(0, probes());
-        bench.pass(Duration.ofSeconds(60));
+        bench.advance(Duration.ofSeconds(60));
         assertEquals(1, probes());
         assertFalse(bench.scrape().contains("address_conflict{"), bench.scrape());
     }
@@ -55,15 +55,15 @@ class ForeignHostTest {
     void reportsAReplyAsAConflictAndKeepsAnnouncing() {
         foreignHostReplies = true;
         bench.cluster.service("web", IP);
-        bench.turn();
-        bench.pass(Duration.ofSeconds(60));
+        bench.iterate();
+        bench.advance(Duration.ofSeconds(60));
         assertTrue(bench.announces(IP));
         assertEquals(1, events("AddressConflict"));
         assertTrue(bench.events.toString().contains(FOREIGN.toString()));
         assertTrue(bench.scrape().contains(CONFLICT));
         assertEquals(List.of("AddressConflict " + IP), problems());
         foreignHostReplies = false;
-        bench.pass(Duration.ofSeconds(20));
+        bench.advance(Duration.ofSeconds(20));
         assertFalse(bench.scrape().contains("address_conflict{"));
         assertEquals(List.of(), problems());
     }
@@ -71,15 +71,15 @@ class ForeignHostTest {
     @Test
     void reportsEachConflictingHostOnceAndDefendsEveryTenSeconds() {
         bench.cluster.service("web", IP);
-        bench.turn();
-        bench.pass(Duration.ofSeconds(20));
+        bench.iterate();
+        bench.advance(Duration.ofSeconds(20));
         bench.sent.clear();
         for (int i = 0; i < 200; i++) {
             claim(FOREIGN, Claim.Form.GRATUITOUS_REQUEST);
             claim(FOREIGN, Claim.Form.GRATUITOUS_REPLY);
             claim(FOREIGN, Claim.Form.REQUEST);
             claim(FOREIGN, Claim.Form.REPLY);
-            bench.pass(Duration.ofMillis(100));
+            bench.advance(Duration.ofMillis(100));
         }
         assertEquals(1, events("AddressConflict"));
         List<ArpPacket> defenses = bench.sent.stream()
@@ -94,7 +94,7 @@ class ForeignHostTest {
     @Test
     void duplicateAddressDetectionIsNotAConflict() {
         bench.cluster.service("web", IP);
-        bench.turn();
+        bench.iterate();
         claim(FOREIGN, Claim.Form.DUPLICATE_ADDRESS_DETECTION);
         assertEquals(0, events("AddressConflict"));
     }
@@ -102,7 +102,7 @@ class ForeignHostTest {
     @Test
     void claimFromALocalInterfaceIsNotAConflict() {
         bench.cluster.service("web", IP);
-        bench.turn();
+        bench.iterate();
         claim(MacAddress.parse("02:00:5e:10:00:02"), Claim.Form.REPLY);
         assertEquals(0, events("AddressConflict"));
     }
@@ -110,11 +110,11 @@ class ForeignHostTest {
     @Test
     void clearsTheConflictWhenTheIpIsWithdrawn() {
         bench.cluster.service("web", IP);
-        bench.turn();
+        bench.iterate();
         claim(FOREIGN, Claim.Form.REPLY);
         assertTrue(bench.scrape().contains(CONFLICT));
         bench.cluster.services.clear();
-        bench.changed("web");
+        bench.serviceChanged("web");
         assertFalse(bench.scrape().contains("address_conflict{"));
     }
 
@@ -122,11 +122,11 @@ class ForeignHostTest {
     void refuseModeProbesBeforeAnnouncing() {
         refuse();
         bench.cluster.service("web", IP);
-        bench.turn();
-        bench.pass(Duration.ofMillis(149));
+        bench.iterate();
+        bench.advance(Duration.ofMillis(149));
         assertFalse(bench.announces(IP));
         assertEquals(3, probes());
-        bench.pass(Duration.ofMillis(2));
+        bench.advance(Duration.ofMillis(2));
         assertTrue(bench.announces(IP));
     }
 
@@ -135,13 +135,13 @@ class ForeignHostTest {
         refuse();
         foreignHostReplies = true;
         bench.cluster.service("web", IP);
-        bench.turn();
-        bench.pass(Duration.ofSeconds(60));
+        bench.iterate();
+        bench.advance(Duration.ofSeconds(60));
         assertFalse(bench.announces(IP));
         assertEquals(1, events("AddressConflict"));
         assertTrue(bench.scrape().contains(CONFLICT));
         foreignHostReplies = false;
-        bench.pass(Duration.ofSeconds(20));
+        bench.advance(Duration.ofSeconds(20));
         assertTrue(bench.announces(IP));
         assertFalse(bench.scrape().contains("address_conflict{"));
     }
@@ -150,12 +150,12 @@ class ForeignHostTest {
     void refuseModeWithdrawsAnIpThatAnotherHostClaims() {
         refuse();
         bench.cluster.service("web", IP);
-        bench.turn();
-        bench.pass(Duration.ofSeconds(10));
+        bench.iterate();
+        bench.advance(Duration.ofSeconds(10));
         assertTrue(bench.announces(IP));
         claim(FOREIGN, Claim.Form.GRATUITOUS_REPLY);
         assertFalse(bench.announces(IP));
-        bench.pass(Duration.ofSeconds(20));
+        bench.advance(Duration.ofSeconds(20));
         assertTrue(bench.announces(IP));
     }
 
@@ -164,13 +164,13 @@ class ForeignHostTest {
         refuse();
         foreignHostReplies = true;
         bench.cluster.service("web", IP);
-        bench.turn();
-        bench.pass(Duration.ofSeconds(5));
+        bench.iterate();
+        bench.advance(Duration.ofSeconds(5));
         bench.cluster.services.clear();
-        bench.changed("web");
+        bench.serviceChanged("web");
         assertFalse(bench.scrape().contains("address_conflict{"));
         bench.sent.clear();
-        bench.pass(Duration.ofSeconds(30));
+        bench.advance(Duration.ofSeconds(30));
         assertEquals(List.of(), bench.sent);
     }
 
@@ -178,8 +178,8 @@ class ForeignHostTest {
     void classicRulesDisableConflictDetection() {
         bench.gossip.peer("node-2", new Peer(Status.ALIVE, Optional.empty(), 0, 0));
         bench.cluster.service("web", IP);
-        bench.turn();
-        bench.pass(Duration.ofSeconds(10));
+        bench.iterate();
+        bench.advance(Duration.ofSeconds(10));
         claim(FOREIGN, Claim.Form.REPLY);
         assertEquals(0, probes());
         assertEquals(0, events("AddressConflict"));
@@ -190,8 +190,8 @@ class ForeignHostTest {
         foreignHostReplies = true;
         replyMac = FakeGossip.mac(2);
         bench.cluster.service("web", IP);
-        bench.turn();
-        bench.pass(Duration.ofSeconds(10));
+        bench.iterate();
+        bench.advance(Duration.ofSeconds(10));
         for (int i = 0; i < 20; i++) {
             claim(replyMac, Claim.Form.REPLY);
         }
@@ -201,10 +201,10 @@ class ForeignHostTest {
         assertTrue(bench.announces(IP));
         assertTrue(bench.scrape().contains("metallb_layer2_duplicate_answers 1"));
         assertEquals(0, events("AddressConflict"));
-        bench.pass(Duration.ofMinutes(10));
+        bench.advance(Duration.ofMinutes(10));
         assertEquals(List.of("DuplicateAnswer " + IP), problems(), "the problem persists");
         foreignHostReplies = false;
-        bench.pass(Duration.ofMinutes(3));
+        bench.advance(Duration.ofMinutes(3));
         assertEquals(List.of(), problems());
         assertEquals(1, events("DuplicateAnswer"));
     }
@@ -212,8 +212,8 @@ class ForeignHostTest {
     @Test
     void lateReplyFromThePreviousOwnerIsNotADuplicate() {
         bench.cluster.service("web", IP);
-        bench.turn();
-        bench.pass(Duration.ofMillis(1_900));
+        bench.iterate();
+        bench.advance(Duration.ofMillis(1_900));
         claim(FakeGossip.mac(2), Claim.Form.REPLY);
         assertEquals(0, events("DuplicateAnswer"));
     }
@@ -222,12 +222,12 @@ class ForeignHostTest {
     @Test
     void announcingASecondIpDoesNotHideDuplicatesForTheFirst() {
         bench.cluster.service("web", IP, IPV6);
-        bench.turn();
-        bench.pass(Duration.ofMillis(1_100));
-        bench.links = new Links(List.of(AnnouncerBench.dualStack(2, "eth0", "02:00:5e:10:00:02")), Map.of());
-        bench.turn();
+        bench.iterate();
+        bench.advance(Duration.ofMillis(1_100));
+        bench.links = new Links(List.of(AnnouncerFixture.dualStack(2, "eth0", "02:00:5e:10:00:02")), Map.of());
+        bench.iterate();
         assertTrue(bench.announces(IPV6));
-        bench.pass(Duration.ofSeconds(1));
+        bench.advance(Duration.ofSeconds(1));
         claim(FakeGossip.mac(2), Claim.Form.REPLY);
         assertEquals(1, events("DuplicateAnswer"));
     }
@@ -239,11 +239,11 @@ class ForeignHostTest {
             bench.cluster.service("many-" + i, "198.51." + (101 + i / 250) + "." + i % 250);
         }
         bench.clusterChanged();
-        bench.pass(Duration.ofMillis(2_500));
+        bench.advance(Duration.ofMillis(2_500));
         int before = probes();
-        bench.pass(Duration.ofSeconds(1));
+        bench.advance(Duration.ofSeconds(1));
         assertTrue(probes() - before < 200 && probes() - before > 100, "in a second: " + (probes() - before));
-        bench.pass(Duration.ofSeconds(10));
+        bench.advance(Duration.ofSeconds(10));
         assertEquals(1_000, probes());
     }
 
@@ -254,7 +254,7 @@ class ForeignHostTest {
     }
 
     private void refuse() {
-        bench = AnnouncerBench.refusing();
+        bench = AnnouncerFixture.refusing();
         prepare();
     }
 
@@ -273,7 +273,7 @@ class ForeignHostTest {
 
     private void claim(MacAddress mac, Claim.Form form) {
         assertTrue(bench.inbox.offer(new Claim(IpAddress.parse(IP), mac, form, "eth0")));
-        bench.turn();
+        bench.iterate();
     }
 
     private void answer(String interfaceName, ArpPacket packet) {

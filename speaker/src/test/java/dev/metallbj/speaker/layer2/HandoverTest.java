@@ -8,17 +8,17 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.NodeOrder;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.runtime.report.Move;
-import dev.metallbj.speaker.gossip.Group.Peer;
-import dev.metallbj.speaker.gossip.Group.Phase;
-import dev.metallbj.speaker.gossip.Group.Status;
-import dev.metallbj.speaker.gossip.SpeakerPod;
 import dev.metallbj.speaker.layer2.packet.ArpPacket;
 import dev.metallbj.speaker.layer2.packet.ArpView;
 import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
-import dev.metallbj.speaker.link.Carrier;
-import dev.metallbj.speaker.link.Links;
-import dev.metallbj.speaker.memberlist.meta.MemberMeta;
+import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
+import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
+import dev.metallbj.speaker.membership.SpeakerPod;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
+import dev.metallbj.speaker.netlink.Carrier;
+import dev.metallbj.speaker.netlink.Links;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ class HandoverTest {
 
     private static final String THEIRS = rankedLike("node-2", "node-1");
 
-    private final AnnouncerBench bench = new AnnouncerBench();
+    private final AnnouncerFixture bench = new AnnouncerFixture();
 
     HandoverTest() {
         bench.cluster.node("node-2", Map.of());
@@ -45,7 +45,7 @@ class HandoverTest {
         bench.gossip.speaker(3, Status.ALIVE, 0);
         bench.cluster.service("ours", OURS);
         bench.cluster.service("theirs", THEIRS);
-        bench.turn();
+        bench.iterate();
         assertTrue(bench.announces(OURS));
         assertFalse(bench.announces(THEIRS));
     }
@@ -53,9 +53,9 @@ class HandoverTest {
     @Test
     void takesOverFromADeadNodeAndReportsTheFailover() {
         assertEquals(Set.of("node-2"), bench.gossip.successions);
-        bench.pass(Duration.ofSeconds(20));
+        bench.advance(Duration.ofSeconds(20));
         bench.gossip.peer("node-2", new Peer(Status.DEAD, Optional.empty(), bench.now, bench.now - 412_000_000));
-        bench.turn();
+        bench.iterate();
         assertTrue(bench.announces(THEIRS));
         assertEquals(
                 "Normal default/theirs nodeAssigned: announcing from node \"node-1\" with protocol \"layer2\","
@@ -70,16 +70,16 @@ class HandoverTest {
 
     @Test
     void resumingAfterLinkLossIsNotReportedAsAFailover() {
-        AnnouncerBench alone = new AnnouncerBench();
+        AnnouncerFixture alone = new AnnouncerFixture();
         alone.cluster.service("web", OURS);
-        alone.turn();
-        alone.pass(Duration.ofSeconds(1));
+        alone.iterate();
+        alone.advance(Duration.ofSeconds(1));
         Links before = alone.links;
         alone.links = Links.NONE;
-        alone.turn();
+        alone.iterate();
         assertFalse(alone.announces(OURS));
         alone.links = before;
-        alone.turn();
+        alone.iterate();
         assertTrue(alone.announces(OURS));
         assertEquals(
                 List.of(Move.Cause.START, Move.Cause.RULES),
@@ -89,7 +89,7 @@ class HandoverTest {
     @Test
     void takesOverFromANodeThatLeftWithoutCountingAFailover() {
         bench.gossip.speaker(2, Status.LEFT, bench.now);
-        bench.turn();
+        bench.iterate();
         assertTrue(bench.announces(THEIRS));
         assertFalse(bench.events.getLast().contains("failover"), bench.events.getLast());
         assertEquals(new Move(Optional.of("node-2"), Move.Cause.DRAIN, Duration.ZERO), bench.moves.getLast());
@@ -101,7 +101,7 @@ class HandoverTest {
         loseOurs();
         assertTrue(bench.announces(OURS), "make before break");
         bench.sent.clear();
-        bench.pass(Duration.ofMillis(250));
+        bench.advance(Duration.ofMillis(250));
         assertEquals(List.of(), bench.sent, "a releasing node replies but sends no claims");
         claim(OURS, FakeGossip.mac(2), GRATUITOUS);
         assertFalse(bench.announces(OURS));
@@ -109,10 +109,10 @@ class HandoverTest {
 
     @Test
     void releasesImmediatelyIfTheNewOwnerAlreadyClaimedTheIp() {
-        bench.pass(Duration.ofMillis(20));
+        bench.advance(Duration.ofMillis(20));
         claim(OURS, FakeGossip.mac(2), GRATUITOUS);
         assertTrue(bench.announces(OURS), "node-1 still ranks first");
-        bench.pass(Duration.ofMillis(20));
+        bench.advance(Duration.ofMillis(20));
         loseOurs();
         assertFalse(bench.announces(OURS));
     }
@@ -128,7 +128,7 @@ class HandoverTest {
     void probesTheNewOwnerAndReleasesOnItsReply() {
         loseOurs();
         bench.sent.clear();
-        bench.pass(Duration.ofMillis(310));
+        bench.advance(Duration.ofMillis(310));
         ArpPacket probe = bench.sent.getFirst();
         assertEquals(ArpView.REQUEST, probe.operation());
         assertEquals(FakeGossip.mac(2), probe.destination());
@@ -141,21 +141,21 @@ class HandoverTest {
     @Test
     void handoverTimesOutAfterTwoSeconds() {
         loseOurs();
-        bench.pass(Duration.ofMillis(1_990));
+        bench.advance(Duration.ofMillis(1_990));
         assertTrue(bench.announces(OURS));
-        bench.pass(Duration.ofMillis(20));
+        bench.advance(Duration.ofMillis(20));
         assertFalse(bench.announces(OURS));
     }
 
     @Test
     void handoverToAMetalLbSpeakerTakes300Milliseconds() {
         bench.gossip.peer("node-2", new Peer(Status.ALIVE, Optional.empty(), 0, 0));
-        bench.turn();
+        bench.iterate();
         loseOurs();
         bench.sent.clear();
-        bench.pass(Duration.ofMillis(290));
+        bench.advance(Duration.ofMillis(290));
         assertTrue(bench.announces(OURS));
-        bench.pass(Duration.ofMillis(20));
+        bench.advance(Duration.ofMillis(20));
         assertFalse(bench.announces(OURS));
         assertEquals(List.of(), bench.sent, "the peer's MAC is unknown, so it is not probed");
     }
@@ -164,8 +164,8 @@ class HandoverTest {
     void recognizesAMetalLbSpeakerByItsNodeAddress() {
         bench.gossip.peer("node-2", new Peer(Status.ALIVE, Optional.empty(), 0, 0));
         bench.cluster.pods = List.of(new SpeakerPod("node-2", List.of(IpAddress.parse("192.0.2.12")), "v0.16.1"));
-        bench.neighbours = Map.of(MacAddress.parse("02:00:5e:10:77:02"), List.of(IpAddress.parse("192.0.2.12")));
-        bench.turn();
+        bench.neighbors = Map.of(MacAddress.parse("02:00:5e:10:77:02"), List.of(IpAddress.parse("192.0.2.12")));
+        bench.iterate();
         loseOurs();
         claim(OURS, MacAddress.parse("02:00:5e:10:77:02"), GRATUITOUS);
         assertFalse(bench.announces(OURS));
@@ -175,7 +175,7 @@ class HandoverTest {
     void handoverEndsWhenTheServiceLosesItsEndpoints() {
         loseOurs();
         bench.cluster.service("ours", false, OURS);
-        bench.changed("ours");
+        bench.serviceChanged("ours");
         assertFalse(bench.announces(OURS));
     }
 
@@ -184,31 +184,31 @@ class HandoverTest {
         loseOurs();
         bench.cluster.node("node-1", Map.of());
         bench.clusterChanged();
-        bench.pass(Duration.ofSeconds(5));
+        bench.advance(Duration.ofSeconds(5));
         assertTrue(bench.announces(OURS));
     }
 
     @Test
     void defendsAgainstALowerRankedSpeakerOnceASecond() {
-        bench.pass(Duration.ofSeconds(10));
+        bench.advance(Duration.ofSeconds(10));
         bench.sent.clear();
         for (int i = 0; i < 25; i++) {
             claim(OURS, FakeGossip.mac(3), GRATUITOUS);
-            bench.pass(Duration.ofMillis(100));
+            bench.advance(Duration.ofMillis(100));
         }
         // Both gratuitous forms are sent at 0.3, 1.4 and 2.5 s.
         assertEquals(6, bench.sent.size());
         assertTrue(bench.announces(OURS));
-        bench.pass(Duration.ofSeconds(5));
+        bench.advance(Duration.ofSeconds(5));
         assertEquals(12, bench.sent.size(), "four rounds follow the last claim");
-        bench.pass(Duration.ofSeconds(10));
+        bench.advance(Duration.ofSeconds(10));
         assertEquals(12, bench.sent.size(), "the defense has ended");
     }
 
     @Test
     void yieldsToAHigherRankedSpeakerThatGossipDeclaredDead() {
         bench.gossip.speaker(2, Status.DEAD, bench.now);
-        bench.pass(Duration.ofMillis(160));
+        bench.advance(Duration.ofMillis(160));
         assertTrue(bench.announces(THEIRS));
         bench.sent.clear();
         claim(THEIRS, FakeGossip.mac(2), GRATUITOUS);
@@ -217,16 +217,16 @@ class HandoverTest {
         claim(THEIRS, FakeGossip.mac(2), Claim.Form.REPLY);
         assertFalse(bench.announces(THEIRS), "node-2 is alive and ranks first");
         assertTrue(bench.announces(OURS), "other IPs are unaffected");
-        bench.pass(Duration.ofMillis(240));
+        bench.advance(Duration.ofMillis(240));
         assertFalse(bench.announces(THEIRS), "node-2 is alive and ranks first");
-        bench.pass(Duration.ofMillis(200));
+        bench.advance(Duration.ofMillis(200));
         assertTrue(bench.announces(THEIRS), "node-2 stopped replying");
     }
 
     @Test
     void handsOverItsIpsOnShutdown() {
         bench.announcer.leave(false);
-        bench.turn();
+        bench.iterate();
         assertTrue(bench.gossip.left);
         assertTrue(bench.announces(OURS));
         assertFalse(bench.announcer.isDone());
@@ -237,9 +237,9 @@ class HandoverTest {
     @Test
     void shutdownWaitsAtMostOneSecond() {
         bench.announcer.leave(false);
-        bench.pass(Duration.ofMillis(990));
+        bench.advance(Duration.ofMillis(990));
         assertFalse(bench.announcer.isDone());
-        bench.pass(Duration.ofMillis(20));
+        bench.advance(Duration.ofMillis(20));
         assertTrue(bench.announcer.isDone());
     }
 
@@ -247,30 +247,30 @@ class HandoverTest {
     void shutdownDoesNotWaitWithoutLivePeers() {
         bench.gossip.speaker(2, Status.DEAD, bench.now);
         bench.gossip.speaker(3, Status.DEAD, bench.now);
-        bench.turn();
+        bench.iterate();
         bench.announcer.leave(false);
-        bench.turn();
+        bench.iterate();
         assertTrue(bench.announcer.isDone());
     }
 
     /** With outdated metadata, the stand-in for this node would take over its IPs. */
     @Test
     void firstGossipMetadataReflectsTheSyncedCaches() {
-        AnnouncerBench starting = new AnnouncerBench();
+        AnnouncerFixture starting = new AnnouncerFixture();
         starting.gossip.phase(Phase.STARTING, 0);
-        starting.cluster.read = false;
+        starting.cluster.synced = false;
         starting.cluster.ready = false;
         starting.cluster.revision = 50;
         starting.cluster.homeRevision = 40;
-        starting.turn();
+        starting.iterate();
 
-        starting.cluster.read = true;
+        starting.cluster.synced = true;
         starting.cluster.ready = true;
         starting.cluster.revision = 90;
         starting.cluster.homeRevision = 80;
-        starting.turn();
+        starting.iterate();
 
-        MemberMeta first = starting.gossip.firstSaid.orElseThrow();
+        MemberMeta first = starting.gossip.initialMetadata.orElseThrow();
         assertFalse(first.starting());
         assertEquals(80, first.homes().seen());
         assertEquals(first.newestRules(), first.rulesInUse());
@@ -278,55 +278,55 @@ class HandoverTest {
 
     @Test
     void announcesNothingBeforeJoiningGossip() {
-        AnnouncerBench starting = new AnnouncerBench();
+        AnnouncerFixture starting = new AnnouncerFixture();
         starting.gossip.phase(Phase.STARTING, 0);
         starting.cluster.service("ours", OURS);
-        starting.cluster.read = false;
-        starting.turn();
+        starting.cluster.synced = false;
+        starting.iterate();
         assertFalse(starting.gossip.opened, "gossip starts after the caches are synced");
-        starting.cluster.read = true;
-        starting.pass(Duration.ofSeconds(5));
+        starting.cluster.synced = true;
+        starting.advance(Duration.ofSeconds(5));
         assertTrue(starting.gossip.opened);
         assertFalse(starting.announces(OURS));
-        assertFalse(starting.announcer.missing().isEmpty());
+        assertFalse(starting.announcer.unreadyReason().isEmpty());
         starting.gossip.phase(Phase.ALONE, starting.now);
-        starting.turn();
+        starting.iterate();
         assertTrue(starting.announces(OURS));
-        assertTrue(starting.gossip.described.orElseThrow().announcedAlone());
-        assertEquals("", starting.announcer.missing());
+        assertTrue(starting.gossip.metadata.orElseThrow().announcedAlone());
+        assertEquals("", starting.announcer.unreadyReason());
     }
 
     @Test
     void carrierLossStopsAnnouncementsUntilTheSpeakerRejoins() {
         bench.carrier = Optional.of(new Carrier("eth0", true, 2));
-        bench.pass(Duration.ofMillis(100));
+        bench.advance(Duration.ofMillis(100));
         assertTrue(bench.announces(OURS));
         bench.carrier = Optional.of(new Carrier("eth0", true, 4)); // The link flapped between two polls.
-        bench.pass(Duration.ofMillis(100));
+        bench.advance(Duration.ofMillis(100));
         assertFalse(bench.announces(OURS));
         assertEquals(1, bench.gossip.rejoins);
         bench.gossip.phase(Phase.STARTING, bench.now);
-        bench.pass(Duration.ofSeconds(1));
+        bench.advance(Duration.ofSeconds(1));
         assertFalse(bench.announces(OURS));
         bench.gossip.phase(Phase.JOINED, bench.now);
-        bench.turn();
+        bench.iterate();
         assertTrue(bench.announces(OURS));
     }
 
     @Test
     void confirmsMembershipAfterAPauseBeforeReplying() {
-        bench.pass(Duration.ofSeconds(10));
-        long before = bench.published.get().turnNanos();
+        bench.advance(Duration.ofSeconds(10));
+        long before = bench.published.get().iterationNanos();
         bench.now += Duration.ofSeconds(5).toNanos();
         bench.sent.clear();
-        bench.turn();
-        assertEquals(bench.now, bench.gossip.confirmAsked);
-        assertEquals(before, bench.published.get().turnNanos(), "the announcements stay too old for replies");
+        bench.iterate();
+        assertEquals(bench.now, bench.gossip.confirmRequestedAt);
+        assertEquals(before, bench.published.get().iterationNanos(), "the announcements stay too old for replies");
         assertFalse(bench.mayAnswer());
         bench.now += Duration.ofMillis(30).toNanos();
         bench.gossip.speaker(2, Status.ALIVE, bench.now);
         bench.gossip.confirmed(bench.now);
-        bench.turn();
+        bench.iterate();
         assertTrue(bench.mayAnswer());
         assertFalse(bench.published.get().mayAnswerFrameOf(bench.now / 1_000_000 - 1), "captured during the pause");
         assertTrue(bench.published.get().mayAnswerFrameOf(bench.now / 1_000_000));
@@ -337,15 +337,15 @@ class HandoverTest {
     @Test
     void wallClockStepAfterAPauseDoesNotSuppressReplies() {
         for (Duration set : List.of(Duration.ofHours(-1), Duration.ofHours(1))) {
-            bench.pass(Duration.ofSeconds(10));
+            bench.advance(Duration.ofSeconds(10));
             bench.now += Duration.ofSeconds(5).toNanos();
-            bench.turn();
+            bench.iterate();
             bench.gossip.speaker(2, Status.ALIVE, bench.now);
             bench.gossip.confirmed(bench.now);
-            bench.turn();
-            assertTrue(bench.published.get().asksForFrameTime());
-            bench.wallClockSet = bench.wallClockSet.plus(set);
-            bench.pass(Duration.ofSeconds(2));
+            bench.iterate();
+            assertTrue(bench.published.get().needsFrameTime());
+            bench.wallClockOffset = bench.wallClockOffset.plus(set);
+            bench.advance(Duration.ofSeconds(2));
             assertTrue(bench.mayAnswer());
             assertTrue(bench.published.get().mayAnswerFrameOf(bench.wallMillis()), "set by " + set);
         }
@@ -354,36 +354,36 @@ class HandoverTest {
     /** Under a CPU limit, a cold iteration can take half a second while the gossip thread keeps responding. */
     @Test
     void slowIterationIsNotAPauseWhileGossipRuns() {
-        bench.pass(Duration.ofSeconds(10));
+        bench.advance(Duration.ofSeconds(10));
         long end = bench.now + Duration.ofSeconds(5).toNanos();
         for (; bench.now < end; bench.now += Duration.ofMillis(100).toNanos()) {
-            bench.gossip.stops().running(bench.now);
+            bench.gossip.pauseDetector().recordLoopRun(bench.now);
         }
-        bench.turn();
-        assertEquals(-1, bench.gossip.confirmAsked);
+        bench.iterate();
+        assertEquals(-1, bench.gossip.confirmRequestedAt);
         assertTrue(bench.mayAnswer());
     }
 
     /** A busy loop would take CPU time from the gossip thread that the speaker is waiting for. */
     @Test
     void fencedSpeakerDoesNotBusyLoopOnPendingUpdates() {
-        bench.pass(Duration.ofSeconds(10));
+        bench.advance(Duration.ofSeconds(10));
         bench.now += Duration.ofSeconds(5).toNanos();
         bench.cluster.service("new", "192.0.2.77");
         bench.inbox.serviceChanged("default/new");
         claim("192.0.2.78", MacAddress.parse("02:00:5e:10:00:09"), GRATUITOUS);
-        assertTrue(bench.turn() > bench.now);
-        assertFalse(bench.inbox.hasNews());
+        assertTrue(bench.iterate() > bench.now);
+        assertFalse(bench.inbox.hasUpdates());
     }
 
     @Test
     void sendsOneRoundWhenADeadPeerReturns() {
-        bench.pass(Duration.ofSeconds(10));
+        bench.advance(Duration.ofSeconds(10));
         bench.gossip.speaker(3, Status.DEAD, bench.now);
-        bench.pass(Duration.ofSeconds(10));
+        bench.advance(Duration.ofSeconds(10));
         bench.sent.clear();
         bench.gossip.speaker(3, Status.ALIVE, bench.now);
-        bench.pass(Duration.ofSeconds(10));
+        bench.advance(Duration.ofSeconds(10));
         assertEquals(2, bench.sent.size());
     }
 
@@ -395,7 +395,7 @@ class HandoverTest {
 
     private void claim(String ip, MacAddress mac, Claim.Form form) {
         assertTrue(bench.inbox.offer(new Claim(IpAddress.parse(ip), mac, form, "eth0")));
-        bench.turn();
+        bench.iterate();
     }
 
     private static String rankedLike(String first, String second) {

@@ -8,8 +8,8 @@ import dev.metallbj.config.Config;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.NdpPacket;
-import dev.metallbj.speaker.link.Link;
-import dev.metallbj.speaker.link.Links;
+import dev.metallbj.speaker.netlink.Link;
+import dev.metallbj.speaker.netlink.Links;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,16 +21,16 @@ import org.junit.jupiter.api.Test;
 class Ipv6AnnouncerTest {
     private static final String WEB_IP = "198.51.100.1";
     private static final IpAddress WEB_IPV6 = IpAddress.parse("2001:db8::1");
-    private static final Link ETH0 = AnnouncerBench.dualStack(2, "eth0", "02:00:5e:10:00:02");
-    private static final Link ETH0_WITHOUT_IPV6 = AnnouncerBench.link(2, "eth0", "02:00:5e:10:00:02");
+    private static final Link ETH0 = AnnouncerFixture.dualStack(2, "eth0", "02:00:5e:10:00:02");
+    private static final Link ETH0_WITHOUT_IPV6 = AnnouncerFixture.link(2, "eth0", "02:00:5e:10:00:02");
 
-    private final AnnouncerBench bench = new AnnouncerBench();
+    private final AnnouncerFixture bench = new AnnouncerFixture();
 
     @Test
     void burstSendsFiveUnsolicitedAdvertisementsToAllNodes() {
         links(ETH0);
         bench.cluster.service("web", WEB_IPV6.toString());
-        bench.pass(Duration.ofSeconds(10));
+        bench.advance(Duration.ofSeconds(10));
         assertTrue(bench.announces(WEB_IPV6.toString()));
         assertEquals(List.of(), bench.sent);
         assertEquals(5, bench.sentNdp.size());
@@ -50,7 +50,7 @@ class Ipv6AnnouncerTest {
     void dualStackServiceAnnouncesBothFamilies() {
         links(ETH0);
         bench.cluster.service("web", WEB_IP, WEB_IPV6.toString());
-        bench.pass(Duration.ofSeconds(10));
+        bench.advance(Duration.ofSeconds(10));
         assertEquals(10, bench.sent.size());
         assertEquals(5, bench.sentNdp.size());
         assertEquals(1, bench.events.size(), bench.events::toString);
@@ -60,7 +60,7 @@ class Ipv6AnnouncerTest {
     void warnsAboutAnUnusableFamilyAndAnnouncesTheOther() {
         links(ETH0_WITHOUT_IPV6);
         bench.cluster.service("web", WEB_IP, WEB_IPV6.toString());
-        bench.pass(Duration.ofSeconds(1));
+        bench.advance(Duration.ofSeconds(1));
         assertTrue(bench.announces(WEB_IP));
         assertFalse(bench.announces(WEB_IPV6.toString()));
         assertEquals(Set.of(), bench.joined);
@@ -74,12 +74,12 @@ class Ipv6AnnouncerTest {
         assertEquals(1, failures(), "reported only once");
 
         links(ETH0);
-        bench.pass(Duration.ofSeconds(1));
+        bench.advance(Duration.ofSeconds(1));
         assertTrue(bench.announces(WEB_IPV6.toString()));
         assertEquals(Set.of(WEB_IPV6), bench.joined);
 
         links(ETH0_WITHOUT_IPV6);
-        bench.pass(Duration.ofSeconds(1));
+        bench.advance(Duration.ofSeconds(1));
         assertTrue(bench.announces(WEB_IP), "IPv4 is unaffected");
         assertFalse(bench.announces(WEB_IPV6.toString()));
         assertEquals(2, failures());
@@ -89,7 +89,7 @@ class Ipv6AnnouncerTest {
     void announcesFromAPoolThatIsCreatedLater() {
         links(ETH0);
         bench.cluster.config = Config.EMPTY;
-        bench.turn();
+        bench.iterate();
         assertEquals(List.of(), bench.watched);
         bench.cluster.service("web", WEB_IPV6.toString());
         bench.cluster.config = FakeCluster.config(List.of());
@@ -102,13 +102,13 @@ class Ipv6AnnouncerTest {
     void withdrawalLeavesTheMulticastGroup() {
         links(ETH0);
         bench.cluster.service("web", WEB_IPV6.toString());
-        bench.turn();
+        bench.iterate();
         assertEquals(Set.of(WEB_IPV6), bench.joined);
         bench.cluster.service("web", false, WEB_IPV6.toString());
-        bench.changed("web");
+        bench.serviceChanged("web");
         assertEquals(Set.of(), bench.joined);
         bench.sentNdp.clear();
-        bench.pass(Duration.ofSeconds(5));
+        bench.advance(Duration.ofSeconds(5));
         assertEquals(List.of(), bench.sentNdp);
     }
 

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.NodeOrder;
 import dev.metallbj.election.NodeView;
-import dev.metallbj.speaker.gossip.Group.Status;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,14 +19,14 @@ class OwnerChangeTest {
     private static final IpAddress OURS = firstFor("node-1");
     private static final IpAddress THEIRS = firstFor("node-2");
 
-    private final AnnouncerBench bench = new AnnouncerBench();
+    private final AnnouncerFixture bench = new AnnouncerFixture();
 
     OwnerChangeTest() {
         bench.cluster.node("node-2", Map.of());
         bench.gossip.speaker(2, Status.ALIVE, 0);
         bench.cluster.service("ours", OURS.toString());
         bench.cluster.service("theirs", THEIRS.toString());
-        bench.pass(Duration.ofSeconds(10));
+        bench.advance(Duration.ofSeconds(10));
         assertTrue(bench.announces(OURS.toString()));
         assertFalse(bench.announces(THEIRS.toString()));
     }
@@ -35,13 +35,13 @@ class OwnerChangeTest {
     void stopsReplyingDuringAHandoverOnceTheIpIsClaimed() {
         exclude("node-1");
         assertTrue(bench.announces(OURS.toString()), "announced until another node claims it");
-        assertFalse(isOfAnother(OURS, bench.now));
+        assertFalse(isAnsweredElsewhere(OURS, bench.now));
         bench.now += 1_000_000;
         bench.published.get().claimed(OURS, bench.now);
-        assertTrue(isOfAnother(OURS, bench.now));
+        assertTrue(isAnsweredElsewhere(OURS, bench.now));
         bench.now += 1_000_000;
-        bench.turn();
-        assertFalse(isOfAnother(OURS, bench.now), "the announcer found that the claim was not from a speaker");
+        bench.iterate();
+        assertFalse(isAnsweredElsewhere(OURS, bench.now), "the announcer found that the claim was not from a speaker");
     }
 
     @Test
@@ -49,7 +49,7 @@ class OwnerChangeTest {
         bench.now += 1_000_000;
         bench.published.get().claimed(OURS, bench.now);
         bench.published.get().claimed(IpAddress.parse("203.0.113.1"), bench.now);
-        assertFalse(isOfAnother(OURS, bench.now));
+        assertFalse(isAnsweredElsewhere(OURS, bench.now));
     }
 
     @Test
@@ -58,11 +58,11 @@ class OwnerChangeTest {
         bench.now += 90_000_000;
         exclude("node-2");
         assertTrue(bench.announces(THEIRS.toString()));
-        assertTrue(isOfAnother(THEIRS, before), "the request was buffered while this process was throttled");
-        assertFalse(isOfAnother(THEIRS, bench.now));
-        assertFalse(isOfAnother(OURS, before));
-        bench.pass(Duration.ofMillis(1_100));
-        assertFalse(isOfAnother(THEIRS, before), "a wall clock step must not suppress replies");
+        assertTrue(isAnsweredElsewhere(THEIRS, before), "the request was buffered while this process was throttled");
+        assertFalse(isAnsweredElsewhere(THEIRS, bench.now));
+        assertFalse(isAnsweredElsewhere(OURS, before));
+        bench.advance(Duration.ofMillis(1_100));
+        assertFalse(isAnsweredElsewhere(THEIRS, before), "a wall clock step must not suppress replies");
     }
 
     @Test
@@ -70,9 +70,9 @@ class OwnerChangeTest {
         long before = bench.now;
         bench.now += 90_000_000;
         bench.gossip.speaker(2, Status.DEAD, bench.now);
-        bench.pass(Duration.ofMillis(200));
+        bench.advance(Duration.ofMillis(200));
         assertTrue(bench.announces(THEIRS.toString()));
-        assertFalse(isOfAnother(THEIRS, before));
+        assertFalse(isAnsweredElsewhere(THEIRS, before));
     }
 
     private void exclude(String node) {
@@ -80,8 +80,10 @@ class OwnerChangeTest {
         bench.clusterChanged();
     }
 
-    private boolean isOfAnother(IpAddress ip, long capturedNanos) {
-        return bench.published.get().isOfAnother(ip.high(), ip.low(), bench.now, () -> capturedNanos / 1_000_000);
+    private boolean isAnsweredElsewhere(IpAddress ip, long capturedNanos) {
+        return bench.published
+                .get()
+                .isAnsweredElsewhere(ip.high(), ip.low(), bench.now, () -> capturedNanos / 1_000_000);
     }
 
     private static IpAddress firstFor(String node) {

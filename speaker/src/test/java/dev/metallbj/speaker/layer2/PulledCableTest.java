@@ -17,27 +17,27 @@ class PulledCableTest {
     @ParameterizedTest
     @CsvSource({"3, 3000", "3, 150000", "2, 3000", "2, 150000"})
     void ipsStayOnTheirNewNodes(int nodes, long millisSinceStart) {
-        SegmentWithHomes segment = new SegmentWithHomes(nodes, ADDRESSES, 1);
-        segment.rest(millisSinceStart);
-        assertTrue(segment.places().contains(1));
+        HomeNodeSimulation segment = new HomeNodeSimulation(nodes, ADDRESSES, 1);
+        segment.runIdle(millisSinceStart);
+        assertTrue(segment.owners().contains(1));
         segment.speakers().unplug(1);
         segment.run(1_400);
-        assertFalse(segment.places().contains(1));
+        assertFalse(segment.owners().contains(1));
         segment.takeMoves();
 
         segment.speakers().plugIn(1);
         segment.run(3_000);
-        segment.rest(150_000);
+        segment.runIdle(150_000);
 
-        assertEquals(0, segment.longestNobody);
+        assertEquals(0, segment.longestOutage);
         assertEquals(Map.of(), segment.takeMoves());
     }
 
     @Test
     void nodesRegainTheirIpsAfterASwitchRestart() {
-        SegmentWithHomes segment = new SegmentWithHomes(3, ADDRESSES, 1);
-        segment.rest(150_000);
-        List<Integer> before = segment.places();
+        HomeNodeSimulation segment = new HomeNodeSimulation(3, ADDRESSES, 1);
+        segment.runIdle(150_000);
+        List<Integer> before = segment.owners();
         for (int node = 0; node < 3; node++) {
             segment.speakers().unplug(node);
         }
@@ -47,8 +47,8 @@ class PulledCableTest {
             segment.speakers().plugIn(node);
             segment.run(500);
         }
-        segment.rest(30_000);
+        segment.runIdle(30_000);
 
-        assertEquals(before, segment.places());
+        assertEquals(before, segment.owners());
     }
 }

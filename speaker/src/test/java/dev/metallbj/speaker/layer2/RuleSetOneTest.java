@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.NodeOrder;
-import dev.metallbj.speaker.gossip.Group.Peer;
-import dev.metallbj.speaker.gossip.Group.Status;
 import dev.metallbj.speaker.layer2.packet.ArpPacket;
-import dev.metallbj.speaker.link.Links;
-import dev.metallbj.speaker.memberlist.meta.MemberMeta;
+import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
+import dev.metallbj.speaker.netlink.Links;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -30,7 +30,7 @@ class RuleSetOneTest {
     private static final String SHARED = "198.51.100.250";
     private static final Links NO_LINKS = new Links(List.of(), Map.of());
 
-    private final AnnouncerBench bench = new AnnouncerBench();
+    private final AnnouncerFixture bench = new AnnouncerFixture();
 
     RuleSetOneTest() {
         bench.cluster.node("node-2", Map.of());
@@ -39,7 +39,7 @@ class RuleSetOneTest {
         bench.gossip.speaker(3, Status.ALIVE, 0);
         bench.cluster.service("ours", OURS);
         bench.cluster.service("theirs", THEIRS);
-        bench.pass(Duration.ofSeconds(20));
+        bench.advance(Duration.ofSeconds(20));
         assertTrue(bench.announces(OURS));
         assertFalse(bench.announces(THEIRS));
         bench.sent.clear();
@@ -50,26 +50,26 @@ class RuleSetOneTest {
     void yieldsWhileItsInterfacesAreDown() {
         Links before = bench.links;
         bench.links = NO_LINKS;
-        bench.turn();
+        bench.iterate();
         assertFalse(bench.announces(OURS));
-        assertEquals(List.of(), bench.gossip.described.orElseThrow().interfaces(), "peers see no interface");
+        assertEquals(List.of(), bench.gossip.metadata.orElseThrow().interfaces(), "peers see no interface");
         assertEquals(List.of(), bench.events, "node-2 announces, so there is nothing to warn of");
 
         bench.links = before;
-        bench.turn();
+        bench.iterate();
         assertTrue(bench.announces(OURS));
     }
 
     @Test
     void takesOverOnlyTheIpsOfAPeerThatLostItsInterface() {
         setPeerInterfaces(2, false);
-        bench.pass(Duration.ofSeconds(10));
+        bench.advance(Duration.ofSeconds(10));
         assertTrue(bench.announces(THEIRS));
         assertEquals(Set.of(THEIRS), claimed());
 
         bench.sent.clear();
         setPeerInterfaces(2, false, "eth0", "eth1");
-        bench.pass(Duration.ofSeconds(10));
+        bench.advance(Duration.ofSeconds(10));
         assertFalse(bench.announces(THEIRS));
         assertEquals(Set.of(), claimed());
     }
@@ -77,7 +77,7 @@ class RuleSetOneTest {
     @Test
     void peerGainingAnInterfaceMovesNothing() {
         setPeerInterfaces(2, false, "eth0", "eth1");
-        bench.pass(Duration.ofSeconds(10));
+        bench.advance(Duration.ofSeconds(10));
         assertFalse(bench.announces(THEIRS));
         assertEquals(Set.of(), claimed());
         assertEquals(List.of(), bench.events);
@@ -86,7 +86,7 @@ class RuleSetOneTest {
     @Test
     void truncatedInterfaceListCountsAsUp() {
         setPeerInterfaces(2, true);
-        bench.turn();
+        bench.iterate();
         assertFalse(bench.announces(THEIRS));
     }
 
@@ -95,12 +95,12 @@ class RuleSetOneTest {
         bench.cluster.config = FakeCluster.config(List.of("eth1"));
         setPeerInterfaces(3, false, "eth1");
         bench.clusterChanged();
-        bench.pass(Duration.ofSeconds(3));
+        bench.advance(Duration.ofSeconds(3));
         assertFalse(bench.announces(OURS));
         assertEquals(List.of(), bench.events, "node-3 has it");
 
-        bench.links = new Links(List.of(AnnouncerBench.link(3, "eth1", "02:00:5e:10:00:03")), Map.of());
-        bench.turn();
+        bench.links = new Links(List.of(AnnouncerFixture.link(3, "eth1", "02:00:5e:10:00:03")), Map.of());
+        bench.iterate();
         assertTrue(bench.announces(OURS));
     }
 
@@ -108,7 +108,7 @@ class RuleSetOneTest {
     void usesItsOwnTruncatedInterfaceListLikeItsPeers() {
         bench.links = new Links(
                 IntStream.range(0, 100)
-                        .mapToObj(i -> AnnouncerBench.link(10 + i, "interface-" + i, "02:00:5e:10:00:05"))
+                        .mapToObj(i -> AnnouncerFixture.link(10 + i, "interface-" + i, "02:00:5e:10:00:05"))
                         .toList(),
                 Map.of());
         bench.cluster.config = FakeCluster.config(List.of("eth0"));
@@ -121,7 +121,7 @@ class RuleSetOneTest {
     void ignoresInterfacesWhileAMetalLbSpeakerIsAMember() {
         bench.gossip.peer("node-3", new Peer(Status.ALIVE, Optional.empty(), 0, 0));
         setPeerInterfaces(2, false);
-        bench.turn();
+        bench.iterate();
         assertFalse(bench.announces(THEIRS));
     }
 
@@ -129,15 +129,15 @@ class RuleSetOneTest {
     void sharedIpIsAnnouncedByTheWinnerOfItsFirstService() {
         bench.cluster.service("a", THEIRS, SHARED);
         bench.cluster.service("b", OURS, SHARED);
-        bench.changed("a");
-        bench.changed("b");
-        bench.turn();
+        bench.serviceChanged("a");
+        bench.serviceChanged("b");
+        bench.iterate();
         assertTrue(bench.announces(OURS));
         assertFalse(bench.announces(SHARED), "node-2 wins the first Service");
 
         bench.cluster.service("a", false, THEIRS, SHARED);
-        bench.changed("a");
-        bench.turn();
+        bench.serviceChanged("a");
+        bench.iterate();
         assertTrue(bench.announces(SHARED), "the first Service has no winner any more");
     }
 
@@ -146,9 +146,9 @@ class RuleSetOneTest {
         bench.gossip.peer("node-3", new Peer(Status.ALIVE, Optional.empty(), 0, 0));
         bench.cluster.service("a", THEIRS, SHARED);
         bench.cluster.service("b", OURS, SHARED);
-        bench.changed("a");
-        bench.changed("b");
-        bench.turn();
+        bench.serviceChanged("a");
+        bench.serviceChanged("b");
+        bench.iterate();
         assertTrue(bench.announces(SHARED));
     }
 

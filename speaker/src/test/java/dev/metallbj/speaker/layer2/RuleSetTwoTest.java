@@ -8,11 +8,11 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.election.NodeOrder;
 import dev.metallbj.election.NodeView;
-import dev.metallbj.speaker.gossip.Group.Peer;
-import dev.metallbj.speaker.gossip.Group.Status;
-import dev.metallbj.speaker.link.Links;
-import dev.metallbj.speaker.memberlist.meta.MemberMeta;
-import dev.metallbj.speaker.memberlist.meta.MemberMeta.Reach;
+import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
+import dev.metallbj.speaker.membership.meta.MemberMeta.Reach;
+import dev.metallbj.speaker.netlink.Links;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,11 +25,11 @@ class RuleSetTwoTest {
     private static final String V6 = "2001:db8::77";
     private static final String MAC = "02:00:5e:10:00:02";
 
-    private final AnnouncerBench bench = new AnnouncerBench();
+    private final AnnouncerFixture bench = new AnnouncerFixture();
 
     RuleSetTwoTest() {
         bench.cluster.node("node-2", Map.of());
-        bench.links = new Links(List.of(AnnouncerBench.dualStack(2, "eth0", MAC)), Map.of());
+        bench.links = new Links(List.of(AnnouncerFixture.dualStack(2, "eth0", MAC)), Map.of());
         setPeer(Set.of(IpFamily.values()), Set.of());
     }
 
@@ -37,14 +37,14 @@ class RuleSetTwoTest {
     void dualStackServiceLeavesANodeThatLosesIpv6() {
         String v4 = wonBy("node-1");
         bench.cluster.service("web", v4, V6);
-        bench.pass(Duration.ofSeconds(20));
+        bench.advance(Duration.ofSeconds(20));
         assertTrue(bench.announces(v4) && bench.announces(V6));
 
-        bench.links = new Links(List.of(AnnouncerBench.link(2, "eth0", MAC)), Map.of());
-        bench.pass(Duration.ofSeconds(5));
+        bench.links = new Links(List.of(AnnouncerFixture.link(2, "eth0", MAC)), Map.of());
+        bench.advance(Duration.ofSeconds(5));
         assertFalse(bench.announces(v4) || bench.announces(V6));
         Reach reach = bench.gossip
-                .described
+                .metadata
                 .orElseThrow()
                 .interfaces()
                 .getFirst()
@@ -54,7 +54,7 @@ class RuleSetTwoTest {
 
         setPeer(Set.of(IpFamily.IPV4), Set.of());
         bench.inbox.wake();
-        bench.pass(Duration.ofSeconds(1));
+        bench.advance(Duration.ofSeconds(1));
         assertTrue(bench.announces(v4), "no node has IPv6");
     }
 
@@ -66,7 +66,7 @@ class RuleSetTwoTest {
         setNodeAddress("node-2", theirs);
         bench.cluster.service("ours", ours, theirs);
         bench.cluster.service("theirs", theirs);
-        bench.pass(Duration.ofSeconds(20));
+        bench.advance(Duration.ofSeconds(20));
         assertTrue(bench.announces(ours));
         assertFalse(bench.announces(theirs));
     }
@@ -75,14 +75,14 @@ class RuleSetTwoTest {
     void serviceKeepsAnIpThatANodeAcquiresLater() {
         String ip = wonBy("node-1");
         bench.cluster.service("web", ip);
-        bench.pass(Duration.ofSeconds(20));
+        bench.advance(Duration.ofSeconds(20));
         setNodeAddress("node-2", ip);
         bench.clusterChanged();
-        bench.pass(Duration.ofSeconds(5));
+        bench.advance(Duration.ofSeconds(5));
         assertTrue(bench.announces(ip));
         assertEquals(
                 1,
-                bench.gossip.described.orElseThrow().servicesFirst().size(),
+                bench.gossip.metadata.orElseThrow().servicesFirst().size(),
                 "gossiped for speakers that start later");
     }
 
@@ -92,22 +92,22 @@ class RuleSetTwoTest {
         setNodeAddress("node-2", ip);
         setPeer(Set.of(IpFamily.values()), Set.of(IpAddress.parse(ip).v4Bits()));
         bench.cluster.service("web", ip);
-        bench.pass(Duration.ofSeconds(20));
+        bench.advance(Duration.ofSeconds(20));
         assertTrue(bench.announces(ip));
     }
 
     @Test
     void reportsTheLossOfTheGossipAddress() {
-        Links before = new Links(bench.links.all(), Map.of(AnnouncerBench.GOSSIP_ADDRESS, "eth0"));
+        Links before = new Links(bench.links.all(), Map.of(AnnouncerFixture.GOSSIP_ADDRESS, "eth0"));
         bench.links = before;
-        bench.pass(Duration.ofSeconds(1));
+        bench.advance(Duration.ofSeconds(1));
         bench.links = new Links(before.all(), Map.of());
-        bench.pass(Duration.ofSeconds(3));
+        bench.advance(Duration.ofSeconds(3));
         bench.links = before;
-        bench.pass(Duration.ofSeconds(3));
+        bench.advance(Duration.ofSeconds(3));
         assertEquals(List.of(), bench.speakerEvents, "the address returned within the grace period");
         bench.links = new Links(before.all(), Map.of());
-        bench.pass(Duration.ofMinutes(5));
+        bench.advance(Duration.ofMinutes(5));
         assertEquals(1, bench.speakerEvents.size());
         assertTrue(bench.speakerEvents.getFirst().startsWith("GossipAddressGone: "), bench.speakerEvents::toString);
     }

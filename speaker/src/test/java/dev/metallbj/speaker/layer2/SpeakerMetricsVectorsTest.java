@@ -11,7 +11,7 @@ import dev.metallbj.runtime.metrics.ClientMetrics;
 import dev.metallbj.runtime.metrics.ExpositionText;
 import dev.metallbj.speaker.VectorCases;
 import dev.metallbj.speaker.layer2.telemetry.AddressCounters;
-import dev.metallbj.speaker.link.Links;
+import dev.metallbj.speaker.netlink.Links;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -76,7 +76,7 @@ class SpeakerMetricsVectorsTest {
             .flatMap(stage -> stage.announced().values().stream().flatMap(List::stream))
             .distinct()
             .toList();
-    private final AnnouncerBench bench = bench();
+    private final AnnouncerFixture bench = bench();
     private final Map<Rule, Integer> skipped = new EnumMap<>(Rule.class);
     private final Set<IpAddress> gone = new HashSet<>();
     private boolean noInterface;
@@ -91,7 +91,7 @@ class SpeakerMetricsVectorsTest {
             before = now;
             bench.events.clear();
             changeCluster(stage);
-            bench.pass(MOMENT);
+            bench.advance(MOMENT);
             replayTraffic(stage);
             compare(stage.lines(), bench.events);
         }
@@ -99,16 +99,16 @@ class SpeakerMetricsVectorsTest {
     }
 
     /** Creates the announcer for the node in the recording. */
-    private AnnouncerBench bench() {
+    private AnnouncerFixture bench() {
         String node = stages.stream()
                 .flatMap(stage -> stage.series("metallb_speaker_announced").keySet().stream())
                 .map(series -> label(series, "node"))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("nothing is announced in metrics-speaker.txt"));
-        AnnouncerBench created = new AnnouncerBench(node, new FakeCluster(), Duration.ZERO, false, 0);
+        AnnouncerFixture created = new AnnouncerFixture(node, new FakeCluster(), Duration.ZERO, false, 0);
         created.cluster.node(node, Map.of());
         created.cluster.config = FakeCluster.config(List.of(), addresses);
-        created.links = new Links(List.of(AnnouncerBench.dualStack(2, "eth0", "02:00:5e:10:00:02")), Map.of());
+        created.links = new Links(List.of(AnnouncerFixture.dualStack(2, "eth0", "02:00:5e:10:00:02")), Map.of());
         new ClientMetrics(created.metrics);
         return created;
     }
@@ -156,7 +156,7 @@ class SpeakerMetricsVectorsTest {
             }
         }
         for (; rounds > 0; rounds--) {
-            bench.pass(ROUND);
+            bench.advance(ROUND);
         }
     }
 

@@ -23,7 +23,7 @@ class StandInTest {
     private final Map<String, Integer> owner = new HashMap<>();
 
     private final Map<String, Long> silentSince = new HashMap<>();
-    private MadeUpSegment segment = new MadeUpSegment(1, 1);
+    private SimulatedSegment segment = new SimulatedSegment(1, 1);
     private int moves;
     private long longestSilence;
     private long overlapMillis;
@@ -35,7 +35,7 @@ class StandInTest {
 
     private void startSpeakers(int speakers) {
         ips.clear();
-        segment = new MadeUpSegment(speakers, 5);
+        segment = new SimulatedSegment(speakers, 5);
         segment.giveNodesAddresses();
         segment.cluster.config = FakeCluster.config(List.of(), "198.51.100.0", "198.51.110.255");
         for (int i = 0; i < ADDRESSES; i++) {
@@ -62,11 +62,11 @@ class StandInTest {
     }
 
     private void sample(String ip) {
-        List<Integer> answered = segment.answered(ip);
+        List<Integer> answered = segment.replyingNodes(ip);
         overlapMillis += answered.stream().distinct().count() > 1 ? 1 : 0;
         if (answered.isEmpty()) {
             long since = silentSince.computeIfAbsent(ip, _ -> segment.now);
-            longestSilence = Math.max(longestSilence, (segment.now - since) / MadeUpSegment.MILLI);
+            longestSilence = Math.max(longestSilence, (segment.now - since) / SimulatedSegment.MILLI);
             return;
         }
         silentSince.remove(ip);
@@ -114,7 +114,7 @@ class StandInTest {
     /** Simulates CPU throttling: gossip suspects the speaker while it still replies to ARP requests. */
     @Test
     void crashOfASuspectedSpeakerMovesNoIp() {
-        segment.gossipSide[NODE] = 1;
+        segment.gossipPartition[NODE] = 1;
         run(300);
         segment.kill(NODE);
         run(5_000);
@@ -152,13 +152,13 @@ class StandInTest {
 
     @Test
     void nextNodeTakesOverWhenArpInspectionBlocksStandIns() {
-        segment.blocksOtherNames = true;
+        segment.arpInspection = true;
         replace(20_000);
         assertTrue(moves > 0);
         assertTrue(segment.filtered > 0);
         assertEquals(
                 List.of("FramesBlocked"),
-                segment.bench(NODE).problems.stream().map(Problem::kind).toList(),
+                segment.fixture(NODE).problems.stream().map(Problem::kind).toList(),
                 "the new speaker ran a periodic anti-spoofing check");
         reset();
         segment.kill(NODE);

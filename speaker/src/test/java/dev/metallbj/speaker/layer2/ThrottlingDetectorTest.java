@@ -27,7 +27,7 @@ class ThrottlingDetectorTest {
         boolean isThrottled = false;
         for (int i = 0; i < times; i++) {
             now += afterMillis * 1_000_000;
-            isThrottled = throttling.look(now);
+            isThrottled = throttling.sample(now);
         }
         return isThrottled;
     }

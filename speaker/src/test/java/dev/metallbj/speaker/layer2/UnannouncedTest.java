@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.Config;
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.config.L2Advertisement;
 import dev.metallbj.config.LabelSelector;
+import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.election.NodeOrder;
 import dev.metallbj.election.NodeView;
-import dev.metallbj.speaker.gossip.Group.Peer;
-import dev.metallbj.speaker.gossip.Group.Phase;
-import dev.metallbj.speaker.gossip.Group.Status;
+import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
+import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ class UnannouncedTest {
 
     private static final String THEIRS = firstIs("node-2");
 
-    private final AnnouncerBench bench = new AnnouncerBench();
+    private final AnnouncerFixture bench = new AnnouncerFixture();
 
     UnannouncedTest() {
         bench.cluster.node("node-2", Map.of());
@@ -39,9 +39,9 @@ class UnannouncedTest {
     void reportsRulesAndNodesOnceAfterTheViewSettles() {
         exclude("node-1", "node-2");
         bench.cluster.service("web", OURS);
-        bench.pass(Duration.ofMillis(2_900));
+        bench.advance(Duration.ofMillis(2_900));
         assertEquals(List.of(), bench.events, "views may still be incomplete");
-        bench.pass(Duration.ofHours(1));
+        bench.advance(Duration.ofHours(1));
         assertEquals(
                 List.of("Warning default/web announceFailed: no node can announce LB IP \"" + OURS
                         + "\": label node.kubernetes.io/exclude-from-external-load-balancers: node-1, node-2 (to use them"
@@ -53,12 +53,12 @@ class UnannouncedTest {
     void leavesTheReportToTheFirstSpeakerInTheNodeOrder() {
         exclude("node-1", "node-2");
         bench.cluster.service("web", THEIRS);
-        bench.pass(Duration.ofMinutes(1));
+        bench.advance(Duration.ofMinutes(1));
         assertEquals(List.of(), bench.events);
         bench.gossip.speaker(2, Status.DEAD, bench.now); // It was alive when the report was due.
-        bench.pass(Duration.ofMinutes(3));
+        bench.advance(Duration.ofMinutes(3));
         assertEquals(List.of(), bench.events, "only the node list has changed");
-        bench.pass(Duration.ofMinutes(2));
+        bench.advance(Duration.ofMinutes(2));
         assertEquals(1, bench.events.size());
         assertTrue(bench.events.getFirst().contains("no live speaker: node-2; label"), bench.events.getFirst());
     }
@@ -66,13 +66,13 @@ class UnannouncedTest {
     @Test
     void reportsForASpeakerThatDiedBeforeItsReportWasDue() {
         exclude("node-1", "node-2");
-        bench.pass(Duration.ofSeconds(20));
+        bench.advance(Duration.ofSeconds(20));
         long heard = bench.now;
         bench.cluster.service("web", THEIRS);
-        bench.changed("web");
-        bench.pass(Duration.ofSeconds(4));
+        bench.serviceChanged("web");
+        bench.advance(Duration.ofSeconds(4));
         bench.gossip.peer("node-2", new Peer(Status.DEAD, Optional.empty(), bench.now, heard));
-        bench.pass(Duration.ofSeconds(1));
+        bench.advance(Duration.ofSeconds(1));
         assertEquals(1, bench.events.size(), () -> bench.events.toString());
         assertTrue(bench.events.getFirst().contains("no live speaker: node-2; label"), bench.events.getFirst());
     }
@@ -82,7 +82,7 @@ class UnannouncedTest {
         exclude("node-1", "node-2");
         bench.gossip.peer("node-2", new Peer(Status.ALIVE, Optional.empty(), 0, 0));
         bench.cluster.service("web", THEIRS);
-        bench.pass(Duration.ofSeconds(5));
+        bench.advance(Duration.ofSeconds(5));
         assertEquals(1, bench.events.size());
     }
 
@@ -92,7 +92,7 @@ class UnannouncedTest {
         exclude("node-1", "node-2");
         bench.cluster.service("web", OURS);
         bench.cluster.service("other", THEIRS);
-        bench.pass(Duration.ofSeconds(5));
+        bench.advance(Duration.ofSeconds(5));
         assertEquals(1, bench.events.size());
         assertTrue(bench.events.getFirst().startsWith("Warning default/web "), bench.events.getFirst());
     }
@@ -101,10 +101,10 @@ class UnannouncedTest {
     void ignoresAShortFailure() {
         exclude("node-1", "node-2");
         bench.cluster.service("web", OURS);
-        bench.pass(Duration.ofSeconds(2));
+        bench.advance(Duration.ofSeconds(2));
         bench.cluster.node("node-1", Map.of());
         bench.clusterChanged();
-        bench.pass(Duration.ofSeconds(20));
+        bench.advance(Duration.ofSeconds(20));
         assertEquals(
                 List.of("Normal default/web nodeAssigned: announcing from node \"node-1\" with protocol \"layer2\""),
                 bench.events);
@@ -115,7 +115,7 @@ class UnannouncedTest {
         exclude("node-1", "node-2");
         bench.cluster.service("idle", false, OURS);
         bench.cluster.service("foreign", firstIs("node-1", "203.0.113."));
-        bench.pass(Duration.ofMinutes(10));
+        bench.advance(Duration.ofMinutes(10));
         assertEquals(List.of(), bench.events);
     }
 
@@ -123,11 +123,11 @@ class UnannouncedTest {
     void limitsEventsWhileANodeFlaps() {
         bench.cluster.service("web", OURS);
         exclude("node-1", "node-2");
-        bench.pass(Duration.ofSeconds(10));
+        bench.advance(Duration.ofSeconds(10));
         bench.events.clear();
         for (int i = 0; i < 360; i++) {
             bench.gossip.speaker(2, i % 2 == 0 ? Status.DEAD : Status.ALIVE, bench.now);
-            bench.pass(Duration.ofSeconds(10));
+            bench.advance(Duration.ofSeconds(10));
         }
         assertTrue(bench.events.size() <= 12, () -> "in an hour: " + bench.events);
     }
@@ -137,9 +137,9 @@ class UnannouncedTest {
         bench.cluster.service("web", OURS);
         for (int i = 0; i < 360; i++) {
             exclude("node-1", "node-2");
-            bench.pass(Duration.ofSeconds(5));
+            bench.advance(Duration.ofSeconds(5));
             include("node-1", "node-2");
-            bench.pass(Duration.ofSeconds(5));
+            bench.advance(Duration.ofSeconds(5));
         }
         long warnings =
                 bench.events.stream().filter(e -> e.startsWith("Warning")).count();
@@ -150,7 +150,7 @@ class UnannouncedTest {
     void reportsAMissingAdvertisement() {
         bench.cluster.config = new Config(FakeCluster.config(List.of()).pools(), List.of());
         bench.cluster.service("web", OURS);
-        bench.pass(Duration.ofSeconds(5));
+        bench.advance(Duration.ofSeconds(5));
         assertEquals(1, bench.events.size());
         assertTrue(
                 bench.events.getFirst().contains("announceFailed: no L2Advertisement covers"), bench.events.getFirst());
@@ -161,11 +161,11 @@ class UnannouncedTest {
         bench.cluster.service("web", OURS);
         for (String rack : List.of("7", "8", "7")) {
             selectRack(rack);
-            bench.pass(Duration.ofSeconds(4));
+            bench.advance(Duration.ofSeconds(4));
             assertLastEvent("L2Advertisement \"edge\" selects only nodes with \"rack=" + rack + "\"");
         }
         exclude("node-1", "node-2");
-        bench.pass(Duration.ofSeconds(4));
+        bench.advance(Duration.ofSeconds(4));
         assertLastEvent(NodeView.EXCLUDE_LABEL);
         assertEquals(4, bench.events.size(), bench.events::toString);
     }
@@ -175,19 +175,19 @@ class UnannouncedTest {
         bench.cluster.service("web", OURS);
         for (boolean sameCauseFirst : List.of(false, true)) {
             exclude("node-1", "node-2");
-            bench.pass(Duration.ofSeconds(4));
+            bench.advance(Duration.ofSeconds(4));
             assertLastEvent(NodeView.EXCLUDE_LABEL);
             Config healthy = bench.cluster.config;
             include("node-1", "node-2");
-            bench.pass(Duration.ofSeconds(4));
+            bench.advance(Duration.ofSeconds(4));
             assertLastEvent("nodeAssigned");
             if (sameCauseFirst) {
                 exclude("node-1", "node-2");
-                bench.pass(Duration.ofSeconds(4));
+                bench.advance(Duration.ofSeconds(4));
                 include("node-1", "node-2");
             }
             selectRack("7");
-            bench.pass(Duration.ofSeconds(4));
+            bench.advance(Duration.ofSeconds(4));
             assertLastEvent("rack=7");
             bench.cluster.config = healthy;
         }
@@ -196,10 +196,10 @@ class UnannouncedTest {
     @Test
     void reportsThatAnAnnouncedServiceLostItsLastEndpoint() {
         bench.cluster.service("web", OURS);
-        bench.pass(Duration.ofSeconds(4));
+        bench.advance(Duration.ofSeconds(4));
         bench.cluster.service("web", false, OURS);
-        bench.changed("web");
-        bench.pass(Duration.ofHours(1));
+        bench.serviceChanged("web");
+        bench.advance(Duration.ofHours(1));
         assertLastEvent("announceFailed: LB IP \"" + OURS + "\" is not announced: the service has no ready endpoints");
         assertEquals(2, bench.events.size(), bench.events::toString);
     }
@@ -209,7 +209,7 @@ class UnannouncedTest {
                 List.of(new LabelSelector(List.of(LabelSelector.Requirement.ofLabel("rack", rack))));
         bench.cluster.config = new Config(
                 bench.cluster.config.pools(),
-                List.of(new L2Advertisement("edge", List.of(), List.of(), nodes, List.of(), List.of(), List.of())));
+                List.of(new Layer2Advertisement("edge", List.of(), List.of(), nodes, List.of(), List.of(), List.of())));
         bench.inbox.clusterChanged();
     }
 

@@ -21,7 +21,7 @@ class VersionChangeTest {
     /** An IP leaves the node whose speaker is replaced and then returns, as it does within the first release. */
     private static final int MOVES = 2;
 
-    private final SegmentWithHomes segment = new SegmentWithHomes(SPEAKERS, 30, 5, FIRST_RELEASE);
+    private final HomeNodeSimulation segment = new HomeNodeSimulation(SPEAKERS, 30, 5, FIRST_RELEASE);
 
     @BeforeEach
     void start() {
@@ -31,16 +31,16 @@ class VersionChangeTest {
 
     @Test
     void ipsMoveNoMoreOftenThanWithTheFirstRelease() {
-        List<Integer> before = segment.places();
+        List<Integer> before = segment.owners();
         for (int round = 0; round < 2; round++) {
             roll(RuleNegotiation.NEWEST, MOVES);
-            assertEquals(before, segment.places());
-            segment.rest(60_000);
+            assertEquals(before, segment.owners());
+            segment.runIdle(60_000);
             assertEquals(Map.of(), segment.takeMoves(), "no IP moves when the new rule set takes effect");
-            assertEquals(before.stream().map(MadeUpSegment::name).toList(), segment.homes());
+            assertEquals(before.stream().map(SimulatedSegment::name).toList(), segment.homes());
 
             roll(FIRST_RELEASE, MOVES);
-            assertEquals(before, segment.places());
+            assertEquals(before, segment.owners());
         }
     }
 
@@ -48,16 +48,16 @@ class VersionChangeTest {
     @Test
     void failedOverIpsMoveOnceMoreOnRollback() {
         roll(RuleNegotiation.NEWEST, MOVES);
-        segment.rest(60_000);
-        List<Integer> before = segment.places();
+        segment.runIdle(60_000);
+        List<Integer> before = segment.owners();
         segment.speakers().powerOff(1);
         segment.run(3_000);
         segment.speakers().start(1);
-        segment.rest(60_000);
-        assertFalse(segment.places().contains(1));
+        segment.runIdle(60_000);
+        assertFalse(segment.owners().contains(1));
         segment.takeMoves();
         roll(FIRST_RELEASE, MOVES + 1);
-        assertEquals(before, segment.places());
+        assertEquals(before, segment.owners());
     }
 
     private void roll(int newestRules, int maxMoves) {

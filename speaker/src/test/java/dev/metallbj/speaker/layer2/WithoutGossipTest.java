@@ -21,7 +21,7 @@ class WithoutGossipTest {
     /** An IP that ranks node-2 first and node-1 second. */
     private static final String IP = ip("node-2", "node-1", "node-3");
 
-    private final AnnouncerBench bench = new AnnouncerBench();
+    private final AnnouncerFixture bench = new AnnouncerFixture();
 
     WithoutGossipTest() {
         bench.cluster.node("node-2", Map.of());
@@ -31,7 +31,7 @@ class WithoutGossipTest {
 
     @Test
     void aNodeWithoutASpeakerDoesNotWin() {
-        bench.turn();
+        bench.iterate();
         assertFalse(bench.announces(IP), "every node counts");
         members("node-1", "node-3");
         assertTrue(bench.announces(IP));
@@ -57,8 +57,8 @@ class WithoutGossipTest {
             bench.cluster.service("a" + i, ip("node-3", "node-1", "node-2"));
         }
         members("node-1", "node-2", "node-3");
-        while (!bench.announcer.missing().isEmpty()) {
-            bench.turn();
+        while (!bench.announcer.unreadyReason().isEmpty()) {
+            bench.iterate();
         }
         assertFalse(bench.announces(IP));
         members("node-1", "node-3");
@@ -71,7 +71,7 @@ class WithoutGossipTest {
             bench.cluster.node(node, Map.of(NodeView.EXCLUDE_LABEL, ""));
         }
         members("node-1", "node-3");
-        bench.pass(Duration.ofSeconds(5));
+        bench.advance(Duration.ofSeconds(5));
         assertEquals(1, bench.events.size(), () -> bench.events.toString());
         assertTrue(bench.events.getFirst().contains("no live speaker: node-2; label"), bench.events.getFirst());
     }
@@ -79,10 +79,10 @@ class WithoutGossipTest {
     @Test
     void terminatingSpeakerDoesNotAnnounceAgain() {
         for (Members known : List.of(Members.EVERY_NODE, Members.of(Set.of("node-1")))) {
-            AnnouncerBench stopping = new AnnouncerBench();
+            AnnouncerFixture stopping = new AnnouncerFixture();
             stopping.cluster.members = known;
             stopping.cluster.service("web", IP);
-            stopping.turn();
+            stopping.iterate();
             assertTrue(stopping.announces(IP));
             stopping.events.clear();
 
@@ -90,7 +90,7 @@ class WithoutGossipTest {
             stopping.clusterChanged();
             assertFalse(stopping.announces(IP));
             assertTrue(stopping.announcer.isDone());
-            stopping.pass(Duration.ofSeconds(2));
+            stopping.advance(Duration.ofSeconds(2));
             assertEquals(List.of(), stopping.events);
         }
     }

@@ -1,12 +1,12 @@
 package dev.metallbj.controller.service.plan;
 
-import dev.metallbj.config.Blanks;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.controller.allocator.Allocator;
 import dev.metallbj.controller.service.request.RequestedAddresses;
 import dev.metallbj.controller.service.request.ServiceView;
 import dev.metallbj.controller.service.request.StoredState;
+import dev.metallbj.text.Whitespace;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  */
 public final class AddressHistory {
     /** The number of IPs per family. They take at most 167 characters. */
-    static final int KEPT = 3;
+    static final int MAX_IPS_PER_FAMILY = 3;
 
     private static final int MAX_ENTRIES_READ = 20;
 
@@ -87,10 +87,11 @@ public final class AddressHistory {
     private static boolean isAvailableAnyway(ServiceView service, IpAddress address, Allocator allocator) {
         Optional<String> pool = allocator.poolOf(List.of(address));
         return pool.isPresent()
-                && (allocator.assignsAutomatically(pool.get(), service.applicant())
+                && (allocator.assignsAutomatically(pool.get(), service.allocationRequest())
                         || pool.get().equals(service.annotations().addressPool())
-                        || pool.equals(service.annotations().formerlyFrom())
-                        || RequestedAddresses.of(service) instanceof RequestedAddresses.These(List<IpAddress> requested)
+                        || pool.equals(service.annotations().legacyAllocatedFrom())
+                        || RequestedAddresses.of(service)
+                                        instanceof RequestedAddresses.Specific(List<IpAddress> requested)
                                 && requested.contains(address));
     }
 
@@ -118,7 +119,8 @@ public final class AddressHistory {
             int comma = history.indexOf(',', start);
             int end = comma < 0 ? history.length() : comma;
             if (end - start <= MAX_ENTRY_LENGTH) {
-                IpAddress.tryParse(Blanks.trim(history.substring(start, end))).ifPresent(addresses::add);
+                IpAddress.tryParse(Whitespace.trim(history.substring(start, end)))
+                        .ifPresent(addresses::add);
             }
             start = end + 1;
         }
@@ -134,7 +136,7 @@ public final class AddressHistory {
         int v4 = 0;
         int v6 = 0;
         for (IpAddress address : all) {
-            if (address.family() == IpFamily.IPV4 ? v4++ < KEPT : v6++ < KEPT) {
+            if (address.family() == IpFamily.IPV4 ? v4++ < MAX_IPS_PER_FAMILY : v6++ < MAX_IPS_PER_FAMILY) {
                 newest.add(address);
             }
         }

@@ -37,17 +37,17 @@ final class PlanBuilder {
         events.add(event);
     }
 
-    Plan refused(String problem) {
-        return refused(new Waiting.ForCorrection(), problem);
+    Plan rejected(String problem) {
+        return rejected(new Waiting.ForCorrection(), problem);
     }
 
-    Plan refused(Waiting waiting, String problem) {
-        String message = told(problem);
+    Plan rejected(Waiting waiting, String problem) {
+        String message = withOverriddenAnnotations(problem);
         events.add(warning("AllocationFailed", "Failed to allocate IP for \"" + key + "\": " + message));
         return pending(waiting, message);
     }
 
-    String told(String text) {
+    String withOverriddenAnnotations(String text) {
         return PlanMessages.withOverruled(text, service.annotations());
     }
 
@@ -58,7 +58,7 @@ final class PlanBuilder {
         AssignedCondition condition = new AssignedCondition(
                 !service.ingress().isEmpty(), waiting.reason().condition(), event.message());
         return plan(
-                condition.isSaidIn(service)
+                condition.isStoredIn(service)
                         ? Optional.empty()
                         : Optional.of(new DesiredStatus(
                                 service.ingress(), service.annotations().allocatedFrom(), Optional.of(condition))),
@@ -68,7 +68,7 @@ final class PlanBuilder {
     Plan pending(Waiting waiting, String problem) {
         allocator.unassign(key);
         AssignedCondition condition = AssignedCondition.pending(waiting.reason(), problem);
-        boolean upToDate = hasNoAddress() && condition.isSaidIn(service);
+        boolean upToDate = hasNoAddress() && condition.isStoredIn(service);
         return plan(
                 upToDate
                         ? Optional.empty()
@@ -93,12 +93,14 @@ final class PlanBuilder {
                 && service.annotations().allocatedFrom().isEmpty();
     }
 
-    Plan settled(Assignment assignment) {
-        return settled(
-                assignment, Optional.empty(), AssignedCondition.complete(told(PlanMessages.assigned(assignment))));
+    Plan assigned(Assignment assignment) {
+        return assigned(
+                assignment,
+                Optional.empty(),
+                AssignedCondition.complete(withOverriddenAnnotations(PlanMessages.assigned(assignment))));
     }
 
-    Plan settled(Assignment assignment, Optional<Waiting> waiting, AssignedCondition condition) {
+    Plan assigned(Assignment assignment, Optional<Waiting> waiting, AssignedCondition condition) {
         Optional<String> pool = Optional.of(assignment.pool());
         boolean written = statusLists(assignment.addresses());
         if (written && service.annotations().allocatedFrom().equals(pool) && isConditionUpToDate(condition)) {
@@ -112,7 +114,7 @@ final class PlanBuilder {
 
     // MetalLB leaves Services without a condition, and taking them over must not rewrite all of them.
     private boolean isConditionUpToDate(AssignedCondition condition) {
-        return condition.isSaidIn(service)
+        return condition.isStoredIn(service)
                 || service.condition().isEmpty() && !condition.reason().equals(PendingReason.INVALID.condition());
     }
 

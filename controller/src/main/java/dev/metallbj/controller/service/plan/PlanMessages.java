@@ -2,9 +2,9 @@ package dev.metallbj.controller.service.plan;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
+import dev.metallbj.controller.allocator.AllocationError;
 import dev.metallbj.controller.allocator.Assignment;
 import dev.metallbj.controller.allocator.Families;
-import dev.metallbj.controller.allocator.Refusal;
 import dev.metallbj.controller.allocator.SuggestedFix;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.text.Truncation;
@@ -33,7 +33,7 @@ public final class PlanMessages {
                 + "\"";
     }
 
-    static String without(Assignment assignment, IpFamily missing, Refusal failure) {
+    static String missingFamily(Assignment assignment, IpFamily missing, AllocationError failure) {
         return assigned(assignment) + ", but no " + missing + " address: " + failure.message();
     }
 
@@ -64,7 +64,7 @@ public final class PlanMessages {
     }
 
     /** @param lost the Service's previous IPs; may be empty */
-    static String inPlaceOf(List<IpAddress> lost) {
+    static String replaces(List<IpAddress> lost) {
         return lost.isEmpty() ? "" : ": replaces " + Truncation.quoteAll(lost);
     }
 
@@ -76,7 +76,7 @@ public final class PlanMessages {
     }
 
     /** Describes which IPs a Service needs. */
-    static String wanted(Families families) {
+    static String neededFamilies(Families families) {
         return switch (families) {
             case IPV4 -> "its cluster IP is IPv4, so it needs one IPv4 address";
             case IPV6 -> "its cluster IP is IPv6, so it needs one IPv6 address";
@@ -87,14 +87,14 @@ public final class PlanMessages {
 
     public static String deprecated(String annotation, ServiceAnnotations annotations) {
         String text = "Service uses deprecated annotation " + annotation;
-        return annotations.overruled().contains(annotation)
+        return annotations.overridden().contains(annotation)
                 ? text + ", which is ignored because of " + ServiceAnnotations.successor(annotation)
                 : text;
     }
 
     /** Appends a sentence about deprecated annotations that are overridden, if there are any. */
     public static String withOverruled(String text, ServiceAnnotations annotations) {
-        List<String> overruled = annotations.overruled();
+        List<String> overruled = annotations.overridden();
         if (overruled.isEmpty()) {
             return text;
         }

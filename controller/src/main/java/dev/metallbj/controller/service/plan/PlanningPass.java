@@ -6,11 +6,11 @@ import static dev.metallbj.controller.service.request.ServiceEvent.warning;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.controller.allocator.Allocation;
+import dev.metallbj.controller.allocator.AllocationError;
+import dev.metallbj.controller.allocator.AllocationRequest;
 import dev.metallbj.controller.allocator.Allocator;
-import dev.metallbj.controller.allocator.Applicant;
 import dev.metallbj.controller.allocator.Assignment;
 import dev.metallbj.controller.allocator.Families;
-import dev.metallbj.controller.allocator.Refusal;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.service.request.AssignedCondition;
 import dev.metallbj.controller.service.request.ClusterFamilies;
@@ -19,7 +19,7 @@ import dev.metallbj.controller.service.request.PendingReason;
 import dev.metallbj.controller.service.request.RequestedAddresses;
 import dev.metallbj.controller.service.request.RequestedAddresses.Invalid;
 import dev.metallbj.controller.service.request.RequestedAddresses.None;
-import dev.metallbj.controller.service.request.RequestedAddresses.These;
+import dev.metallbj.controller.service.request.RequestedAddresses.Specific;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.controller.service.request.ServiceView;
 import dev.metallbj.text.Truncation;
@@ -38,9 +38,9 @@ final class PlanningPass {
     private final Allocator allocator;
     private final ServiceView service;
     private final ServiceKey key;
-    private final Applicant request;
+    private final AllocationRequest request;
     private final Optional<String> oldConfigMap;
-    private final Optional<Moment> moment;
+    private final Optional<GraceContext> moment;
     private final PlanBuilder builder;
 
     /**
@@ -48,7 +48,7 @@ final class PlanningPass {
      *
      * @param now monotonic nanoseconds
      */
-    record Moment(ReassignmentGracePeriod gracePeriod, long now) {}
+    record GraceContext(ReassignmentGracePeriod gracePeriod, long now) {}
 
     /**
      * Prepares the pass.
@@ -56,11 +56,12 @@ final class PlanningPass {
      * @param oldConfigMap the legacy ConfigMap to mention if there is no pool
      * @param moment empty to plan without grace periods
      */
-    PlanningPass(Allocator allocator, ServiceView service, Optional<String> oldConfigMap, Optional<Moment> moment) {
+    PlanningPass(
+            Allocator allocator, ServiceView service, Optional<String> oldConfigMap, Optional<GraceContext> moment) {
         this.allocator = allocator;
         this.service = service;
         this.key = service.key();
-        this.request = service.applicant();
+        this.request = service.allocationRequest();
         this.oldConfigMap = oldConfigMap;
         this.moment = moment;
         this.builder = new PlanBuilder(allocator, service);
@@ -79,7 +80,7 @@ final class PlanningPass {
             return builder.plan(Optional.empty(), poolGrace);
         }
         if (!allocator.hasPools()) {
-            return builder.refused(
+            return builder.rejected(
                     new Waiting.ForConfiguration(PendingReason.NO_POOLS), PlanMessages.noPools(oldConfigMap));
         }
         if (service.ipFamilyPolicy().equals("RequireDualStack")
@@ -90,7 +91,7 @@ final class PlanningPass {
         }
         List<IpAddress> current = parseCurrent(present);
         return switch (ClusterFamilies.of(service)) {
-            case ClusterFamilies.Unknown(String problem) when current.isEmpty() -> builder.refused(problem);
+            case ClusterFamilies.Unknown(String problem) when current.isEmpty() -> builder.rejected(problem);
             case ClusterFamilies.Unknown(String problem) ->
                 builder.untouched(warning(
                         "noclusterIPsIPFamily",
@@ -105,8 +106,8 @@ final class PlanningPass {
             return List.of();
         }
         return switch (ParsedAddresses.of(present)) {
-            case ParsedAddresses.Good good -> good.addresses();
-            case ParsedAddresses.Bad bad -> {
+            case ParsedAddresses.Parsed good -> good.addresses();
+            case ParsedAddresses.Malformed bad -> {
                 builder.addEvent(warning(
                         "nolbIPsIPFamily",
                         "Failed to retrieve LBIPs IPFamily for " + Truncation.quoteAll(present) + ": "
@@ -122,7 +123,7 @@ final class PlanningPass {
         Optional<Allocation> keptAll = current.isEmpty() || !known.allow(current)
                 ? Optional.empty()
                 : Optional.of(allocator.assign(request, current));
-        if (keptAll.isPresent() && keptAll.get() instanceof Refusal failure) {
+        if (keptAll.isPresent() && keptAll.get() instanceof AllocationError failure) {
             Optional<Waiting> sharingGrace = gracePeriodForSharedIp(failure, current);
             if (sharingGrace.isPresent()) {
                 allocator.unassign(key);
@@ -139,10 +140,10 @@ final class PlanningPass {
         Optional<Assignment> kept = keptAll.filter(Assignment.class::isInstance).map(Assignment.class::cast);
         return switch (requested) {
             case Invalid(String problem) -> keepAfterInvalidRequest(kept.or(() -> keepOne(current, families)), problem);
-            case These _, None _
+            case Specific _, None _
             when kept.isPresent() && satisfiesRequest(kept.get(), requested, families) ->
                 addSecondFamily(sortForStatus(kept.get(), requested), families, current);
-            case These(List<IpAddress> addresses) -> assign(addresses, families, current);
+            case Specific(List<IpAddress> addresses) -> assign(addresses, families, current);
             case None _ -> choose(families, current);
         };
     }
@@ -150,14 +151,15 @@ final class PlanningPass {
     /** Handles an invalid request. The Service keeps its IPs. */
     private Plan keepAfterInvalidRequest(Optional<Assignment> kept, String problem) {
         if (kept.isEmpty()) {
-            return builder.refused(problem);
+            return builder.rejected(problem);
         }
         builder.addEvent(warning("LoadBalancerFailed", "invalid requested loadbalancer IPs: " + problem));
-        return builder.settled(
+        return builder.assigned(
                 kept.get(),
                 Optional.of(new Waiting.ForCorrection()),
-                AssignedCondition.partly(
-                        PendingReason.INVALID, builder.told(PlanMessages.keptInvalid(kept.get(), problem))));
+                AssignedCondition.partial(
+                        PendingReason.INVALID,
+                        builder.withOverriddenAnnotations(PlanMessages.keptInvalid(kept.get(), problem))));
     }
 
     /** Assigns the first of these IPs that the Service may have on its own. */
@@ -190,31 +192,33 @@ final class PlanningPass {
                 || present.isEmpty()
                 || pool.isEmpty()
                 || allocator.hasPool(pool)
-                || !(ParsedAddresses.of(present) instanceof ParsedAddresses.Good(List<IpAddress> current))
+                || !(ParsedAddresses.of(present) instanceof ParsedAddresses.Parsed(List<IpAddress> current))
                 || !requestsNothingElse(current, pool)
                 || current.stream().allMatch(address -> isInPool(address))) {
             return Optional.empty();
         }
         return waitUntil(
                 List.of(),
-                moment.get().gracePeriod().untilPoolIsBack(pool, moment.get().now()));
+                moment.get().gracePeriod().endForMissingPool(pool, moment.get().now()));
     }
 
     /** Starts a grace period if the Services that share the IP may just be edited one after another. */
-    private Optional<Waiting> gracePeriodForSharedIp(Refusal failure, List<IpAddress> current) {
+    private Optional<Waiting> gracePeriodForSharedIp(AllocationError failure, List<IpAddress> current) {
         if (moment.isEmpty()
-                || !(failure instanceof Refusal.AddressInUse)
-                || !allocator.couldAgree(request, current)
+                || !(failure instanceof AllocationError.AddressInUse)
+                || !allocator.couldShareWithSameKey(request, current)
                 || !requestsNothingElse(current, allocator.poolOf(current).orElse(""))) {
             return Optional.empty();
         }
         return waitUntil(
                 current,
-                moment.get().gracePeriod().untilOthersFollow(key, moment.get().now()));
+                moment.get().gracePeriod().endForSharedIp(key, moment.get().now()));
     }
 
     private static Optional<Waiting> waitUntil(List<IpAddress> shared, OptionalLong until) {
-        return until.isPresent() ? Optional.of(new Waiting.ForReturn(shared, until.getAsLong())) : Optional.empty();
+        return until.isPresent()
+                ? Optional.of(new Waiting.ForGracePeriod(shared, until.getAsLong()))
+                : Optional.empty();
     }
 
     private boolean isInPool(IpAddress address) {
@@ -224,7 +228,7 @@ final class PlanningPass {
     private boolean requestsNothingElse(List<IpAddress> current, String pool) {
         String requestedPool = service.annotations().addressPool();
         return (requestedPool.isEmpty() || requestedPool.equals(pool))
-                && (!(RequestedAddresses.of(service) instanceof These(List<IpAddress> addresses))
+                && (!(RequestedAddresses.of(service) instanceof Specific(List<IpAddress> addresses))
                         || current.containsAll(addresses));
     }
 
@@ -233,7 +237,7 @@ final class PlanningPass {
         if (!pool.isEmpty() && !pool.equals(kept.pool())) {
             return false;
         }
-        return !(requested instanceof These(List<IpAddress> addresses))
+        return !(requested instanceof Specific(List<IpAddress> addresses))
                 || families.sameAs(Families.of(addresses))
                         && kept.addresses().size() == addresses.size()
                         && kept.addresses().containsAll(addresses);
@@ -245,7 +249,7 @@ final class PlanningPass {
             return rejectRequest(
                     new Waiting.ForCorrection(),
                     "requested loadBalancer IP(s) " + list + " does not match the ipFamily of the service: "
-                            + PlanMessages.wanted(families),
+                            + PlanMessages.neededFamilies(families),
                     addresses,
                     families,
                     current);
@@ -253,12 +257,12 @@ final class PlanningPass {
         String pool = service.annotations().addressPool();
         Optional<String> found = allocator.poolOf(addresses);
         if (!pool.isEmpty() && found.isPresent() && !found.get().equals(pool)) {
-            return builder.refused(
+            return builder.rejected(
                     "requested loadBalancer IP(s) " + list + " is not compatible with requested address pool " + pool
                             + ": it is from the pool \"" + found.get() + "\"");
         }
         return switch (allocator.assign(request, sortForStatus(addresses))) {
-            case Refusal failure ->
+            case AllocationError failure ->
                 rejectRequest(
                         Waiting.after(failure, addresses, families, hasSharingKey()),
                         failure.message(),
@@ -267,7 +271,7 @@ final class PlanningPass {
                         current);
             case Assignment assignment -> {
                 builder.addEvent(normal("IPAllocated", "Assigned IP " + list + describeReplaced(assignment, current)));
-                yield builder.settled(assignment);
+                yield builder.assigned(assignment);
             }
         };
     }
@@ -279,12 +283,13 @@ final class PlanningPass {
         had.retainAll(requested);
         Optional<Assignment> kept = keepOne(had, families);
         if (kept.isEmpty()) {
-            return builder.refused(waiting, problem);
+            return builder.rejected(waiting, problem);
         }
-        String message = builder.told(PlanMessages.keptPart(kept.get(), problem));
-        builder.addEvent(
-                warning("AllocationFailed", "Failed to allocate IP for \"" + key + "\": " + builder.told(problem)));
-        return builder.settled(kept.get(), Optional.of(waiting), AssignedCondition.partly(waiting.reason(), message));
+        String message = builder.withOverriddenAnnotations(PlanMessages.keptPart(kept.get(), problem));
+        builder.addEvent(warning(
+                "AllocationFailed",
+                "Failed to allocate IP for \"" + key + "\": " + builder.withOverriddenAnnotations(problem)));
+        return builder.assigned(kept.get(), Optional.of(waiting), AssignedCondition.partial(waiting.reason(), message));
     }
 
     /** Assigns previous IPs if possible, and otherwise free ones. */
@@ -305,10 +310,10 @@ final class PlanningPass {
         }
         allocator.unassign(key);
         return switch (choose(families)) {
-            case Refusal failure ->
+            case AllocationError failure ->
                 families == Families.DUAL
                         ? keepOneOfTwo(failure, current)
-                        : builder.refused(
+                        : builder.rejected(
                                 Waiting.after(failure, List.of(), families, hasSharingKey()), failure.message());
             case Assignment assignment -> reportAllocation(assignment, families, current);
         };
@@ -344,7 +349,7 @@ final class PlanningPass {
                     .filter(before -> !assignment.addresses().contains(before))
                     .ifPresent(lost::add);
         }
-        return PlanMessages.inPlaceOf(lost);
+        return PlanMessages.replaces(lost);
     }
 
     /** Returns the Service's current or most recent IP of this family. */
@@ -353,11 +358,11 @@ final class PlanningPass {
     }
 
     /** Handles a Service that requires both families when no pool has them. It keeps the one IP that it has. */
-    private Plan keepOneOfTwo(Refusal failure, List<IpAddress> current) {
+    private Plan keepOneOfTwo(AllocationError failure, List<IpAddress> current) {
         Waiting waiting = Waiting.after(failure, List.of(), Families.DUAL, true);
         Optional<Assignment> kept = keepOne(current, Families.DUAL);
         if (kept.isEmpty()) {
-            return builder.refused(
+            return builder.rejected(
                     Waiting.after(failure, List.of(), Families.DUAL, hasSharingKey()), failure.message());
         }
         // It can use either a second IP or a new pair, so it cannot share a queue with other pending Services.
@@ -372,9 +377,9 @@ final class PlanningPass {
         if (!annotations.addressPool().isEmpty()) {
             return allocator.allocateFromPool(request, families, annotations.addressPool());
         }
-        if (annotations.formerlyFrom().isPresent()) {
+        if (annotations.legacyAllocatedFrom().isPresent()) {
             Allocation previousAssignment = allocator.allocateFromPool(
-                    request, families, annotations.formerlyFrom().get());
+                    request, families, annotations.legacyAllocatedFrom().get());
             if (previousAssignment instanceof Assignment) {
                 return previousAssignment;
             }
@@ -385,15 +390,15 @@ final class PlanningPass {
     /** Adds the second family if the Service prefers both and has only one. */
     private Plan addSecondFamily(Assignment assignment, Families families, List<IpAddress> current) {
         if (!families.preferDual() || assignment.addresses().size() > 1) {
-            return builder.settled(assignment);
+            return builder.assigned(assignment);
         }
-        return switch (previousAddresses(history(current)).second(assignment)) {
+        return switch (previousAddresses(history(current)).addSecondFamily(assignment)) {
             case Assignment both -> {
                 String added = both.addresses().getLast().toString();
                 builder.addEvent(normal("IPAllocated", "Assigned additional IP \"" + added + "\""));
-                yield builder.settled(both);
+                yield builder.assigned(both);
             }
-            case Refusal failure -> {
+            case AllocationError failure -> {
                 Families missing = Families.only(missingFamily(assignment));
                 yield reportMissingFamily(
                         assignment,
@@ -410,20 +415,21 @@ final class PlanningPass {
     }
 
     private Plan reportMissingFamily(
-            Assignment assignment, Refusal failure, String policy, Waiting waiting, List<IpAddress> current) {
+            Assignment assignment, AllocationError failure, String policy, Waiting waiting, List<IpAddress> current) {
         IpFamily missing = missingFamily(assignment);
         List<IpAddress> lost =
                 current.stream().filter(address -> address.family() == missing).toList();
         builder.addEvent(normal(
                 "AdditionalAssignFailed",
                 "cannot assign additional IP in " + policy + ": " + PlanMessages.withLost(failure.message(), lost)));
-        String text = PlanMessages.without(assignment, missing, failure);
-        return builder.settled(
+        String text = PlanMessages.missingFamily(assignment, missing, failure);
+        return builder.assigned(
                 assignment,
                 Optional.of(waiting),
-                AssignedCondition.partly(
+                AssignedCondition.partial(
                         PendingReason.SECOND_FAMILY_MISSING,
-                        builder.told(policy.equals("PreferDualStack") ? PlanMessages.withOtherPoolHint(text) : text)));
+                        builder.withOverriddenAnnotations(
+                                policy.equals("PreferDualStack") ? PlanMessages.withOtherPoolHint(text) : text)));
     }
 
     /** Sorts requested IPs as strings, regardless of their order in the request. */
@@ -434,7 +440,7 @@ final class PlanningPass {
     }
 
     private Assignment sortForStatus(Assignment kept, RequestedAddresses requested) {
-        if (!(requested instanceof These)) {
+        if (!(requested instanceof Specific)) {
             return kept;
         }
         // The Service already has these IPs, so only their order can change.

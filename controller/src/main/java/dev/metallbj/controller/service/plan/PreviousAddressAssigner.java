@@ -2,8 +2,8 @@ package dev.metallbj.controller.service.plan;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.controller.allocator.Allocation;
+import dev.metallbj.controller.allocator.AllocationRequest;
 import dev.metallbj.controller.allocator.Allocator;
-import dev.metallbj.controller.allocator.Applicant;
 import dev.metallbj.controller.allocator.Assignment;
 import dev.metallbj.controller.allocator.Families;
 import java.util.Collection;
@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 final class PreviousAddressAssigner {
     private final Allocator allocator;
-    private final Applicant request;
+    private final AllocationRequest request;
     private final String pool;
     private final List<IpAddress> previous;
 
@@ -26,7 +26,8 @@ final class PreviousAddressAssigner {
      * @param pool the pool that the Service requests; empty for any
      * @param previous the previous IPs, in the order in which they are tried
      */
-    PreviousAddressAssigner(Allocator allocator, Applicant request, String pool, Collection<IpAddress> previous) {
+    PreviousAddressAssigner(
+            Allocator allocator, AllocationRequest request, String pool, Collection<IpAddress> previous) {
         this.allocator = allocator;
         this.request = request;
         this.pool = pool;
@@ -46,12 +47,12 @@ final class PreviousAddressAssigner {
         if (families.preferDual()) {
             Optional<Assignment> kept = takeOne(families, current);
             if (kept.isPresent()) {
-                return Optional.of(second(kept.get()) instanceof Assignment both ? both : kept.get());
+                return Optional.of(addSecondFamily(kept.get()) instanceof Assignment both ? both : kept.get());
             }
         }
         for (IpAddress first : previous) {
             Optional<Assignment> one = take(first);
-            if (one.isPresent() && second(one.get()) instanceof Assignment both) {
+            if (one.isPresent() && addSecondFamily(one.get()) instanceof Assignment both) {
                 return Optional.of(putIpv4First(both));
             }
         }
@@ -79,11 +80,11 @@ final class PreviousAddressAssigner {
     }
 
     /** Adds an IP of the other family from the same pool: a previous one if possible, and otherwise a free one. */
-    Allocation second(Assignment one) {
+    Allocation addSecondFamily(Assignment one) {
         Optional<Assignment> both = addPreviousSecond(one);
         return both.isPresent()
                 ? both.get()
-                : allocator.additional(request, one.addresses().getFirst(), one.pool());
+                : allocator.allocateSecondFamily(request, one.addresses().getFirst(), one.pool());
     }
 
     private Optional<Assignment> addPreviousSecond(Assignment one) {

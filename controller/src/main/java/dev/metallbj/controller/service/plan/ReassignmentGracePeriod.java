@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  */
 final class ReassignmentGracePeriod {
     /** The default duration. It is longer than a reinstallation takes to recreate its pools. */
-    static final Duration LIMIT = Duration.ofSeconds(30);
+    static final Duration DEFAULT_DURATION = Duration.ofSeconds(30);
 
     // The start times. An expired entry stays, because a failed write would otherwise restart the period.
     private final Map<String, Long> missingPools = new HashMap<>();
@@ -27,12 +27,12 @@ final class ReassignmentGracePeriod {
     }
 
     /** Returns until when the Services of a missing pool keep their IPs; empty if the period is over. */
-    OptionalLong untilPoolIsBack(String pool, long now) {
+    OptionalLong endForMissingPool(String pool, long now) {
         return until(missingPools.computeIfAbsent(pool, _ -> now), now);
     }
 
     /** Returns until when a Service keeps a shared IP that it may no longer share; empty if the period is over. */
-    OptionalLong untilOthersFollow(ServiceKey service, long now) {
+    OptionalLong endForSharedIp(ServiceKey service, long now) {
         return until(sharingConflicts.computeIfAbsent(service, _ -> now), now);
     }
 

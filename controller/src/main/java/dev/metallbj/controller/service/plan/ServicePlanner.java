@@ -1,10 +1,10 @@
 package dev.metallbj.controller.service.plan;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.controller.allocator.AllocationError;
 import dev.metallbj.controller.allocator.Allocator;
 import dev.metallbj.controller.allocator.Assignment;
 import dev.metallbj.controller.allocator.Families;
-import dev.metallbj.controller.allocator.Refusal;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.service.request.ClusterFamilies;
 import dev.metallbj.controller.service.request.ParsedAddresses;
@@ -36,7 +36,7 @@ public final class ServicePlanner {
             .thenComparing(OLDEST_FIRST);
 
     /** How long the Services of a deleted pool keep their IPs. */
-    public static final Duration GRACE_PERIOD = ReassignmentGracePeriod.LIMIT;
+    public static final Duration GRACE_PERIOD = ReassignmentGracePeriod.DEFAULT_DURATION;
 
     private final Allocator allocator;
     private final String lbClass;
@@ -64,7 +64,7 @@ public final class ServicePlanner {
      * <p>The API server removes the class when a Service changes to another type. Our annotation or conditions then
      * identify it.
      */
-    public boolean isOurs(ServiceView service) {
+    public boolean isManaged(ServiceView service) {
         return service.loadBalancerClass().equals(lbClass)
                 || !service.isLoadBalancer()
                         && (service.annotations().allocatedFrom().isPresent()
@@ -82,7 +82,7 @@ public final class ServicePlanner {
         gracePeriod.poolsChanged(allocator::hasPool);
         List<ServiceView> oldestFirst = new ArrayList<>();
         for (ServiceView service : services) {
-            if (isOurs(service) && service.isLoadBalancer() && needsAdoption(service)) {
+            if (isManaged(service) && service.isLoadBalancer() && needsAdoption(service)) {
                 oldestFirst.add(service);
             }
         }
@@ -117,20 +117,20 @@ public final class ServicePlanner {
     }
 
     /**
-     * Plans the Service with grace periods. During one, the plan has no write, and {@link Waiting.ForReturn} gives its
+     * Plans the Service with grace periods. During one, the plan has no write, and {@link Waiting.ForGracePeriod} gives its
      * end.
      *
      * @param now monotonic nanoseconds
      */
     public Plan plan(ServiceView service, long now) {
-        return plan(service, Optional.of(new PlanningPass.Moment(gracePeriod, now)));
+        return plan(service, Optional.of(new PlanningPass.GraceContext(gracePeriod, now)));
     }
 
-    private Plan plan(ServiceView service, Optional<PlanningPass.Moment> moment) {
+    private Plan plan(ServiceView service, Optional<PlanningPass.GraceContext> moment) {
         ServiceKey key = service.key();
         Plan plan = new PlanningPass(allocator, service, oldConfigMap, moment).run(currentIps(service));
         boolean inGracePeriod =
-                plan.waiting().filter(Waiting.ForReturn.class::isInstance).isPresent();
+                plan.waiting().filter(Waiting.ForGracePeriod.class::isInstance).isPresent();
         if (plan.after().isPresent() && !inGracePeriod) {
             gracePeriod.settled(key);
         }
@@ -168,10 +168,11 @@ public final class ServicePlanner {
         if (ingress.isEmpty()
                 || service.clusterIps().isEmpty()
                 || !(ClusterFamilies.of(service) instanceof ClusterFamilies.Known families)
-                || !(ParsedAddresses.of(ingress) instanceof ParsedAddresses.Good(List<IpAddress> addresses))) {
+                || !(ParsedAddresses.of(ingress) instanceof ParsedAddresses.Parsed(List<IpAddress> addresses))) {
             return; // plan() handles such a Service and reports the reason.
         }
-        if (!families.allow(addresses) || allocator.assign(service.applicant(), addresses) instanceof Refusal) {
+        if (!families.allow(addresses)
+                || allocator.assign(service.allocationRequest(), addresses) instanceof AllocationError) {
             reserve(service, addresses);
         }
     }
@@ -186,11 +187,14 @@ public final class ServicePlanner {
         if (service.ingress().isEmpty()) {
             wanted.removeIf(address -> allocator.nodeOf(address).isPresent());
         }
-        if (RequestedAddresses.of(service) instanceof RequestedAddresses.These(List<IpAddress> requested)) {
+        if (RequestedAddresses.of(service) instanceof RequestedAddresses.Specific(List<IpAddress> requested)) {
             wanted.retainAll(requested);
         }
         new PreviousAddressAssigner(
-                        allocator, service.applicant(), service.annotations().addressPool(), wanted)
+                        allocator,
+                        service.allocationRequest(),
+                        service.annotations().addressPool(),
+                        wanted)
                 .reserve(families);
     }
 

@@ -1,9 +1,9 @@
 package dev.metallbj.controller.service.plan;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.controller.allocator.AllocationError;
+import dev.metallbj.controller.allocator.AllocationError.PoolObstacle;
 import dev.metallbj.controller.allocator.Families;
-import dev.metallbj.controller.allocator.Refusal;
-import dev.metallbj.controller.allocator.Refusal.Why;
 import dev.metallbj.controller.service.request.PendingReason;
 import java.util.List;
 import java.util.Set;
@@ -43,7 +43,7 @@ public sealed interface Waiting {
      * @param shared the shared IPs; empty if the pool is gone
      * @param until when to plan it again, in monotonic nanoseconds
      */
-    record ForReturn(List<IpAddress> shared, long until) implements Waiting {
+    record ForGracePeriod(List<IpAddress> shared, long until) implements Waiting {
         @Override
         public PendingReason reason() {
             return shared.isEmpty() ? PendingReason.NOT_ALLOWED : PendingReason.ADDRESS_IN_USE;
@@ -66,14 +66,15 @@ public sealed interface Waiting {
      *
      * @param requested the IPs that it requests; may be empty
      */
-    static Waiting after(Refusal failure, List<IpAddress> requested, Families families, boolean shares) {
+    static Waiting after(AllocationError failure, List<IpAddress> requested, Families families, boolean shares) {
         return switch (failure) {
-            case Refusal.NotInAnyPool _, Refusal.PoolNotForThisService _ ->
+            case AllocationError.NotInAnyPool _, AllocationError.PoolNotForThisService _ ->
                 new ForConfiguration(PendingReason.NOT_ALLOWED);
-            case Refusal.UnknownPool _ -> new ForConfiguration(PendingReason.UNKNOWN_POOL);
-            case Refusal.AddressInUse _, Refusal.PortInUse _ -> new ForAddresses(requested);
-            case Refusal.MoreThanTwo _, Refusal.SameFamily _, Refusal.WrongFamily _ -> new ForCorrection();
-            case Refusal.Exhausted exhausted -> {
+            case AllocationError.UnknownPool _ -> new ForConfiguration(PendingReason.UNKNOWN_POOL);
+            case AllocationError.AddressInUse _, AllocationError.PortInUse _ -> new ForAddresses(requested);
+            case AllocationError.MoreThanTwo _, AllocationError.SameFamily _, AllocationError.WrongFamily _ ->
+                new ForCorrection();
+            case AllocationError.Exhausted exhausted -> {
                 Set<String> full = fullPools(exhausted);
                 yield full.isEmpty()
                         ? new ForConfiguration(withoutFullPool(exhausted))
@@ -82,14 +83,14 @@ public sealed interface Waiting {
         };
     }
 
-    private static PendingReason withoutFullPool(Refusal.Exhausted exhausted) {
+    private static PendingReason withoutFullPool(AllocationError.Exhausted exhausted) {
         return exhausted.anyTried() ? PendingReason.EXHAUSTED : PendingReason.NOT_ALLOWED;
     }
 
-    private static Set<String> fullPools(Refusal.Exhausted exhausted) {
+    private static Set<String> fullPools(AllocationError.Exhausted exhausted) {
         return exhausted.pools().stream()
-                .filter(reason -> reason.why() == Why.FULL)
-                .map(Refusal.PoolReason::pool)
+                .filter(reason -> reason.obstacle() == PoolObstacle.FULL)
+                .map(AllocationError.PoolReason::pool)
                 .collect(Collectors.toSet());
     }
 }

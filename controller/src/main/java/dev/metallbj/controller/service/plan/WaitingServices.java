@@ -37,7 +37,7 @@ public final class WaitingServices {
 
     /** A Service that still has the IP is woken before the Services that want it. */
     private static final Comparator<Waiter> WAKE_ORDER = Comparator.comparing(
-                    (Waiter waiter) -> !(waiter.waiting() instanceof Waiting.ForReturn))
+                    (Waiter waiter) -> !(waiter.waiting() instanceof Waiting.ForGracePeriod))
             .thenComparing(OLDEST_FIRST);
 
     private record Waiter(ServiceKey service, Instant created, Waiting waiting) {}
@@ -93,7 +93,7 @@ public final class WaitingServices {
     public List<ServiceKey> overdue(long now) {
         NavigableSet<Waiter> overdue = new TreeSet<>(OLDEST_FIRST);
         for (Waiter waiter : waiters.values()) {
-            if (waiter.waiting() instanceof Waiting.ForReturn awaited && awaited.until() - now <= 0) {
+            if (waiter.waiting() instanceof Waiting.ForGracePeriod awaited && awaited.until() - now <= 0) {
                 overdue.add(waiter);
             }
         }
@@ -144,7 +144,7 @@ public final class WaitingServices {
     private void wakeGracePeriodsOn(Assignment taken, Set<Waiter> woken) {
         for (IpAddress address : taken.addresses()) {
             for (Waiter waiter : byAddress.getOrDefault(address, Collections.emptyNavigableSet())) {
-                if (waiter.waiting() instanceof Waiting.ForReturn) {
+                if (waiter.waiting() instanceof Waiting.ForGracePeriod) {
                     woken.add(waiter);
                 }
             }
@@ -190,7 +190,7 @@ public final class WaitingServices {
         if (waiting instanceof Waiting.ForAddresses awaited) {
             awaited.addresses().forEach(address -> addToIndex(byAddress, address, waiter));
         }
-        if (waiting instanceof Waiting.ForReturn awaited) {
+        if (waiting instanceof Waiting.ForGracePeriod awaited) {
             awaited.shared().forEach(address -> addToIndex(byAddress, address, waiter));
         }
     }
@@ -221,7 +221,7 @@ public final class WaitingServices {
                 case Waiting.ForPools awaited -> removeWaiter(awaited, waiter);
                 case Waiting.ForAddresses awaited ->
                     awaited.addresses().forEach(address -> removeWaiter(byAddress, address, waiter));
-                case Waiting.ForReturn awaited ->
+                case Waiting.ForGracePeriod awaited ->
                     awaited.shared().forEach(address -> removeWaiter(byAddress, address, waiter));
                 case Waiting.ForConfiguration _, Waiting.ForCorrection _ -> {}
             }

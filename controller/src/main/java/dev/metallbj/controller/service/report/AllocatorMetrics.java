@@ -39,7 +39,7 @@ public final class AllocatorMetrics {
     }
 
     /** Exposes the counters of exactly these pools. */
-    public void show(Map<String, PoolCounters> pools) {
+    public void update(Map<String, PoolCounters> pools) {
         for (String previous : published.keySet()) {
             if (!pools.containsKey(previous)) {
                 families().forEach(family -> family.remove(previous));
@@ -48,13 +48,13 @@ public final class AllocatorMetrics {
         // This runs ten times a second while Services change, and usually only a few of the pools have changed.
         pools.forEach((pool, counters) -> {
             if (!counters.equals(published.get(pool))) {
-                show(pool, counters);
+                update(pool, counters);
             }
         });
         published = Map.copyOf(pools);
     }
 
-    private void show(String pool, PoolCounters counters) {
+    private void update(String pool, PoolCounters counters) {
         total.set(Pool.saturatingAdd(counters.totalIpv4(), counters.totalIpv6()), pool);
         long used = Pool.saturatingAdd(counters.assignedIpv4(), counters.assignedIpv6());
         inUseTotal.set(used, pool);

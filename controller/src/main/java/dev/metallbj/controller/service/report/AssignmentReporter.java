@@ -8,8 +8,8 @@ import dev.metallbj.controller.service.request.ServiceViews;
 import dev.metallbj.controller.service.request.UnknownAnnotation;
 import dev.metallbj.controller.service.write.StatusChange;
 import dev.metallbj.controller.service.write.WriteConflictDetector;
-import dev.metallbj.runtime.kubernetes.EventRecorder;
-import dev.metallbj.runtime.kubernetes.ObjectRef;
+import dev.metallbj.runtime.kubernetes.events.EventRecorder;
+import dev.metallbj.runtime.kubernetes.events.ObjectRef;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -125,7 +125,7 @@ public final class AssignmentReporter {
      * Reports that another controller reverts our writes. Logs at most one line per minute, because all Services may be
      * affected.
      */
-    public void contested(StatusChange change) {
+    public void writeConflict(StatusChange change) {
         String other = change.before().isEmpty()
                 ? "none"
                 : change.before()
@@ -133,7 +133,7 @@ public final class AssignmentReporter {
                                 .map(pool -> " of pool \"" + pool + "\"")
                                 .orElse("");
         String message = "another controller assigned different IPs to this Service "
-                + WriteConflictDetector.SIGNS
+                + WriteConflictDetector.REVERT_THRESHOLD
                 + " times within "
                 + WriteConflictDetector.WINDOW.toSeconds()
                 + " s: "
@@ -178,7 +178,7 @@ public final class AssignmentReporter {
     /**
      * Like {@link #unchanged}, but for the first pass, which emits nothing: 10,000 Services would cause 10,000 Events.
      */
-    public void found(Service service, List<ServiceEvent> events) {
+    public void unchangedInFirstPass(Service service, List<ServiceEvent> events) {
         remember(ServiceViews.key(service), ServiceViews.condition(service).isPresent() ? List.of() : events);
     }
 

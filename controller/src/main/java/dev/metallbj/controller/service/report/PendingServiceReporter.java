@@ -57,12 +57,12 @@ public final class PendingServiceReporter {
                 .addKeyValue("event", "pending")
                 .addKeyValue("count", all.size())
                 .addKeyValue("reasons", waiting.countByReason().toString())
-                .addKeyValue("services", longest(waiting, message))
+                .addKeyValue("services", describeOldest(waiting, message))
                 .log("Services are pending");
     }
 
     /** Returns the Services that have been pending longest, each with its reason and truncated message. */
-    public static List<String> longest(WaitingServices waiting, Function<ServiceKey, String> message) {
+    public static List<String> describeOldest(WaitingServices waiting, Function<ServiceKey, String> message) {
         List<ServiceKey> all = waiting.all();
         List<String> longest = new ArrayList<>();
         for (ServiceKey service : all.subList(0, Math.min(MAX_LISTED_SERVICES, all.size()))) {

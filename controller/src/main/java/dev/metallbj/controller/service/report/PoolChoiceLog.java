@@ -35,14 +35,14 @@ public final class PoolChoiceLog {
                 .addKeyValue("reason", reason(service, assignment, allocator))
                 .addKeyValue(
                         "poolOrder",
-                        allocator.describePoolOrder(service.applicant()).stream()
+                        allocator.describePoolOrder(service.allocationRequest()).stream()
                                 .limit(MAX_POOLS_LOGGED)
                                 .toList())
                 .log("chose a pool for a Service");
     }
 
     static String reason(ServiceView service, Assignment assignment, Allocator allocator) {
-        if (RequestedAddresses.of(service) instanceof RequestedAddresses.These) {
+        if (RequestedAddresses.of(service) instanceof RequestedAddresses.Specific) {
             return "the Service requests IPs of this pool";
         }
         if (!service.annotations().addressPool().isEmpty()) {
@@ -52,7 +52,7 @@ public final class PoolChoiceLog {
             return "the Service has or had an IP of this pool";
         }
         if (service.annotations()
-                .formerlyFrom()
+                .legacyAllocatedFrom()
                 .filter(assignment.pool()::equals)
                 .isPresent()) {
             return "the annotation metallb.universe.tf/ip-allocated-from-pool prefers this pool";

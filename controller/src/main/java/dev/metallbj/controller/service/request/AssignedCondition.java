@@ -27,7 +27,7 @@ public record AssignedCondition(boolean assigned, String reason, String message)
     }
 
     /** Returns the condition of a Service that has an IP, but whose request is unsatisfied or invalid. */
-    public static AssignedCondition partly(PendingReason reason, String message) {
+    public static AssignedCondition partial(PendingReason reason, String message) {
         return new AssignedCondition(true, reason.condition(), message);
     }
 
@@ -42,12 +42,12 @@ public record AssignedCondition(boolean assigned, String reason, String message)
     }
 
     /** Returns whether the Service's status already has this condition. */
-    public boolean isSaidIn(ServiceView service) {
-        return isSaidBy(service.condition());
+    public boolean isStoredIn(ServiceView service) {
+        return matchesStored(service.condition());
     }
 
     /** Returns whether the stored condition equals this one. The message of a success is ignored. */
-    public boolean isSaidBy(Optional<AssignedCondition> stored) {
+    public boolean matchesStored(Optional<AssignedCondition> stored) {
         return stored.isPresent() && (isComplete() ? stored.get().isComplete() : equals(stored.get()));
     }
 

@@ -26,10 +26,10 @@ public sealed interface ClusterFamilies {
      */
     static ClusterFamilies of(ServiceView service) {
         return switch (ParsedAddresses.of(service.clusterIps())) {
-            case ParsedAddresses.Bad bad -> new Unknown(bad.problem());
-            case ParsedAddresses.Good(List<IpAddress> ips)
+            case ParsedAddresses.Malformed bad -> new Unknown(bad.problem());
+            case ParsedAddresses.Parsed(List<IpAddress> ips)
             when ips.size() == 1 -> new Known(Families.only(ips.getFirst().family()));
-            case ParsedAddresses.Good(List<IpAddress> ips) ->
+            case ParsedAddresses.Parsed(List<IpAddress> ips) ->
                 new Known(dual(service, ips.getFirst().family()));
         };
     }

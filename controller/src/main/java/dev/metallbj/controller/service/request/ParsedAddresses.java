@@ -13,10 +13,10 @@ import java.util.Optional;
  */
 public sealed interface ParsedAddresses {
     /** One IP, or two of different families, in input order. */
-    record Good(List<IpAddress> addresses) implements ParsedAddresses {}
+    record Parsed(List<IpAddress> addresses) implements ParsedAddresses {}
 
     /** The input is invalid. */
-    record Bad(String problem) implements ParsedAddresses {}
+    record Malformed(String problem) implements ParsedAddresses {}
 
     /**
      * Parses the IPs.
@@ -28,18 +28,18 @@ public sealed interface ParsedAddresses {
         for (String text : texts) {
             Optional<IpAddress> address = IpAddress.tryParse(text);
             if (address.isEmpty()) {
-                return new Bad("IPFamilyForAddresses: Invalid address " + Truncation.quoteAll(texts));
+                return new Malformed("IPFamilyForAddresses: Invalid address " + Truncation.quoteAll(texts));
             }
             addresses.add(address.get());
         }
         if (texts.size() > 2) {
-            return new Bad(
+            return new Malformed(
                     "IPFamilyForAddresses: invalid ips length " + texts.size() + " " + Truncation.quoteAll(texts));
         }
         if (addresses.size() == 2
                 && addresses.get(0).family() == addresses.get(1).family()) {
-            return new Bad("IPFamilyForAddresses: same address family " + Truncation.quoteAll(texts));
+            return new Malformed("IPFamilyForAddresses: same address family " + Truncation.quoteAll(texts));
         }
-        return new Good(List.copyOf(addresses));
+        return new Parsed(List.copyOf(addresses));
     }
 }

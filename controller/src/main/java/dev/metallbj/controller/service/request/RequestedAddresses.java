@@ -1,9 +1,9 @@
 package dev.metallbj.controller.service.request;
 
-import dev.metallbj.config.Blanks;
-import dev.metallbj.config.ForeignCharacter;
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.text.NonAsciiCharacter;
 import dev.metallbj.text.Truncation;
+import dev.metallbj.text.Whitespace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +14,7 @@ public sealed interface RequestedAddresses {
     record None() implements RequestedAddresses {}
 
     /** The Service requests exactly these IPs, one for each family, in the order of the request. */
-    record These(List<IpAddress> addresses) implements RequestedAddresses {}
+    record Specific(List<IpAddress> addresses) implements RequestedAddresses {}
 
     /** The request is invalid. */
     record Invalid(String problem) implements RequestedAddresses {}
@@ -27,10 +27,10 @@ public sealed interface RequestedAddresses {
                     + "remove spec.loadBalancerIP, which is deprecated");
         }
         if (!single.isEmpty()) {
-            String entry = Blanks.trim(single);
+            String entry = Whitespace.trim(single);
             Optional<IpAddress> address = IpAddress.tryParse(entry);
             return address.isPresent()
-                    ? new These(List.of(address.get()))
+                    ? new Specific(List.of(address.get()))
                     : new Invalid(
                             "invalid spec.loadBalancerIP " + Truncation.quote(single) + ": " + describeProblem(entry));
         }
@@ -43,7 +43,7 @@ public sealed interface RequestedAddresses {
         while (start <= list.length()) {
             int comma = list.indexOf(',', start);
             int end = comma < 0 ? list.length() : comma;
-            String entry = Blanks.trim(list.substring(start, end));
+            String entry = Whitespace.trim(list.substring(start, end));
             Optional<IpAddress> address = IpAddress.tryParse(entry);
             if (address.isEmpty()) {
                 return new Invalid("invalid metallb.io/loadBalancerIPs: " + Truncation.quote(list) + ": "
@@ -53,8 +53,8 @@ public sealed interface RequestedAddresses {
             start = end + 1;
         }
         return switch (ParsedAddresses.of(texts)) {
-            case ParsedAddresses.Good good -> new These(good.addresses());
-            case ParsedAddresses.Bad bad -> new Invalid(bad.problem() + ": at most one address of each family");
+            case ParsedAddresses.Parsed good -> new Specific(good.addresses());
+            case ParsedAddresses.Malformed bad -> new Invalid(bad.problem() + ": at most one address of each family");
         };
     }
 
@@ -64,8 +64,8 @@ public sealed interface RequestedAddresses {
             return "an address is missing; specify one address, or two separated by a comma";
         }
         String quoted = Truncation.quote(text);
-        Optional<IpAddress> intended = IpAddress.tryParse(ForeignCharacter.replaceAll(text));
-        Optional<ForeignCharacter> foreign = ForeignCharacter.in(text);
+        Optional<IpAddress> intended = IpAddress.tryParse(NonAsciiCharacter.replaceAll(text));
+        Optional<NonAsciiCharacter> foreign = NonAsciiCharacter.findFirst(text);
         if (intended.isPresent() && foreign.isPresent()) {
             return quoted + " has " + foreign.get() + "; use " + intended.get();
         }
@@ -75,7 +75,7 @@ public sealed interface RequestedAddresses {
         if (text.indexOf('%') >= 0) {
             return quoted + " has a zone; remove the zone";
         }
-        if (text.chars().anyMatch(Blanks::isSpace)) {
+        if (text.chars().anyMatch(Whitespace::isSpace)) {
             return quoted + " contains spaces; separate addresses with a comma";
         }
         return quoted + " is not an IPv4 or IPv6 address";

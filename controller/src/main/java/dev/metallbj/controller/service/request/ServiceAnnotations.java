@@ -1,8 +1,8 @@
 package dev.metallbj.controller.service.request;
 
-import dev.metallbj.config.Blanks;
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.runtime.kubernetes.model.Service;
+import dev.metallbj.text.Whitespace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +16,9 @@ import java.util.Optional;
  * @param addressPool {@code address-pool}, without surrounding whitespace
  * @param allowSharedIp {@code allow-shared-ip}, as written; whitespace is significant, as in MetalLB
  * @param allocatedFrom {@code metallb.io/ip-allocated-from-pool}, which the controller wrote
- * @param formerlyFrom {@code metallb.universe.tf/ip-allocated-from-pool}, a pool preference for a Service without an IP
+ * @param legacyAllocatedFrom {@code metallb.universe.tf/ip-allocated-from-pool}, a pool preference for a Service without an IP
  * @param deprecated the known keys with the old prefix, sorted
- * @param overruled the deprecated keys that have no effect because the new key has another value
+ * @param overridden the deprecated keys that have no effect because the new key has another value
  * @param unknown the unrecognized keys with either prefix, sorted
  */
 public record ServiceAnnotations(
@@ -26,9 +26,9 @@ public record ServiceAnnotations(
         String addressPool,
         String allowSharedIp,
         Optional<String> allocatedFrom,
-        Optional<String> formerlyFrom,
+        Optional<String> legacyAllocatedFrom,
         List<String> deprecated,
-        List<String> overruled,
+        List<String> overridden,
         List<String> unknown) {
     /** The current prefix, which the controller reads and writes. */
     public static final String PREFIX = "metallb.io/";
@@ -49,14 +49,14 @@ public record ServiceAnnotations(
     private static final List<String> REQUEST_NAMES = List.of(POOL, SHARING, ADDRESSES);
 
     /** The keys that users may set with the new prefix, sorted. */
-    static final List<String> FOR_USERS =
+    static final List<String> USER_KEYS =
             List.of(POOL, SHARING, HomeNode.ANNOTATION.substring(PREFIX.length()), ADDRESSES);
 
     public static final ServiceAnnotations NONE = of(Map.of());
 
     public ServiceAnnotations {
         deprecated = List.copyOf(deprecated);
-        overruled = List.copyOf(overruled);
+        overridden = List.copyOf(overridden);
         unknown = List.copyOf(unknown);
     }
 
@@ -85,7 +85,7 @@ public record ServiceAnnotations(
                 Optional.ofNullable(annotations.get(ALLOCATED_FROM)),
                 Optional.ofNullable(annotations.get(FORMERLY_FROM)).map(ServiceAnnotations::trimName),
                 deprecated,
-                deprecated.isEmpty() ? List.of() : overruled(annotations),
+                deprecated.isEmpty() ? List.of() : overridden(annotations),
                 unknown);
     }
 
@@ -103,11 +103,11 @@ public record ServiceAnnotations(
 
     /** Trims the value. A value of only whitespace is kept, so that it counts as an invalid request. */
     private static String trimName(String value) {
-        String trimmed = Blanks.trim(value);
+        String trimmed = Whitespace.trim(value);
         return trimmed.isEmpty() ? value : trimmed;
     }
 
-    private static List<String> overruled(Map<String, String> annotations) {
+    private static List<String> overridden(Map<String, String> annotations) {
         List<String> overruled = new ArrayList<>();
         for (String name : REQUEST_NAMES) {
             String old = annotations.get(OLD_PREFIX + name);

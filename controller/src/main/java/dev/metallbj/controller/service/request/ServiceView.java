@@ -1,7 +1,7 @@
 package dev.metallbj.controller.service.request;
 
 import dev.metallbj.config.IpFamily;
-import dev.metallbj.controller.allocator.Applicant;
+import dev.metallbj.controller.allocator.AllocationRequest;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.allocator.ServicePort;
 import dev.metallbj.controller.allocator.SharingKey;
@@ -66,8 +66,8 @@ public record ServiceView(
     }
 
     /** Returns the properties that the allocator needs. */
-    public Applicant applicant() {
-        return new Applicant(key, labels, ports, sharing());
+    public AllocationRequest allocationRequest() {
+        return new AllocationRequest(key, labels, ports, sharing());
     }
 
     // Local with an empty selector counts as Cluster, because nothing ties the IP to a node (behaviour 3.3).

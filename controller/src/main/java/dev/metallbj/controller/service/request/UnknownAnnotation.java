@@ -19,7 +19,7 @@ public final class UnknownAnnotation {
         String name = normalize(key.substring(key.indexOf('/') + 1));
         String nearest = "";
         double best = MIN_SIMILARITY;
-        for (String known : ServiceAnnotations.FOR_USERS) {
+        for (String known : ServiceAnnotations.USER_KEYS) {
             double similarity = similarity(name, normalize(known));
             if (similarity > best) {
                 best = similarity;
@@ -30,7 +30,7 @@ public final class UnknownAnnotation {
                 + (nearest.isEmpty()
                         ? "the known annotations are "
                                 + ServiceAnnotations.PREFIX
-                                + String.join(", " + ServiceAnnotations.PREFIX, ServiceAnnotations.FOR_USERS)
+                                + String.join(", " + ServiceAnnotations.PREFIX, ServiceAnnotations.USER_KEYS)
                         : "did you mean " + ServiceAnnotations.PREFIX + nearest + "?");
     }
 

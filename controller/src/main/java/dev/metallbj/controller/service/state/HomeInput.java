@@ -1,12 +1,12 @@
 package dev.metallbj.controller.service.state;
 
-import dev.metallbj.config.Blanks;
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.controller.allocator.ServiceKey;
-import dev.metallbj.controller.home.choice.HomeRule.Request;
+import dev.metallbj.controller.placement.choice.HomeRule.Request;
 import dev.metallbj.controller.service.request.ServiceEvent;
 import dev.metallbj.controller.service.request.StoredState;
 import dev.metallbj.text.Truncation;
+import dev.metallbj.text.Whitespace;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -84,8 +84,8 @@ public record HomeInput(
     }
 
     /** Returns whether this annotation value asks the controller to choose a node. */
-    static boolean asksForAnother(String value) {
-        return Blanks.trim(value).isEmpty();
+    static boolean requestsRebalancing(String value) {
+        return Whitespace.trim(value).isEmpty();
     }
 
     private HomeInput with(Annotation state) {
@@ -93,7 +93,7 @@ public record HomeInput(
     }
 
     private static HomeInput read(ServiceKey service, String value, long revision, Predicate<String> exists) {
-        if (asksForAnother(value)) {
+        if (requestsRebalancing(value)) {
             return new HomeInput(Optional.empty(), Request.ANY_NODE, Annotation.EDITED, Optional.empty());
         }
         Optional<HomeNode> home = HomeNode.parse(value, revision);

@@ -6,14 +6,14 @@ import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.Allocator;
 import dev.metallbj.controller.allocator.Assignment;
 import dev.metallbj.controller.allocator.ServiceKey;
-import dev.metallbj.controller.home.choice.Announcers;
-import dev.metallbj.controller.home.choice.Candidates;
-import dev.metallbj.controller.home.choice.CorrectionRateLimiter;
-import dev.metallbj.controller.home.choice.HomeRule;
-import dev.metallbj.controller.home.choice.HomeRule.Facts;
-import dev.metallbj.controller.home.choice.HomeRule.Request;
-import dev.metallbj.controller.home.choice.HomeRule.Verdict;
-import dev.metallbj.controller.home.choice.HomeTable;
+import dev.metallbj.controller.placement.choice.Announcers;
+import dev.metallbj.controller.placement.choice.CorrectionRateLimiter;
+import dev.metallbj.controller.placement.choice.HomeCandidates;
+import dev.metallbj.controller.placement.choice.HomeRule;
+import dev.metallbj.controller.placement.choice.HomeRule.Facts;
+import dev.metallbj.controller.placement.choice.HomeRule.Request;
+import dev.metallbj.controller.placement.choice.HomeRule.Verdict;
+import dev.metallbj.controller.placement.choice.HomeTable;
 import dev.metallbj.controller.service.plan.Plan;
 import dev.metallbj.controller.service.request.ServiceView;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ public final class HomePlanner {
     private final Map<ServiceKey, String> announcedBy = new HashMap<>();
     private List<Pool> pools = List.of();
     private Optional<Announcers> announcers = Optional.empty();
-    private Optional<Candidates> candidates = Optional.empty();
+    private Optional<HomeCandidates> candidates = Optional.empty();
     private boolean speakerReportsRead;
 
     public HomePlanner(Allocator allocator, ClusterInputs inputs) {
@@ -90,7 +90,7 @@ public final class HomePlanner {
         return services.stream()
                 .filter(service -> service.state()
                         .homeAnnotation()
-                        .filter(HomeInput::asksForAnother)
+                        .filter(HomeInput::requestsRebalancing)
                         .isPresent())
                 .map(ServiceView::key)
                 .toList();
@@ -111,7 +111,7 @@ public final class HomePlanner {
     }
 
     /** Must be called for every plan, so that released IPs lose their home node. */
-    public void follow(Plan plan) {
+    public void forgetReleased(Plan plan) {
         plan.before()
                 .ifPresent(before -> forgetReleasedIps(
                         before, plan.after().map(Assignment::addresses).orElse(List.of())));
@@ -175,11 +175,11 @@ public final class HomePlanner {
 
     private Optional<String> chooseNode(Facts facts, ServiceView service, Assignment assignment) {
         return switch (HomeRule.of(facts)) {
-            case Verdict.AsItIs _ -> Optional.empty();
+            case Verdict.Unchanged _ -> Optional.empty();
             case Verdict.Node(String name) -> Optional.of(name);
-            case Verdict.Fewest(Optional<String> present) ->
+            case Verdict.LeastLoaded(Optional<String> present) ->
                 candidates()
-                        .flatMap(all -> table.fewest(
+                        .flatMap(all -> table.leastLoaded(
                                 all.of(assignment.pool(), service.labels()), assignment.addresses(), present));
         };
     }
@@ -208,7 +208,7 @@ public final class HomePlanner {
         }
         List<ServiceKey> others = new ArrayList<>();
         for (IpAddress address : addresses) {
-            others.addAll(allocator.othersWith(address, service));
+            others.addAll(allocator.otherUsersOf(address, service));
         }
         return others;
     }
@@ -216,7 +216,7 @@ public final class HomePlanner {
     private void forgetReleasedIps(Assignment before, List<IpAddress> kept) {
         for (IpAddress address : before.addresses()) {
             if (!kept.contains(address)
-                    && allocator.othersWith(address, before.service()).isEmpty()) {
+                    && allocator.otherUsersOf(address, before.service()).isEmpty()) {
                 table.remove(address);
             }
         }
@@ -238,11 +238,11 @@ public final class HomePlanner {
                 .orElse(true);
     }
 
-    private Optional<Candidates> candidates() {
+    private Optional<HomeCandidates> candidates() {
         Optional<Announcers> now = inputs.announcers().get();
         if (candidates.isEmpty() || !now.equals(announcers)) {
             announcers = now;
-            candidates = now.map(all -> new Candidates(pools, all));
+            candidates = now.map(all -> new HomeCandidates(pools, all));
         }
         return candidates;
     }

@@ -2,7 +2,7 @@ package dev.metallbj.controller.service.state;
 
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.controller.allocator.Allocator;
-import dev.metallbj.controller.home.choice.CorrectionRateLimiter;
+import dev.metallbj.controller.placement.choice.CorrectionRateLimiter;
 import dev.metallbj.controller.service.plan.AddressHistory;
 import dev.metallbj.controller.service.plan.DesiredStatus;
 import dev.metallbj.controller.service.plan.Plan;

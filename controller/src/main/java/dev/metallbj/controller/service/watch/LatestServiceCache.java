@@ -61,12 +61,12 @@ public final class LatestServiceCache {
     }
 
     /** Records the response to one of our requests. */
-    public void learned(Service response) {
+    public void recordResponse(Service response) {
         responses.put(ServiceViews.key(response), response);
     }
 
     /** Discards the responses before a relist. The list is authoritative, even if it is older after an etcd restore. */
-    public void forgetAnswers() {
+    public void forgetResponses() {
         responses.clear();
     }
 

@@ -66,7 +66,7 @@ public final class LegacyConfigLookup {
     }
 
     /** Checks once more after the current interval. */
-    public void lookLater(Runnable then) {
+    public void checkLater(Runnable then) {
         if (!checkScheduled) {
             checkScheduled = true;
             thread.after(Duration.ofNanos(Math.max(0, nanosUntilNextCheck())), () -> {

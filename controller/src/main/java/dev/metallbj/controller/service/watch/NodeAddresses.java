@@ -1,11 +1,11 @@
 package dev.metallbj.controller.service.watch;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.runtime.kubernetes.Change;
-import dev.metallbj.runtime.kubernetes.Informers;
-import dev.metallbj.runtime.kubernetes.ObjectCache;
-import dev.metallbj.runtime.kubernetes.Selection;
-import dev.metallbj.runtime.kubernetes.WatchRights;
+import dev.metallbj.runtime.kubernetes.informer.Change;
+import dev.metallbj.runtime.kubernetes.informer.Informers;
+import dev.metallbj.runtime.kubernetes.informer.ObjectCache;
+import dev.metallbj.runtime.kubernetes.informer.Selection;
+import dev.metallbj.runtime.kubernetes.informer.WatchPermissions;
 import dev.metallbj.runtime.kubernetes.model.Node;
 import dev.metallbj.runtime.kubernetes.model.Node.NodeAddress;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -47,7 +47,7 @@ public final class NodeAddresses implements AutoCloseable {
     }
 
     /** Starts the watch and returns at once. */
-    public void start(WatchRights permissions) {
+    public void start(WatchPermissions permissions) {
         permissions.whenGranted(
                 NODES,
                 "Services may be assigned IPs that belong to nodes, and the controller chooses no home nodes",

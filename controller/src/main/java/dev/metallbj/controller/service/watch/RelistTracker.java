@@ -35,7 +35,7 @@ public final class RelistTracker implements Listings.Listener {
     /**
      * Returns whether a relist is in progress, so that the cache may be incomplete. Call this on the reconciler thread.
      */
-    public boolean isOpen() {
+    public boolean isRelisting() {
         return relisting;
     }
 
@@ -44,7 +44,7 @@ public final class RelistTracker implements Listings.Listener {
      *
      * @param hadAddress whether the Service had an IP from a pool
      */
-    public void gone(boolean hadAddress) {
+    public void serviceDeleted(boolean hadAddress) {
         if (relisting && hadAddress) {
             freed++;
         }

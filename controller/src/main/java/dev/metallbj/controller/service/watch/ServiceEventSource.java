@@ -59,13 +59,13 @@ public final class ServiceEventSource extends AbstractEventSource<Service, Servi
     }
 
     /** Returns whether JOSDK has created its cache. Any thread. */
-    public boolean isRead() {
+    public boolean hasCache() {
         return cache != null;
     }
 
     /** Returns all cached Services; none before the cache exists. Any thread. */
     public List<Service> seen() {
-        return isRead() ? all() : List.of();
+        return hasCache() ? all() : List.of();
     }
 
     /**
@@ -83,7 +83,7 @@ public final class ServiceEventSource extends AbstractEventSource<Service, Servi
     }
 
     /** Resets the highest resourceVersion after a relist, because etcd may have been restored to an older state. */
-    public void startAgain() {
+    public void resetRevision() {
         if (newest.get() == 0) {
             return; // Nothing to reset, and JOSDK may not have started its informer yet.
         }
@@ -98,7 +98,7 @@ public final class ServiceEventSource extends AbstractEventSource<Service, Servi
      * Sets the only listener for created, changed and deleted Services. It runs on the client's thread and must not
      * block.
      */
-    public void follow(Consumer<ServiceKey> newListener) {
+    public void setListener(Consumer<ServiceKey> newListener) {
         listener = newListener;
     }
 

@@ -2,7 +2,7 @@ package dev.metallbj.controller.service.write;
 
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.controller.allocator.ServiceKey;
-import dev.metallbj.controller.lease.Term;
+import dev.metallbj.controller.leader.Term;
 import dev.metallbj.controller.service.plan.DesiredStatus;
 import dev.metallbj.controller.service.request.AssignedCondition;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
@@ -47,7 +47,7 @@ public final class ApiStatusWriter implements StatusWriter {
     @Override
     public Outcome write(StatusChange change) {
         Outcome outcome = send(change);
-        if (!(outcome instanceof Outcome.Refused(String cause)) || cause.startsWith(RBAC_ADVICE)) {
+        if (!(outcome instanceof Outcome.Rejected(String cause)) || cause.startsWith(RBAC_ADVICE)) {
             return outcome;
         }
         StoredState state = change.state();
@@ -61,7 +61,7 @@ public final class ApiStatusWriter implements StatusWriter {
             if (outcome instanceof Outcome.Written written) {
                 return new Outcome.Written(written.service(), Optional.of(cause));
             }
-            if (!(outcome instanceof Outcome.Refused)) {
+            if (!(outcome instanceof Outcome.Rejected)) {
                 break;
             }
         }
@@ -156,7 +156,7 @@ public final class ApiStatusWriter implements StatusWriter {
                 condition.assigned() ? "True" : "False",
                 condition.reason(),
                 condition.message(),
-                change.turnsCondition() ? Optional.of(clock.instant()) : Optional.empty(),
+                change.changesConditionStatus() ? Optional.of(clock.instant()) : Optional.empty(),
                 change.generation()));
     }
 
@@ -167,6 +167,6 @@ public final class ApiStatusWriter implements StatusWriter {
             return new Outcome.Unreachable(cause);
         }
         Optional<String> message = Optional.ofNullable(e.getStatus()).map(Status::getMessage);
-        return new Outcome.Refused(cause.startsWith(RBAC_ADVICE) ? cause : message.orElse(cause));
+        return new Outcome.Rejected(cause.startsWith(RBAC_ADVICE) ? cause : message.orElse(cause));
     }
 }

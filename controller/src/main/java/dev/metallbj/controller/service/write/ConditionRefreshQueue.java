@@ -14,22 +14,22 @@ import java.util.TreeSet;
 
 /**
  * Rate-limits writes that only reword a condition. A new pool changes the message of every pending Service, which must
- * not cause thousands of writes. Allows {@value #AT_ONCE} at once and then one per {@link #REFILL}, oldest first. Pure;
+ * not cause thousands of writes. Allows {@value #BURST_SIZE} at once and then one per {@link #REFILL_INTERVAL}, oldest first. Pure;
  * used on the reconciler thread.
  */
 public final class ConditionRefreshQueue {
     /** The number of writes that are allowed in a burst. */
-    static final int AT_ONCE = 100;
+    static final int BURST_SIZE = 100;
 
     /** The interval after which one more write is allowed. */
-    public static final Duration REFILL = Duration.ofSeconds(1);
+    public static final Duration REFILL_INTERVAL = Duration.ofSeconds(1);
 
     private record Stale(Instant created, ServiceKey service) {}
 
     private final NavigableSet<Stale> oldestFirst =
             new TreeSet<>(Comparator.comparing(Stale::created).thenComparing(Stale::service));
     private final Map<ServiceKey, Stale> byService = new HashMap<>();
-    private int allowance = AT_ONCE;
+    private int allowance = BURST_SIZE;
 
     /** Queues the Service until the rate limit allows its write. */
     public void add(ServiceView service) {
@@ -59,13 +59,13 @@ public final class ConditionRefreshQueue {
         return due;
     }
 
-    /** Allows one more write. Call this once per {@link #REFILL}. */
+    /** Allows one more write. Call this once per {@link #REFILL_INTERVAL}. */
     public void refill() {
-        allowance = Math.min(AT_ONCE, allowance + 1);
+        allowance = Math.min(BURST_SIZE, allowance + 1);
     }
 
     /** Returns whether the queue is empty and the allowance is full, so that no timer is needed. */
     public boolean isIdle() {
-        return allowance == AT_ONCE && oldestFirst.isEmpty();
+        return allowance == BURST_SIZE && oldestFirst.isEmpty();
     }
 }

@@ -101,7 +101,7 @@ public record StatusChange(
     }
 
     /** Returns whether the Service already has this change. Ignores {@code ipMode}, which the API server adds. */
-    public boolean isDoneIn(Service latest) {
+    public boolean isAppliedTo(Service latest) {
         return latest.uid().equals(uid)
                 && ServiceViews.entries(latest).equals(write.ingress())
                 && pool(latest).equals(write.pool())
@@ -122,14 +122,16 @@ public record StatusChange(
     }
 
     /** Returns whether the {@code status} of the condition changes, and therefore its transition time. */
-    boolean turnsCondition() {
+    boolean changesConditionStatus() {
         return !conditionBefore
                 .map(AssignedCondition::assigned)
                 .equals(write.condition().map(AssignedCondition::assigned));
     }
 
     private boolean conditionMatches(Optional<AssignedCondition> stored) {
-        return write.condition().map(condition -> condition.isSaidBy(stored)).orElse(stored.isEmpty());
+        return write.condition()
+                .map(condition -> condition.matchesStored(stored))
+                .orElse(stored.isEmpty());
     }
 
     private static Optional<String> pool(Service service) {

@@ -28,10 +28,10 @@ public final class StatusWriteQueue {
     /**
      * The maximum number of concurrent requests. More would not speed up the API server, and each one needs a thread.
      */
-    public static final int IN_FLIGHT = 8;
+    public static final int MAX_IN_FLIGHT = 8;
 
     /** The limit for writes of only the stored state. It is lower, so that IP assignments never wait for them. */
-    static final int HOMES_IN_FLIGHT = 2;
+    static final int MAX_STATE_WRITES_IN_FLIGHT = 2;
 
     private static final int MAX_IMMEDIATE_RETRIES = 3;
 
@@ -44,7 +44,7 @@ public final class StatusWriteQueue {
 
     /**
      * The backoff while the API server is unreachable. It is short because IPs wait for it, and at most
-     * {@link #IN_FLIGHT} requests retry.
+     * {@link #MAX_IN_FLIGHT} requests retry.
      */
     private static final Backoff UNREACHABLE_BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(5));
 
@@ -86,7 +86,7 @@ public final class StatusWriteQueue {
     /**
      * Creates an empty queue.
      *
-     * @param requests runs the blocking requests, at least {@link #IN_FLIGHT} at a time
+     * @param requests runs the blocking requests, at least {@link #MAX_IN_FLIGHT} at a time
      * @param random a number from 0 (inclusive) to 1 (exclusive), for the jitter of retries
      */
     public StatusWriteQueue(
@@ -150,8 +150,8 @@ public final class StatusWriteQueue {
     }
 
     private void send() {
-        send(queued, IN_FLIGHT);
-        send(queuedState, HOMES_IN_FLIGHT);
+        send(queued, MAX_IN_FLIGHT);
+        send(queuedState, MAX_STATE_WRITES_IN_FLIGHT);
     }
 
     /** @param maxInFlight the limit for requests in flight, of any kind */
@@ -197,7 +197,7 @@ public final class StatusWriteQueue {
                 owner.written(change, written);
             }
             case StatusWriter.Outcome.Outdated outdated -> onConflict(change, outdated.latest());
-            case StatusWriter.Outcome.Refused refused -> onRejected(change, refused.cause());
+            case StatusWriter.Outcome.Rejected refused -> onRejected(change, refused.cause());
             case StatusWriter.Outcome.NotLeading _ -> close();
             case StatusWriter.Outcome.Unreachable failure -> onUnreachable(change, failure.cause());
         }

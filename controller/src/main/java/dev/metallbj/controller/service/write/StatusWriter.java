@@ -31,7 +31,7 @@ public interface StatusWriter {
         record Outdated(Optional<Service> latest) implements Outcome {}
 
         /** The API server rejected the write, for example with 403 or 422. */
-        record Refused(String cause) implements Outcome {}
+        record Rejected(String cause) implements Outcome {}
 
         /**
          * The write was not sent because this controller is no longer the leader. The term's other writes are dropped

@@ -9,14 +9,14 @@ import java.util.Optional;
 
 /**
  * Detects Services whose IPs another controller keeps changing back, such as a second installation with the same class.
- * The two would revert each other's writes as fast as the API server allows. After {@value #SIGNS} such changes within
+ * The two would revert each other's writes as fast as the API server allows. After {@value #REVERT_THRESHOLD} such changes within
  * {@link #WINDOW}, the Service is paused for {@link #PAUSE} at a time while the conflict lasts.
  *
  * <p>Used on the reconciler thread. Times are monotonic nanoseconds.
  */
 public final class WriteConflictDetector {
     /** The number of reverts that indicates a conflict. A person would not restore the same IP this often. */
-    public static final int SIGNS = 5;
+    public static final int REVERT_THRESHOLD = 5;
 
     public static final Duration WINDOW = Duration.ofSeconds(60);
 
@@ -78,7 +78,7 @@ public final class WriteConflictDetector {
         }
         Conflict conflict = conflicts.computeIfAbsent(service, _ -> new Conflict());
         count(conflict, change.before(), now);
-        if (conflict.reverts < SIGNS) {
+        if (conflict.reverts < REVERT_THRESHOLD) {
             return false;
         }
         conflict.pausedUntil = now + PAUSE.toNanos();
@@ -102,11 +102,11 @@ public final class WriteConflictDetector {
     /** Returns whether the Service is paused. */
     public boolean isPaused(ServiceKey service, long now) {
         Conflict conflict = conflicts.get(service);
-        return conflict != null && conflict.reverts >= SIGNS && now - conflict.pausedUntil < 0;
+        return conflict != null && conflict.reverts >= REVERT_THRESHOLD && now - conflict.pausedUntil < 0;
     }
 
     /** Returns when to reconcile a Service that {@link #isPaused}; empty if that is already scheduled. */
-    public Optional<Duration> comeBack(ServiceKey service, long now) {
+    public Optional<Duration> scheduleRetry(ServiceKey service, long now) {
         Conflict conflict = conflicts.get(service);
         if (conflict == null || conflict.retryScheduled) {
             return Optional.empty();
@@ -115,8 +115,8 @@ public final class WriteConflictDetector {
         return Optional.of(Duration.ofNanos(conflict.pausedUntil - now));
     }
 
-    /** Records that the reconciliation scheduled through {@link #comeBack} has run. */
-    public void cameBack(ServiceKey service) {
+    /** Records that the reconciliation scheduled through {@link #scheduleRetry} has run. */
+    public void retryStarted(ServiceKey service) {
         Conflict conflict = conflicts.get(service);
         if (conflict != null) {
             conflict.retryScheduled = false;

@@ -8,7 +8,7 @@ import dev.metallbj.controller.status.problem.ObjectName;
 import dev.metallbj.controller.status.problem.ProblemCode;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
-import dev.metallbj.controller.status.snapshot.ServiceInfo.Shortfall;
+import dev.metallbj.controller.status.snapshot.ServiceInfo.AllocationFailure;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -20,7 +20,7 @@ final class AllocationCauses {
     /** Returns the cause, if any. {@code processed} is the number of Services that the controller has updated. */
     static Optional<Cause> find(CheckContext context, ServiceInfo service, long processed) {
         if (isProcessed(service)) {
-            return service.shortfall().map(shortfall -> explain(context.snapshot, service, shortfall));
+            return service.allocationFailure().map(shortfall -> explain(context.snapshot, service, shortfall));
         }
         // While the number changes, the controller is working through a backlog.
         boolean isStalled = context.hasPersisted(List.of(ProblemCode.NOT_ASSIGNED, processed));
@@ -33,17 +33,17 @@ final class AllocationCauses {
     }
 
     static boolean isProcessed(ServiceInfo service) {
-        return service.shortfall().isPresent() || !service.addresses().isEmpty();
+        return service.allocationFailure().isPresent() || !service.addresses().isEmpty();
     }
 
-    private static Cause explain(ClusterSnapshot snapshot, ServiceInfo service, Shortfall shortfall) {
+    private static Cause explain(ClusterSnapshot snapshot, ServiceInfo service, AllocationFailure shortfall) {
         ProblemCode code = switch (shortfall.reason()) {
             case "Exhausted" -> ProblemCode.POOL_EXHAUSTED;
             case "SecondFamilyMissing" -> ProblemCode.SECOND_FAMILY_MISSING;
             case "AddressInUse" -> ProblemCode.ADDRESS_IN_USE;
             case "UnknownPool" -> ProblemCode.REQUESTED_POOL_MISSING;
             case "NotAllowed" -> ProblemCode.REQUEST_NOT_ALLOWED;
-            case Shortfall.WRITE_REJECTED -> ProblemCode.WRITE_REJECTED;
+            case AllocationFailure.WRITE_REJECTED -> ProblemCode.WRITE_REJECTED;
             case "NoPools" -> ProblemCode.NO_POOLS;
             default -> ProblemCode.INVALID_REQUEST;
         };
@@ -67,7 +67,7 @@ final class AllocationCauses {
                 .groupedBy(pool.isEmpty() ? variant.toLowerCase(Locale.ROOT) : pool);
     }
 
-    private static boolean mayUse(ServiceInfo service, Shortfall shortfall, Pool pool) {
+    private static boolean mayUse(ServiceInfo service, AllocationFailure shortfall, Pool pool) {
         if (!shortfall.requestedPool().isEmpty()) {
             return pool.name().equals(shortfall.requestedPool());
         }

@@ -129,7 +129,7 @@ final class BgpChecks {
         }
         TreeMap<Obstacle, List<String>> nodes = new TreeMap<>();
         for (NodeInfo node : snapshot.nodes().values()) {
-            Obstacle obstacle = context.bgp.obstacle(service, node);
+            Obstacle obstacle = context.bgp.findObstacle(service, node);
             nodes.computeIfAbsent(obstacle, _ -> new ArrayList<>()).add(node.name());
         }
         // The nodes that pass the most conditions show what is missing.

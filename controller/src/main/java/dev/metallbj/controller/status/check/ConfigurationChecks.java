@@ -2,9 +2,9 @@ package dev.metallbj.controller.status.check;
 
 import dev.metallbj.config.Config;
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.config.L2Advertisement;
+import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.Pool;
-import dev.metallbj.config.PoolReach;
+import dev.metallbj.config.PoolSelection;
 import dev.metallbj.config.bgp.Advertisement;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.status.problem.Cause;
@@ -38,8 +38,8 @@ final class ConfigurationChecks {
         }
         Config config = snapshot.config();
         Map<String, Map<String, String>> labels = Config.labels(config.pools());
-        for (L2Advertisement advertisement : config.advertisements()) {
-            Set<String> missing = PoolReach.of(advertisement, labels).missing();
+        for (Layer2Advertisement advertisement : config.advertisements()) {
+            Set<String> missing = PoolSelection.of(advertisement, labels).missing();
             // While the pools are invalid, a pool may exist without being in effect.
             if (!missing.isEmpty() && poolError.isEmpty()) {
                 ObjectName about = new ObjectName("L2Advertisement", advertisement.name());
@@ -86,7 +86,7 @@ final class ConfigurationChecks {
 
     /** Explains a missing L2Advertisement. Returns empty if there may be a BGPAdvertisement that is not known. */
     static Optional<Cause> noAdvertisement(ClusterSnapshot snapshot, String pool) {
-        List<L2Advertisement> l2 = snapshot.config().advertisementsOf(pool);
+        List<Layer2Advertisement> l2 = snapshot.config().advertisementsOf(pool);
         String kinds = snapshot.bgp().isUsed() ? "L2Advertisement or BGPAdvertisement" : "L2Advertisement";
         String text = l2.isEmpty()
                 ? "no " + kinds + " selects pool \"" + pool + "\""

@@ -1,8 +1,8 @@
 package dev.metallbj.controller.status.check;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.config.L2Advertisement;
 import dev.metallbj.config.LabelSelector;
+import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.controller.status.model.NodeHealth;
 import dev.metallbj.controller.status.problem.Cause;
 import dev.metallbj.controller.status.problem.ObjectName;
@@ -37,7 +37,7 @@ final class Layer2Causes {
     /** The inputs that decide whether any node is eligible. They are equal for thousands of Services. */
     private record Inputs(
             String pool,
-            List<L2Advertisement> advertisements,
+            List<Layer2Advertisement> advertisements,
             boolean isLocal,
             boolean sharesIp,
             @Nullable Endpoints endpoints,
@@ -79,7 +79,7 @@ final class Layer2Causes {
     }
 
     private Optional<Cause> explain(Decision decision, Inputs inputs) {
-        if (!(decision instanceof Decision.Nobody outcome)) {
+        if (!(decision instanceof Decision.Unannounced outcome)) {
             return Optional.empty();
         }
         return switch (outcome.reason()) {
@@ -100,7 +100,7 @@ final class Layer2Causes {
 
     private Optional<Cause> noCandidate(Inputs inputs, List<Decision.Excluded> excluded) {
         List<List<LabelSelector>> selectors = inputs.advertisements.stream()
-                .map(L2Advertisement::nodeSelectors)
+                .map(Layer2Advertisement::nodeSelectors)
                 .toList();
         Set<String> selected = snapshot.nodes().values().stream()
                 .filter(node -> node.matchesAny(selectors))

@@ -1,7 +1,7 @@
 package dev.metallbj.controller.status.check;
 
-import dev.metallbj.controller.home.ImageProcessors;
-import dev.metallbj.controller.home.SpeakerInfo;
+import dev.metallbj.controller.placement.ImageArchitectures;
+import dev.metallbj.controller.placement.SpeakerInfo;
 import dev.metallbj.controller.status.model.NodeHealth.State;
 import dev.metallbj.controller.status.problem.Cause;
 import dev.metallbj.controller.status.problem.ObjectName;
@@ -67,7 +67,7 @@ final class NodeChecks {
 
     /** Returns whether the image supports the node, and adds a problem if it does not. */
     private static boolean checkImage(CheckContext context, NodeInfo node) {
-        ImageProcessors image = context.snapshot.installation().architectures();
+        ImageArchitectures image = context.snapshot.installation().architectures();
         Optional<String> missing = image.missing(node.labels());
         missing.ifPresent(architecture -> {
             String text = "Node " + node.name() + " has no speaker: " + image.cause(architecture);

@@ -1,6 +1,6 @@
 package dev.metallbj.controller.status.check;
 
-import dev.metallbj.controller.home.SpeakerInfo;
+import dev.metallbj.controller.placement.SpeakerInfo;
 import dev.metallbj.controller.status.check.ServiceStatus.State;
 import dev.metallbj.controller.status.problem.Cause;
 import dev.metallbj.controller.status.problem.Level;

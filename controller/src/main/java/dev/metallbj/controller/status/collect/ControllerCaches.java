@@ -1,9 +1,9 @@
 package dev.metallbj.controller.status.collect;
 
-import dev.metallbj.controller.home.ImageProcessors;
-import dev.metallbj.controller.home.SpeakerWatch;
-import dev.metallbj.controller.pool.ConfigSource;
+import dev.metallbj.controller.placement.ImageArchitectures;
+import dev.metallbj.controller.placement.SpeakerWatch;
 import dev.metallbj.controller.service.ServiceReconciler;
+import dev.metallbj.controller.service.pool.ConfigSource;
 import dev.metallbj.controller.service.watch.NodeAddresses;
 import dev.metallbj.runtime.http.Health;
 import dev.metallbj.runtime.kubernetes.model.Service;
@@ -13,7 +13,7 @@ public record ControllerCaches(
         String namespace,
         String version,
         String loadBalancerClass,
-        ImageProcessors architectures,
+        ImageArchitectures architectures,
         ServiceReconciler services,
         NodeAddresses nodes,
         SpeakerWatch speakers,

@@ -83,7 +83,7 @@ public final class EndpointCache {
     }
 
     private List<EndpointSlice> list(ServiceKey service) {
-        return requests.make(client -> client.resources(EndpointSlice.class)
+        return requests.send(client -> client.resources(EndpointSlice.class)
                 .inNamespace(service.namespace())
                 .withLabel(EndpointSlice.SERVICE_NAME, service.name())
                 .list()
@@ -93,7 +93,7 @@ public final class EndpointCache {
     private void listAll(Consumer<EndpointSlice> action) {
         var options = new ListOptionsBuilder().withLimit(Listings.PAGE).build();
         do {
-            KubernetesResourceList<EndpointSlice> page = requests.make(client ->
+            KubernetesResourceList<EndpointSlice> page = requests.send(client ->
                     client.resources(EndpointSlice.class).inAnyNamespace().list(options));
             page.getItems().forEach(action);
             options.setContinue(page.getMetadata().getContinue());

@@ -10,7 +10,7 @@ import java.util.TreeMap;
  * Keeps the most recent Events, in time order. When an Event is repeated or expires, its earlier occurrences stay in
  * the history. Any thread.
  */
-final class EventHistory implements ResourceFeed.Sink<EventObject> {
+final class EventHistory implements ResourceFeed.Sink<SlimEvent> {
     /** A failover can cause thousands of similar Events. */
     private static final int MAX_EVENTS = 1_000;
 
@@ -20,10 +20,10 @@ final class EventHistory implements ResourceFeed.Sink<EventObject> {
             new TreeMap<>(Comparator.comparing(Occurrence::time).thenComparing(Occurrence::key));
 
     @Override
-    public void restart() {}
+    public void beginRelist() {}
 
     @Override
-    public synchronized void put(EventObject event) {
+    public synchronized void put(SlimEvent event) {
         // Every node emits this Event for every Service, which would displace the moves.
         if (!event.isBgpAdvertisement()) {
             EventInfo info = event.info();
@@ -35,7 +35,7 @@ final class EventHistory implements ResourceFeed.Sink<EventObject> {
     }
 
     @Override
-    public void remove(EventObject event) {}
+    public void remove(SlimEvent event) {}
 
     /** Returns the Events, newest first. */
     synchronized List<EventInfo> all() {

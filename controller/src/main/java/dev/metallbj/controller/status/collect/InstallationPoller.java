@@ -1,11 +1,11 @@
 package dev.metallbj.controller.status.collect;
 
-import dev.metallbj.controller.certificate.AuthorityCheck;
-import dev.metallbj.controller.rival.ControllerSearch;
-import dev.metallbj.controller.rival.OtherControllers;
+import dev.metallbj.controller.bootstrap.conflict.ConflictGuard;
+import dev.metallbj.controller.bootstrap.conflict.ControllerSearch;
 import dev.metallbj.controller.status.snapshot.DataGap;
 import dev.metallbj.controller.status.snapshot.OnDemandState.DaemonSetInfo;
 import dev.metallbj.controller.status.snapshot.OnDemandState.Polled;
+import dev.metallbj.controller.webhook.certificate.CaBundleCheck;
 import dev.metallbj.runtime.kubernetes.Failure;
 import dev.metallbj.runtime.thread.WorkThreads;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -32,14 +32,15 @@ public final class InstallationPoller implements AutoCloseable {
     private final KubernetesClient client;
     private final String namespace;
     private final ControllerSearch controllers;
-    private final Optional<AuthorityCheck> webhookCa;
+    private final Optional<CaBundleCheck> webhookCa;
     private final CountDownLatch polled = new CountDownLatch(1);
     private final ScheduledExecutorService thread = WorkThreads.scheduledOnDemand("status-poller");
     private volatile Polled latest = new Polled(
             Optional.empty(), Map.of(), Optional.empty(), List.of(new DataGap(DataGap.Topic.INSTALLATION, "")));
 
     /** Creates the poller. {@code webhookCa} is empty if this controller does not manage the webhook's certificate. */
-    public InstallationPoller(KubernetesClient client, OtherControllers.Own own, Optional<AuthorityCheck> webhookCa) {
+    public InstallationPoller(
+            KubernetesClient client, ConflictGuard.ControllerIdentity own, Optional<CaBundleCheck> webhookCa) {
         this.client = client;
         this.namespace = own.namespace();
         this.controllers = new ControllerSearch(client, own);
@@ -89,9 +90,9 @@ public final class InstallationPoller implements AutoCloseable {
     }
 
     private Optional<DaemonSetInfo> daemonSet() {
-        var daemonSets = client.resources(DaemonSetObject.class).inNamespace(namespace);
+        var daemonSets = client.resources(SlimDaemonSet.class).inNamespace(namespace);
         var speakers = daemonSets.withLabelSelector("app.kubernetes.io/component=speaker");
-        return speakers.list().getItems().stream().findFirst().map(DaemonSetObject::info);
+        return speakers.list().getItems().stream().findFirst().map(SlimDaemonSet::info);
     }
 
     private Map<String, String> otherControllers() {

@@ -15,7 +15,7 @@ final class ObjectIndex<T extends HasMetadata, V> implements ResourceFeed.Sink<T
     }
 
     @Override
-    public void restart() {
+    public void beginRelist() {
         values.clear();
     }
 

@@ -16,12 +16,12 @@ import dev.metallbj.crd.bgp.BGPAdvertisement;
 import dev.metallbj.crd.bgp.BGPPeer;
 import dev.metallbj.crd.bgp.BGPSessionState;
 import dev.metallbj.crd.bgp.BgpParser;
-import dev.metallbj.runtime.kubernetes.Selection;
-import dev.metallbj.runtime.kubernetes.Times;
-import dev.metallbj.runtime.kubernetes.WatchRights;
+import dev.metallbj.runtime.kubernetes.informer.Selection;
+import dev.metallbj.runtime.kubernetes.informer.WatchPermissions;
 import dev.metallbj.runtime.kubernetes.model.EndpointSlice;
 import dev.metallbj.runtime.kubernetes.model.Node;
 import dev.metallbj.runtime.kubernetes.model.Pod;
+import dev.metallbj.runtime.kubernetes.model.Times;
 import dev.metallbj.runtime.thread.WorkThreads;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -57,8 +57,9 @@ public final class OnDemandWatches implements AutoCloseable {
     private final Map<ResourceFeed<?>, Topic> feeds = new LinkedHashMap<>();
     private final List<DataGap> denied = new ArrayList<>();
 
-    private final ServiceIndex<AnnouncementObject, Announcement> announcements = new ServiceIndex<>(Announcement::node);
-    private final ServiceIndex<RouteObject, Route> routes = new ServiceIndex<>(Route::node);
+    private final ServiceIndex<SlimServiceL2Status, Announcement> announcements =
+            new ServiceIndex<>(Announcement::node);
+    private final ServiceIndex<SlimServiceBGPStatus, Route> routes = new ServiceIndex<>(Route::node);
     private final ObjectIndex<BGPPeer, Instant> peers =
             new ObjectIndex<>(peer -> Times.parse(peer.getMetadata().getCreationTimestamp()));
     private final ObjectIndex<BGPAdvertisement, BGPAdvertisement> advertisements = new ObjectIndex<>(object -> object);
@@ -68,7 +69,8 @@ public final class OnDemandWatches implements AutoCloseable {
     private final ResourceFeed<?> routeFeed;
 
     /** Checks the RBAC permissions on the calling thread, then starts the watches and the poller. */
-    public OnDemandWatches(KubernetesClient client, String namespace, WatchRights rights, InstallationPoller poller) {
+    public OnDemandWatches(
+            KubernetesClient client, String namespace, WatchPermissions rights, InstallationPoller poller) {
         this.client = client;
         this.poller = poller;
         poller.start(changes::incrementAndGet);
@@ -80,16 +82,16 @@ public final class OnDemandWatches implements AutoCloseable {
         watch(Selection.in(namespace, BGPAdvertisement.class), advertisements, Topic.BGP);
         watch(Selection.in(namespace, BGPPeer.class), peers, Topic.BGP);
         watch(Selection.in(namespace, BGPSessionState.class), sessions, Topic.BGP);
-        routeFeed = watch(Selection.in(namespace, RouteObject.class), routes, Topic.BGP);
-        watch(Selection.in(namespace, AnnouncementObject.class), announcements, Topic.ANNOUNCEMENTS);
-        watch(Selection.everywhere(EventObject.class).where("source", "metallb-speaker"), events, Topic.EVENTS);
+        routeFeed = watch(Selection.in(namespace, SlimServiceBGPStatus.class), routes, Topic.BGP);
+        watch(Selection.in(namespace, SlimServiceL2Status.class), announcements, Topic.ANNOUNCEMENTS);
+        watch(Selection.everywhere(SlimEvent.class).where("source", "metallb-speaker"), events, Topic.EVENTS);
         thread.execute(listed::countDown);
     }
 
-    private void review(WatchRights rights, String verb, Selection<?> selection, Topic topic) {
+    private void review(WatchPermissions rights, String verb, Selection<?> selection, Topic topic) {
         try {
             if (!rights.isAllowed(verb, selection)) {
-                denied.add(new DataGap(topic, verb + " " + WatchRights.words(selection)));
+                denied.add(new DataGap(topic, verb + " " + WatchPermissions.describe(selection)));
             }
         } catch (IOException | KubernetesClientException e) {
             // The API server is unreachable. The feeds fail too, and report their data as missing.

@@ -3,8 +3,8 @@ package dev.metallbj.controller.status.collect;
 import dev.metallbj.runtime.kubernetes.Backoff;
 import dev.metallbj.runtime.kubernetes.BoundedRequests;
 import dev.metallbj.runtime.kubernetes.Listings;
-import dev.metallbj.runtime.kubernetes.Selection;
-import dev.metallbj.runtime.kubernetes.WatchRights;
+import dev.metallbj.runtime.kubernetes.informer.Selection;
+import dev.metallbj.runtime.kubernetes.informer.WatchPermissions;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import io.fabric8.kubernetes.api.model.ListOptions;
@@ -36,7 +36,7 @@ final class ResourceFeed<T extends HasMetadata> implements AutoCloseable {
     /** Keeps the needed parts of the objects. Calls are sequential and must not block. */
     interface Sink<T> {
         /** All objects are about to be listed; deletions may have been missed. */
-        void restart();
+        void beginRelist();
 
         /** An object was added or modified. */
         void put(T object);
@@ -94,7 +94,7 @@ final class ResourceFeed<T extends HasMetadata> implements AutoCloseable {
 
     /** Returns the RBAC permission that the feed needs. */
     String permission() {
-        return "watch " + WatchRights.words(selection);
+        return "watch " + WatchPermissions.describe(selection);
     }
 
     private void read(int failures) {
@@ -126,10 +126,10 @@ final class ResourceFeed<T extends HasMetadata> implements AutoCloseable {
         ListOptions options = options().withLimit(Listings.PAGE).build();
         while (true) {
             KubernetesResourceList<T> page =
-                    requests.make(bounded -> objects(bounded).list(options));
+                    requests.send(bounded -> objects(bounded).list(options));
             if (options.getContinue() == null) {
                 enter(State.LOADING);
-                sink.restart();
+                sink.beginRelist();
             }
             page.getItems().forEach(sink::put);
             changed.run();

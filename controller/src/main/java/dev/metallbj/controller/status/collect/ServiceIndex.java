@@ -36,7 +36,7 @@ final class ServiceIndex<T extends ServiceIndex.Status<V>, V> implements Resourc
     }
 
     @Override
-    public void restart() {
+    public void beginRelist() {
         values.clear();
     }
 

@@ -4,8 +4,8 @@ import dev.metallbj.config.Config;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.ServiceKey;
-import dev.metallbj.controller.home.SpeakerInfo;
-import dev.metallbj.controller.home.choice.Announcers;
+import dev.metallbj.controller.placement.SpeakerInfo;
+import dev.metallbj.controller.placement.choice.Announcers;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot.Installation;
@@ -13,13 +13,13 @@ import dev.metallbj.controller.status.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot.PoolUsage;
 import dev.metallbj.controller.status.snapshot.OnDemandState;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
-import dev.metallbj.controller.status.snapshot.ServiceInfo.Shortfall;
+import dev.metallbj.controller.status.snapshot.ServiceInfo.AllocationFailure;
 import dev.metallbj.controller.status.snapshot.SpeakerReport;
 import dev.metallbj.controller.status.snapshot.SpeakerReport.NodeProblem;
 import dev.metallbj.controller.status.snapshot.UnmanagedService;
 import dev.metallbj.crd.ConfigurationState;
 import dev.metallbj.crd.IPAddressPool;
-import dev.metallbj.election.NodeReach;
+import dev.metallbj.election.NodeReachability;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.runtime.kubernetes.model.LoadBalancerIngress;
 import dev.metallbj.runtime.kubernetes.model.Service;
@@ -46,7 +46,7 @@ public final class SnapshotCollector {
 
     public SnapshotCollector(ControllerCaches caches) {
         this.caches = caches;
-        caches.services().follow(_ -> serviceChanges.incrementAndGet());
+        caches.services().setServiceListener(_ -> serviceChanges.incrementAndGet());
     }
 
     /** Returns a number that stays the same until a cache changes. */
@@ -57,13 +57,13 @@ public final class SnapshotCollector {
                 + caches.nodes().changes()
                 + caches.speakers().changes()
                 + caches.speakers().states().changes()
-                + caches.health().missing().hashCode();
+                + caches.health().readinessFailures().hashCode();
     }
 
     /** Takes a snapshot. {@code onDemand} returns the watched state, given the pools in effect. */
     public ClusterSnapshot collect(Function<List<Pool>, OnDemandState> onDemand) {
         Optional<Announcers> announcers = caches.speakers().announcers();
-        List<Pool> pools = caches.pools().inForce().map(Config::pools).orElse(List.of());
+        List<Pool> pools = caches.pools().effectiveConfig().map(Config::pools).orElse(List.of());
         Config config =
                 new Config(pools, announcers.map(Announcers::advertisements).orElse(List.of()));
         Map<String, NodeInfo> nodes = nodes();
@@ -73,7 +73,7 @@ public final class SnapshotCollector {
                 caches.loadBalancerClass(),
                 caches.pools().labelsOf(caches.namespace()),
                 caches.architectures(),
-                caches.health().missing(),
+                caches.health().readinessFailures(),
                 caches.pools().error());
         return new ClusterSnapshot(
                 Instant.now(),
@@ -157,19 +157,19 @@ public final class SnapshotCollector {
     }
 
     private static SpeakerReport.Settings settings(ElectionReport report) {
-        List<NodeReach.Place> places = report.interfaces().stream()
-                .map(link -> new NodeReach.Place(link.name(), link.families(), link.networks()))
+        List<NodeReachability.ReachableInterface> places = report.interfaces().stream()
+                .map(link -> new NodeReachability.ReachableInterface(link.name(), link.families(), link.networks()))
                 .toList();
         return new SpeakerReport.Settings(
                 report.ruleSet(),
                 report.ignoreExcludeLabel(),
                 report.gossipPort(),
-                new NodeReach(report.starting(), report.complete(), places));
+                new NodeReachability(report.starting(), report.complete(), places));
     }
 
     private Map<String, PoolUsage> usage() {
         Map<String, PoolUsage> usage = new HashMap<>();
-        for (IPAddressPool pool : caches.pools().seen()) {
+        for (IPAddressPool pool : caches.pools().cachedPools()) {
             IPAddressPool.Status status = pool.getStatus();
             if (status != null) {
                 usage.put(
@@ -222,17 +222,17 @@ public final class SnapshotCollector {
         Optional<IpAddress> ip = addresses.isEmpty() ? Optional.empty() : IpAddress.tryParse(addresses.getFirst());
         String pool = ip.flatMap(first -> config.poolOf(first).map(Pool::name).or(annotations::allocatedFrom))
                 .orElse("");
-        Optional<Shortfall> condition = service.getStatus()
+        Optional<AllocationFailure> condition = service.getStatus()
                 .assigned()
                 .filter(one -> !one.reason().equals("Assigned"))
-                .map(one -> new Shortfall(
+                .map(one -> new AllocationFailure(
                         one.reason(),
                         one.message(),
                         annotations.addressPool(),
                         caches.pools().labelsOf(key.namespace())));
-        Optional<Shortfall> rejection = Optional.ofNullable(rejections.get(key))
-                .map(error -> new Shortfall(
-                        Shortfall.WRITE_REJECTED, "the status update was rejected: " + error, "", Map.of()));
+        Optional<AllocationFailure> rejection = Optional.ofNullable(rejections.get(key))
+                .map(error -> new AllocationFailure(
+                        AllocationFailure.WRITE_REJECTED, "the status update was rejected: " + error, "", Map.of()));
         return new ServiceInfo(
                 key,
                 service.created(),

@@ -126,14 +126,15 @@ public final class BgpModel {
     /** Returns the BGPAdvertisements that select the Service and its pool. */
     public List<Advertisement> advertisements(ServiceInfo service) {
         return bgp.advertisementsOf(service.pool()).stream()
-                .filter(advertisement -> LabelSelector.anyOrNone(advertisement.serviceSelectors(), service.labels()))
+                .filter(advertisement ->
+                        LabelSelector.matchesAnyOrEmpty(advertisement.serviceSelectors(), service.labels()))
                 .toList();
     }
 
     /** Explains a node that is not among the {@link #sentRoutes}. */
-    public Obstacle obstacle(ServiceInfo service, NodeInfo node) {
+    public Obstacle findObstacle(ServiceInfo service, NodeInfo node) {
         List<Advertisement> selecting = advertisements(service).stream()
-                .filter(advertisement -> LabelSelector.anyOrNone(advertisement.nodeSelectors(), node.labels()))
+                .filter(advertisement -> LabelSelector.matchesAnyOrEmpty(advertisement.nodeSelectors(), node.labels()))
                 .toList();
         Endpoints endpoints = snapshot.endpoints().get(service.key());
         if (selecting.isEmpty()) {

@@ -1,7 +1,7 @@
 package dev.metallbj.controller.status.model;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.config.L2Advertisement;
+import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
 import dev.metallbj.controller.status.snapshot.SpeakerReport;
@@ -12,7 +12,7 @@ import dev.metallbj.election.Endpoints;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.election.Members;
 import dev.metallbj.election.NodeOrder;
-import dev.metallbj.election.NodeReach;
+import dev.metallbj.election.NodeReachability;
 import dev.metallbj.election.NodeSnapshot;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.election.Placement;
@@ -78,14 +78,14 @@ public final class ElectionModel {
 
     private static NodeSnapshot withReports(List<NodeView> views, Members members, NodeHealth health) {
         Map<String, Interfaces> up = new HashMap<>();
-        Map<String, NodeReach> reach = new HashMap<>();
+        Map<String, NodeReachability> reach = new HashMap<>();
         health.runningReports().forEach((node, report) -> {
             report.settings().ifPresent(settings -> reach.put(node, settings.reach()));
-            Optional<NodeReach> complete =
-                    report.settings().map(Settings::reach).filter(NodeReach::isWhole);
+            Optional<NodeReachability> complete =
+                    report.settings().map(Settings::reach).filter(NodeReachability::isComplete);
             if (complete.isPresent() || !report.links().isEmpty()) {
                 Stream<String> names = complete.isPresent()
-                        ? complete.get().places().stream().map(NodeReach.Place::interfaceName)
+                        ? complete.get().interfaces().stream().map(NodeReachability.ReachableInterface::interfaceName)
                         : report.links().stream().filter(SpeakerReport.Link::up).map(SpeakerReport.Link::name);
                 up.put(node, Interfaces.named(names.collect(Collectors.toSet())));
             }
@@ -146,10 +146,10 @@ public final class ElectionModel {
     public Decision decideAlone(ServiceInfo service) {
         ServiceView view = view(service).orElse(null);
         if (view == null) {
-            return new Decision.Nobody(Decision.Reason.IP_NOT_ALLOWED, List.of());
+            return new Decision.Unannounced(Decision.Reason.IP_NOT_ALLOWED, List.of());
         }
         NodeOrder order = NodeOrder.of(view.rankingIp(), nodes.nodeNames());
-        return Election.decide(view, snapshot.config(), nodes, order.whole());
+        return Election.decide(view, snapshot.config(), nodes, order.complete());
     }
 
     /** Returns the ineligible nodes, each under the first rule that excludes it. */
@@ -161,7 +161,7 @@ public final class ElectionModel {
     }
 
     /** Returns the L2Advertisements that select the Service and its pool. */
-    public List<L2Advertisement> advertisements(ServiceInfo service) {
+    public List<Layer2Advertisement> advertisements(ServiceInfo service) {
         return snapshot.config().advertisementsOf(service.pool()).stream()
                 .filter(advertisement -> advertisement.selectsService(service.labels()))
                 .toList();

@@ -1,6 +1,6 @@
 package dev.metallbj.controller.status.model;
 
-import dev.metallbj.controller.home.SpeakerInfo;
+import dev.metallbj.controller.placement.SpeakerInfo;
 import dev.metallbj.controller.status.problem.Phrases;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot.NodeInfo;

@@ -1,6 +1,6 @@
 package dev.metallbj.controller.status.problem;
 
-import dev.metallbj.config.L2Advertisement;
+import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.bgp.Advertisement;
 import dev.metallbj.text.Truncation;
 import java.time.Duration;
@@ -59,8 +59,8 @@ public final class Phrases {
         return kind + (quoted.size() == 1 ? " " : "s ") + and(quoted);
     }
 
-    public static String l2Advertisements(List<L2Advertisement> advertisements) {
-        return objects("L2Advertisement", advertisements.stream().map(L2Advertisement::name));
+    public static String l2Advertisements(List<Layer2Advertisement> advertisements) {
+        return objects("L2Advertisement", advertisements.stream().map(Layer2Advertisement::name));
     }
 
     public static String bgpAdvertisements(List<Advertisement> advertisements) {

@@ -66,7 +66,7 @@ public final class DetailsCommands {
         details.addFact("Pool", row.pool());
         details.addFact("Node", row.node());
         details.addFact("Interfaces", row.describeLinks());
-        details.addFact("MAC", Phrases.list(Response.lazily(holder(snapshot, status).links, Link::mac)));
+        details.addFact("MAC", Phrases.list(Response.mapLazily(holder(snapshot, status).links, Link::mac)));
         details.addFact("Since", row.since().map(Instant::toString).orElse(""));
         for (String peer : row.peers()) {
             Stream<Route> routes =
@@ -109,7 +109,7 @@ public final class DetailsCommands {
     public static Response node(Diagnosis diagnosis, String name) throws RequestException {
         ClusterSnapshot snapshot = diagnosis.snapshot();
         List<NodeRow> rows = NodeRow.all(diagnosis);
-        List<String> names = Response.lazily(rows, NodeRow::name);
+        List<String> names = Response.mapLazily(rows, NodeRow::name);
         RequestException.require("node", name, names);
         NodeRow row = rows.get(names.indexOf(name));
         String title = name + " announces " + Phrases.count(row.addresses(), "IP") + ".";
@@ -153,7 +153,7 @@ public final class DetailsCommands {
             return new Response(true, who, out -> out.line(Level.WARNING, who.text));
         }
         ServiceStatus first = services.getFirst();
-        List<Holder> holders = Response.lazily(services, status -> holder(snapshot, status));
+        List<Holder> holders = Response.mapLazily(services, status -> holder(snapshot, status));
         List<Problem> problems = diagnosis.problems(problem -> services.stream().anyMatch(one -> one.has(problem)));
         Who who = new Who(ip.toString(), ip + " " + predicate(first) + ".", holders, problems);
         return new Response(isFailure(first), who, out -> {
@@ -164,8 +164,8 @@ public final class DetailsCommands {
                             .toList())
                     .column("SERVICE", Holder::service)
                     .column("NODE", Holder::node)
-                    .column("INTERFACE", holder -> Response.lazily(holder.links, Link::name))
-                    .column("MAC", holder -> Response.lazily(holder.links, Link::mac))
+                    .column("INTERFACE", holder -> Response.mapLazily(holder.links, Link::name))
+                    .column("MAC", holder -> Response.mapLazily(holder.links, Link::mac))
                     .column("SINCE", holder -> holder.since.map(since -> Phrases.age(since, snapshot.time())))
                     .print();
             List<Map.Entry<String, Route>> routes = new ArrayList<>();

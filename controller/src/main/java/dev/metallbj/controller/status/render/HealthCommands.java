@@ -1,6 +1,6 @@
 package dev.metallbj.controller.status.render;
 
-import dev.metallbj.controller.home.SpeakerInfo;
+import dev.metallbj.controller.placement.SpeakerInfo;
 import dev.metallbj.controller.status.check.Diagnosis;
 import dev.metallbj.controller.status.check.ServiceStatus;
 import dev.metallbj.controller.status.problem.Level;
@@ -52,7 +52,7 @@ public final class HealthCommands {
         Summary summary = Summary.of(diagnosis);
         Status status = new Status(
                 summary,
-                Response.lazily(unhealthy, ServiceRow::of),
+                Response.mapLazily(unhealthy, ServiceRow::of),
                 diagnosis.problems(),
                 NodeRow.all(diagnosis),
                 PoolRow.all(diagnosis),

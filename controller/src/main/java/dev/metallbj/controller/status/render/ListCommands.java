@@ -32,7 +32,7 @@ public final class ListCommands {
         ClusterSnapshot snapshot = diagnosis.snapshot();
         if (!pool.isEmpty()) {
             RequestException.require(
-                    "pool", pool, Response.lazily(snapshot.config().pools(), Pool::name));
+                    "pool", pool, Response.mapLazily(snapshot.config().pools(), Pool::name));
         }
         if (!node.isEmpty()) {
             RequestException.require("node", node, snapshot.nodes().keySet());
@@ -41,7 +41,7 @@ public final class ListCommands {
                 .filter(status -> status.service().isIn(namespace) && (node.isEmpty() || status.isOn(node)))
                 .filter(status -> pool.isEmpty() || status.service().pool().equals(pool))
                 .toList();
-        List<ServiceRow> rows = Response.lazily(matching, ServiceRow::of);
+        List<ServiceRow> rows = Response.mapLazily(matching, ServiceRow::of);
         String where = namespace.isEmpty() ? "" : " in namespace " + namespace;
         return list(rows, "No LoadBalancer Services found" + where + ".", out -> {
             var table = out.table(rows);

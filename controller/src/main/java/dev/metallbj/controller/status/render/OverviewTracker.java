@@ -55,7 +55,7 @@ public final class OverviewTracker {
         revision = problems.replace(diagnosis.problems(), revision);
         revision = moves.replace(
                 MoveRow.all(snapshot, snapshot.onDemand().events()).reversed(), revision);
-        revision = services.replace(Response.lazily(diagnosis.services(), ServiceRow::of), revision);
+        revision = services.replace(Response.mapLazily(diagnosis.services(), ServiceRow::of), revision);
         Summary newSummary = Summary.of(diagnosis);
         List<CheckRow> newChecks = CheckRow.all(diagnosis);
         revision += newSummary.equals(summary) && newChecks.equals(checks) ? 0 : 1;
@@ -101,6 +101,6 @@ public final class OverviewTracker {
     private boolean isKnown(long position) {
         return position >= 0
                 && position <= revision
-                && Stream.of(services, nodes, pools, peers, problems).allMatch(rows -> rows.remembers(position));
+                && Stream.of(services, nodes, pools, peers, problems).allMatch(rows -> rows.hasRemovalsSince(position));
     }
 }

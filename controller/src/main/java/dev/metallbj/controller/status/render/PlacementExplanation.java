@@ -1,6 +1,6 @@
 package dev.metallbj.controller.status.render;
 
-import dev.metallbj.config.L2Advertisement;
+import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.bgp.Advertisement;
 import dev.metallbj.controller.status.check.Diagnosis;
 import dev.metallbj.controller.status.check.ServiceStatus;
@@ -42,7 +42,7 @@ final class PlacementExplanation {
     }
 
     void explain() {
-        List<L2Advertisement> layer2 = election.advertisements(service);
+        List<Layer2Advertisement> layer2 = election.advertisements(service);
         List<Advertisement> bgp = diagnosis.bgp().advertisements(service);
         String pool = "Pool \"" + service.pool() + "\" is ";
         if (!layer2.isEmpty()) {
@@ -140,7 +140,7 @@ final class PlacementExplanation {
         details.rules.add(which + " advertises a route, and the routers choose among them.");
         for (NodeInfo node : diagnosis.snapshot().nodes().values()) {
             if (!status.routingNodes().contains(node.name())) {
-                BgpModel.Obstacle obstacle = diagnosis.bgp().obstacle(service, node);
+                BgpModel.Obstacle obstacle = diagnosis.bgp().findObstacle(service, node);
                 details.addAlternative(node.name(), "No BGP route: " + obstacle.text());
             }
         }

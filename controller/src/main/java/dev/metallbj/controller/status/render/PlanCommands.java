@@ -2,8 +2,8 @@ package dev.metallbj.controller.status.render;
 
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.controller.allocator.ServiceKey;
-import dev.metallbj.controller.home.choice.Candidates;
-import dev.metallbj.controller.home.choice.HomeTable;
+import dev.metallbj.controller.placement.choice.HomeCandidates;
+import dev.metallbj.controller.placement.choice.HomeTable;
 import dev.metallbj.controller.status.check.Diagnosis;
 import dev.metallbj.controller.status.check.ServiceStatus;
 import dev.metallbj.controller.status.model.ElectionModel;
@@ -92,7 +92,7 @@ public final class PlanCommands {
             throws RequestException {
         ServiceInfo service = DetailsCommands.requireService(diagnosis, key).service();
         RequestException.require("node", node, diagnosis.snapshot().nodes().keySet());
-        String obstacle = obstacle(diagnosis, service, node);
+        String obstacle = findObstacle(diagnosis, service, node);
         if (!obstacle.isEmpty()) {
             return failure(key + " cannot move to " + node + ": " + obstacle);
         }
@@ -102,7 +102,7 @@ public final class PlanCommands {
         return new Response(false, List.of(command), asPlan ? out -> printPlan(out, moves) : out -> out.line(command));
     }
 
-    private static String obstacle(Diagnosis diagnosis, ServiceInfo service, String node) {
+    private static String findObstacle(Diagnosis diagnosis, ServiceInfo service, String node) {
         ElectionModel election = diagnosis.election();
         if (service.addresses().isEmpty()) {
             return "it has no IP yet";
@@ -131,8 +131,8 @@ public final class PlanCommands {
         if (snapshot.announcers().isEmpty() || !diagnosis.knowsAnnouncements()) {
             return failure("Cannot predict the moves because the nodes or the announcements are unknown.");
         }
-        Candidates candidates =
-                new Candidates(snapshot.config().pools(), snapshot.announcers().get());
+        HomeCandidates candidates = new HomeCandidates(
+                snapshot.config().pools(), snapshot.announcers().get());
         List<ServiceInfo> services = new ArrayList<>(snapshot.services());
         services.removeIf(service -> service.home().isEmpty() || service.ips().isEmpty());
         HomeTable homes = new HomeTable();
@@ -141,7 +141,7 @@ public final class PlanCommands {
         Map<String, Move> moves = new TreeMap<>();
         for (ServiceInfo service : services) {
             List<String> nodes = candidates.of(service.pool(), service.labels());
-            homes.fewest(nodes, service.ips(), homes.of(service.ips())).ifPresent(home -> {
+            homes.leastLoaded(nodes, service.ips(), homes.of(service.ips())).ifPresent(home -> {
                 homes.put(service.ips(), home);
                 diagnosis.election().sharing(service).forEach(sharer -> moves.remove(sharer.name()));
                 moves(diagnosis, service, home).forEach(move -> moves.put(move.service, move));

@@ -17,7 +17,7 @@ public record Response(boolean isFailure, Object data, Consumer<TextPrinter> tex
     public record Items<T>(List<T> items) {}
 
     /** Maps a list lazily, so that 10,000 rows are never in memory at once. */
-    static <T, R> List<R> lazily(List<T> source, Function<T, R> mapper) {
+    static <T, R> List<R> mapLazily(List<T> source, Function<T, R> mapper) {
         return new AbstractList<>() {
             @Override
             public R get(int index) {

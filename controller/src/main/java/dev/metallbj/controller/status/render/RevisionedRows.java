@@ -63,7 +63,7 @@ final class RevisionedRows<V> {
     }
 
     /** Returns whether all removals after this revision are known. */
-    boolean remembers(long revision) {
+    boolean hasRemovalsSince(long revision) {
         return revision >= forgotten;
     }
 

@@ -3,7 +3,7 @@ package dev.metallbj.controller.status.render;
 import dev.metallbj.controller.status.problem.Level;
 import dev.metallbj.controller.status.problem.Phrases;
 import dev.metallbj.controller.status.problem.Problem;
-import dev.metallbj.text.Unseen;
+import dev.metallbj.text.ControlCharacters;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,11 +28,11 @@ public final class TextPrinter {
     }
 
     void line(String text) {
-        emit(Unseen.escaped(text));
+        emit(ControlCharacters.escape(text));
     }
 
     void line(Level level, String text) {
-        emit(colored(level, Unseen.escaped(text)));
+        emit(colored(level, ControlCharacters.escape(text)));
     }
 
     /** Prints a line after a blank line, unless it is empty. */
@@ -53,7 +53,7 @@ public final class TextPrinter {
         for (Problem problem : problems) {
             String label = problem.level().name();
             String indent = " ".repeat(label.length() + 2);
-            emit(colored(problem.level(), label) + "  " + Unseen.escaped(problem.text()));
+            emit(colored(problem.level(), label) + "  " + ControlCharacters.escape(problem.text()));
             line(indent + "Fix: " + problem.remedy());
             if (problem.serviceCount() > 0) {
                 line(indent + "Services: " + Phrases.list(problem.services(), problem.serviceCount()));
@@ -91,7 +91,7 @@ public final class TextPrinter {
             if (rows.isEmpty()) {
                 return;
             }
-            List<List<String>> lines = Response.lazily(rows, this::format);
+            List<List<String>> lines = Response.mapLazily(rows, this::format);
             int[] widths = names.stream().mapToInt(String::length).toArray();
             lines.forEach(line ->
                     Arrays.setAll(widths, i -> Math.max(widths[i], line.get(i).length())));
@@ -118,10 +118,10 @@ public final class TextPrinter {
         String text = switch (value) {
             case Optional<?> optional -> optional.map(TextPrinter::cell).orElse("");
             case List<?> list ->
-                Phrases.list(Response.lazily(list, String::valueOf)).replace(", ", ",");
+                Phrases.list(Response.mapLazily(list, String::valueOf)).replace(", ", ",");
             default -> value.toString();
         };
-        return text.isEmpty() ? "-" : Unseen.escaped(text);
+        return text.isEmpty() ? "-" : ControlCharacters.escape(text);
     }
 
     private String colored(Level level, String text) {

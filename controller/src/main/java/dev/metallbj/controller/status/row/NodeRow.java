@@ -1,8 +1,8 @@
 package dev.metallbj.controller.status.row;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.config.L2Advertisement;
 import dev.metallbj.config.LabelSelector;
+import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.bgp.Advertisement;
 import dev.metallbj.controller.status.check.Diagnosis;
 import dev.metallbj.controller.status.check.ServiceStatus;
@@ -117,7 +117,7 @@ public record NodeRow(
     private static Condition runningCondition(Diagnosis diagnosis, NodeInfo node, int addresses) {
         ClusterSnapshot snapshot = diagnosis.snapshot();
         List<List<LabelSelector>> selectors = Stream.concat(
-                        snapshot.config().advertisements().stream().map(L2Advertisement::nodeSelectors),
+                        snapshot.config().advertisements().stream().map(Layer2Advertisement::nodeSelectors),
                         snapshot.bgp().advertisements().stream().map(Advertisement::nodeSelectors))
                 .toList();
         if (node.view().networkUnavailable()) {

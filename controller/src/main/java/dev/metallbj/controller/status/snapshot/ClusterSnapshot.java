@@ -5,9 +5,9 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.LabelSelector;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.ServiceKey;
-import dev.metallbj.controller.home.ImageProcessors;
-import dev.metallbj.controller.home.SpeakerInfo;
-import dev.metallbj.controller.home.choice.Announcers;
+import dev.metallbj.controller.placement.ImageArchitectures;
+import dev.metallbj.controller.placement.SpeakerInfo;
+import dev.metallbj.controller.placement.choice.Announcers;
 import dev.metallbj.election.Endpoints;
 import dev.metallbj.election.NodeView;
 import java.time.Duration;
@@ -51,7 +51,7 @@ public record ClusterSnapshot(
             String namespace,
             String loadBalancerClass,
             Map<String, String> namespaceLabels,
-            ImageProcessors architectures,
+            ImageArchitectures architectures,
             List<String> readinessProblems,
             String poolError) {}
 
@@ -67,7 +67,7 @@ public record ClusterSnapshot(
 
         /** Returns whether the {@code nodeSelectors} of at least one advertisement select this node. */
         public boolean matchesAny(List<List<LabelSelector>> nodeSelectors) {
-            return nodeSelectors.stream().anyMatch(selectors -> LabelSelector.anyOrNone(selectors, labels()));
+            return nodeSelectors.stream().anyMatch(selectors -> LabelSelector.matchesAnyOrEmpty(selectors, labels()));
         }
     }
 

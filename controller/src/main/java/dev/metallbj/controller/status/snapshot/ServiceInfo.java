@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param ports such as {@code 80/TCP}
  * @param isLocal whether {@code externalTrafficPolicy} is {@code Local}
  * @param unknownAnnotations the keys with a MetalLB prefix that have no effect
- * @param shortfall present if the controller reports that the Service lacks an IP that it requests
+ * @param allocationFailure present if the controller reports that the Service lacks an IP that it requests
  */
 public record ServiceInfo(
         ServiceKey key,
@@ -31,7 +31,7 @@ public record ServiceInfo(
         boolean isLocal,
         boolean sharesIp,
         List<String> unknownAnnotations,
-        Optional<Shortfall> shortfall) {
+        Optional<AllocationFailure> allocationFailure) {
     public static final Comparator<ServiceInfo> ORDER = Comparator.comparing(ServiceInfo::key);
 
     /**
@@ -39,7 +39,8 @@ public record ServiceInfo(
      *
      * @param requestedPool the value of {@code metallb.io/address-pool}; empty if it is not set
      */
-    public record Shortfall(String reason, String message, String requestedPool, Map<String, String> namespaceLabels) {
+    public record AllocationFailure(
+            String reason, String message, String requestedPool, Map<String, String> namespaceLabels) {
         public static final String WRITE_REJECTED = "WriteRejected";
     }
 
@@ -73,6 +74,16 @@ public record ServiceInfo(
     public ServiceInfo withHome(String node) {
         Optional<HomeNode> newest = Optional.of(new HomeNode(node, Long.MAX_VALUE));
         return new ServiceInfo(
-                key, created, labels, addresses, pool, ports, newest, isLocal, sharesIp, unknownAnnotations, shortfall);
+                key,
+                created,
+                labels,
+                addresses,
+                pool,
+                ports,
+                newest,
+                isLocal,
+                sharesIp,
+                unknownAnnotations,
+                allocationFailure);
     }
 }

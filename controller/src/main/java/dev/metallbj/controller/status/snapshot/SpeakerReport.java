@@ -1,6 +1,6 @@
 package dev.metallbj.controller.status.snapshot;
 
-import dev.metallbj.election.NodeReach;
+import dev.metallbj.election.NodeReachability;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -31,5 +31,5 @@ public record SpeakerReport(
     public record NodeProblem(boolean isError, String kind, String subject, String text, String remedy) {}
 
     /** The speaker's election inputs. {@code gossipPort} is 0 if gossip is disabled. */
-    public record Settings(int ruleSet, boolean ignoreExcludeLabel, int gossipPort, NodeReach reach) {}
+    public record Settings(int ruleSet, boolean ignoreExcludeLabel, int gossipPort, NodeReachability reach) {}
 }

@@ -25,7 +25,8 @@ record AdvertisementValidator(String namespace, StoredObjects stored) implements
         Namespaces.describe(advertisement, request.namespace(), request.object().orElseThrow());
         request.object().flatMap(AdmissionRequest.Item::spec).ifPresent(advertisement::setSpec);
         if (!request.namespace().equals(namespace)) {
-            return new Decision.Denied(Namespaces.refusal(advertisement.describe(), request.namespace(), namespace));
+            return new Decision.Denied(
+                    Namespaces.denialMessage(advertisement.describe(), request.namespace(), namespace));
         }
         List<ConfigProblem> problems = ConfigParser.problems(advertisement);
         return problems.isEmpty()

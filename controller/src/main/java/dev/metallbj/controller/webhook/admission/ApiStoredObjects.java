@@ -99,7 +99,7 @@ final class ApiStoredObjects implements StoredObjects {
             String what, Class<T> type, String inNamespace, ListOptions options) throws UnavailableException {
         long start = System.nanoTime();
         try {
-            return requests.make(client -> list(client, type, inNamespace, options));
+            return requests.send(client -> list(client, type, inNamespace, options));
         } catch (KubernetesClientException e) {
             boolean late =
                     System.nanoTime() - start >= LIMIT.minus(TIMER_TOLERANCE).toNanos();

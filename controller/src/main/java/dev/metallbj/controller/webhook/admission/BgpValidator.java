@@ -54,7 +54,7 @@ final class BgpValidator {
         }
         BgpResource<?> resource = resource(request.namespace(), request.object().orElseThrow());
         if (!inOwnNamespace) {
-            String refusal = Namespaces.refusal(resource.describe(), request.namespace(), namespace);
+            String refusal = Namespaces.denialMessage(resource.describe(), request.namespace(), namespace);
             return request.operation() == Operation.CREATE
                     ? new Decision.Denied(refusal)
                     : new Decision.Allowed(List.of(refusal));

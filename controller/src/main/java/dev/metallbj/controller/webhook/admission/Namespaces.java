@@ -20,7 +20,7 @@ final class Namespaces {
      * @param object the object's kind and name
      * @param expected the controller's namespace
      */
-    static String refusal(String object, String namespace, String expected) {
+    static String denialMessage(String object, String namespace, String expected) {
         return object
                 + ": metadata.namespace \""
                 + namespace

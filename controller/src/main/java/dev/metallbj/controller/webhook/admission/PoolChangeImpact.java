@@ -71,7 +71,7 @@ final class PoolChangeImpact {
         List<ServiceView> ours = new ArrayList<>(affected.size());
         for (Service service : affected) {
             ServiceView view = ServiceViews.of(service);
-            if (view.isLoadBalancer() && planner.isOurs(view)) {
+            if (view.isLoadBalancer() && planner.isManaged(view)) {
                 ours.add(view);
             }
         }

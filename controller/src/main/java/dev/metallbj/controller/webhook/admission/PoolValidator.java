@@ -60,7 +60,7 @@ record PoolValidator(
             return new Decision.Allowed(List.of());
         }
         if (!request.namespace().equals(namespace)) {
-            return new Decision.Denied(Namespaces.refusal(pool.describe(), request.namespace(), namespace));
+            return new Decision.Denied(Namespaces.denialMessage(pool.describe(), request.namespace(), namespace));
         }
         int entries = pool.getSpec().addresses().size();
         if (entries > MAX_ENTRIES) {

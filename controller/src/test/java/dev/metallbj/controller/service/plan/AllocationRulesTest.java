@@ -1,9 +1,9 @@
 package dev.metallbj.controller.service.plan;
 
-import static dev.metallbj.controller.service.plan.Views.onlyOnRequest;
-import static dev.metallbj.controller.service.plan.Views.pinned;
-import static dev.metallbj.controller.service.plan.Views.pool;
-import static dev.metallbj.controller.service.plan.Views.svc;
+import static dev.metallbj.controller.service.plan.PlanFixtures.onlyOnRequest;
+import static dev.metallbj.controller.service.plan.PlanFixtures.pinned;
+import static dev.metallbj.controller.service.plan.PlanFixtures.pool;
+import static dev.metallbj.controller.service.plan.PlanFixtures.svc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.metallbj.config.InvalidTextException;
@@ -40,7 +40,7 @@ class AllocationRulesTest {
     }
 
     /** Plans and applies the Service, asserts that it needs no further write, and returns its IPs. */
-    private List<String> plan(Views.Svc service) {
+    private List<String> plan(PlanFixtures.TestService service) {
         Plan plan = planner.plan(service.view());
         waiting.after(service.view(), plan);
         service.carryOut(plan);
@@ -49,7 +49,7 @@ class AllocationRulesTest {
         return service.view().ingress();
     }
 
-    private List<ServiceKey> change(Views.Svc service) {
+    private List<ServiceKey> change(PlanFixtures.TestService service) {
         Plan plan = planner.plan(service.view());
         List<ServiceKey> woken = waiting.after(service.view(), plan);
         service.carryOut(plan);
@@ -72,7 +72,7 @@ class AllocationRulesTest {
         }
     }
 
-    private static Views.Svc annotated(String name, String key, String value) {
+    private static PlanFixtures.TestService annotated(String name, String key, String value) {
         return svc(name).annotated(Map.of(key, value));
     }
 
@@ -115,7 +115,7 @@ class AllocationRulesTest {
     @Test
     void aSharedAddressIsAsGoodAsAFreeOneAndTheLowerOfTheTwoIsTaken() {
         pools(pool("p", "192.0.2.0-192.0.2.3"));
-        Views.Svc first = svc("first");
+        PlanFixtures.TestService first = svc("first");
         plan(first);
         assertEquals(List.of("192.0.2.1"), plan(annotated("a", SHARE, "k").ports(HTTP)));
         assertEquals(List.of("192.0.2.1"), plan(annotated("b", SHARE, "k").ports(HTTPS)), "shared before free");
@@ -156,12 +156,12 @@ class AllocationRulesTest {
     @Test
     void aChangedKeyPolicyOrPortWakesServicesThatWaitForTheIp() {
         pools(pool("p", "192.0.2.0/32"));
-        Views.Svc holder = annotated("holder", SHARE, "k").ports(HTTP);
+        PlanFixtures.TestService holder = annotated("holder", SHARE, "k").ports(HTTP);
         plan(holder);
-        Views.Svc asking = svc("asking")
+        PlanFixtures.TestService asking = svc("asking")
                 .annotated(Map.of(SHARE, "other", ADDRESSES, "192.0.2.0"))
                 .ports(HTTPS);
-        Views.Svc local = annotated("local", SHARE, "other")
+        PlanFixtures.TestService local = annotated("local", SHARE, "other")
                 .ports(new ServicePort("TCP", 25))
                 .local("app=a");
         assertEquals(List.of(), plan(asking));
@@ -179,11 +179,11 @@ class AllocationRulesTest {
     @Test
     void theMissingFamilyIsAddedToTheEndWhenThePoolHasIt() {
         pools(pool("p", "2001:db8::/120"), pool("q", "192.0.2.0/30"));
-        Views.Svc web = svc("web").preferDual();
+        PlanFixtures.TestService web = svc("web").preferDual();
         // The primary family wins, so q is chosen although p sorts first.
         assertEquals(List.of("192.0.2.0"), plan(web));
         assertEquals("SecondFamilyMissing", web.condition().orElseThrow().reason());
-        Views.Svc six = svc("six").preferDualIpv6First();
+        PlanFixtures.TestService six = svc("six").preferDualIpv6First();
         assertEquals(List.of("2001:db8::"), plan(six));
 
         pools(pool("p", "2001:db8::/120", "198.51.100.0/30"), pool("q", "192.0.2.0/30", "2001:db8:1::/120"));
@@ -203,7 +203,7 @@ class AllocationRulesTest {
         Pool third = pinned("third", priority(30), "192.0.2.8/30", "2001:db8::8/125");
         Pool plain = pool("plain", "198.51.100.0/30", "2001:db8:1::/126");
         pools(plain, first);
-        Views.Svc early = svc("early").preferDual();
+        PlanFixtures.TestService early = svc("early").preferDual();
         assertEquals(List.of("192.0.2.0"), plan(early), "a matching serviceAllocation ranks above both families");
 
         pools(plain, first, second, third);
@@ -236,7 +236,7 @@ class AllocationRulesTest {
     void anUnsatisfiableRequestReleasesTheIpButAMalformedOneDoesNot() {
         pools(pool("p", "192.0.2.0/30"));
         plan(svc("other"));
-        Views.Svc web = svc("web");
+        PlanFixtures.TestService web = svc("web");
         assertEquals(List.of("192.0.2.1"), plan(web));
 
         web.annotated(Map.of(ADDRESSES, "192.0.2.", ServiceAnnotations.ALLOCATED_FROM, "p"));
@@ -263,7 +263,7 @@ class AllocationRulesTest {
         assertEquals(List.of(), plan(web), "another Service has the IP");
         assertEquals(List.of("192.0.2.1"), plan(svc("next")), "so the old one is free");
 
-        Views.Svc late = annotated("late", POOL, "p");
+        PlanFixtures.TestService late = annotated("late", POOL, "p");
         assertEquals(List.of("192.0.2.2"), plan(late));
         late.annotated(Map.of(POOL, "gone", ServiceAnnotations.ALLOCATED_FROM, "p"));
         assertEquals(List.of(), plan(late), "another pool was asked for, and there is none");
@@ -273,7 +273,7 @@ class AllocationRulesTest {
     @Test
     void aServiceIsReallocatedWhenItsPoolOrItsFamilyIsNoLongerItsOwn() {
         pools(pinned("web", selecting(1, "web"), "192.0.2.0/30"), pool("plain", "198.51.100.0/30", "2001:db8::/120"));
-        Views.Svc web = svc("web").labelled(Map.of("app", "web"));
+        PlanFixtures.TestService web = svc("web").labelled(Map.of("app", "web"));
         assertEquals(List.of("192.0.2.0"), plan(web));
         web.labelled(Map.of("app", "mail"));
         assertEquals(List.of("ClearAssignment", "IPAllocated"), reasons(planner.plan(web.view())));
@@ -288,7 +288,7 @@ class AllocationRulesTest {
     @Test
     void withoutAnyPoolTheAddressIsCleared() {
         pools(pool("p", "192.0.2.0/30"));
-        Views.Svc web = svc("web");
+        PlanFixtures.TestService web = svc("web");
         plan(web);
         pools();
         assertEquals(List.of(), plan(web));
@@ -300,9 +300,9 @@ class AllocationRulesTest {
     @Test
     void aTypeChangeReleasesTheIpToTheOldestPendingService() {
         pools(pool("p", "192.0.2.0/32"));
-        Views.Svc holder = svc("holder");
+        PlanFixtures.TestService holder = svc("holder");
         plan(holder);
-        List<Views.Svc> inOrder = List.of(
+        List<PlanFixtures.TestService> inOrder = List.of(
                 svc("d", "z").created(1),
                 svc("c", "x").created(2),
                 svc("d", "a").created(2),
@@ -310,7 +310,7 @@ class AllocationRulesTest {
         for (int i = inOrder.size() - 1; i >= 0; i--) {
             assertEquals(List.of(), plan(inOrder.get(i)));
         }
-        assertEquals(inOrder.stream().map(Views.Svc::key).toList(), waiting.all());
+        assertEquals(inOrder.stream().map(PlanFixtures.TestService::key).toList(), waiting.all());
         assertEquals(List.of(inOrder.getFirst().key()), change(holder.type("ClusterIP")));
         assertEquals(List.of(), holder.condition().stream().toList(), "the condition is removed");
         assertEquals(List.of("192.0.2.0"), plan(inOrder.getFirst()));
@@ -319,18 +319,18 @@ class AllocationRulesTest {
     @Test
     void contradictoryRequestsAreReportedAndAssignNothing() {
         pools(pool("p", "192.0.2.0/30", "2001:db8::/120"));
-        Views.Svc web = svc("web").requireDual().clusterIps("198.18.0.1");
+        PlanFixtures.TestService web = svc("web").requireDual().clusterIps("198.18.0.1");
         Plan plan = planner.plan(web.view());
         assertEquals(List.of("not enough clusterips"), reasons(plan));
         assertEquals(List.of(), plan(web));
         assertEquals("Invalid", web.condition().orElseThrow().reason());
-        Views.Svc mixed = svc("mixed").requireDual();
+        PlanFixtures.TestService mixed = svc("mixed").requireDual();
         assertEquals(List.of(), plan(mixed.annotated(Map.of(ADDRESSES, "192.0.2.1"))));
         assertEquals(
                 "requested loadBalancer IP(s) [\"192.0.2.1\"] does not match the ipFamily of the service: "
                         + "it has cluster IPs of both families, so it needs one address of each",
                 mixed.condition().orElseThrow().message());
-        Views.Svc elsewhere = svc("elsewhere").annotated(Map.of(ADDRESSES, "192.0.2.1", POOL, "q"));
+        PlanFixtures.TestService elsewhere = svc("elsewhere").annotated(Map.of(ADDRESSES, "192.0.2.1", POOL, "q"));
         assertEquals(List.of(), plan(elsewhere));
         assertEquals(
                 "requested loadBalancer IP(s) [\"192.0.2.1\"] is not compatible with requested address pool q: "
@@ -342,7 +342,7 @@ class AllocationRulesTest {
     void aDualRequestNamesTheFamilyThatIsUsedUp() {
         pools(pool("p", "192.0.2.0/30", "2001:db8::/128"), pool("q", "198.51.100.0/30"));
         plan(svc("holder").requireDual());
-        Views.Svc web = svc("web").requireDual();
+        PlanFixtures.TestService web = svc("web").requireDual();
         assertEquals(List.of(), plan(web));
         assertEquals(
                 "no available IPs: no IP left in the pool \"p\", where no IPv6 address is free; "

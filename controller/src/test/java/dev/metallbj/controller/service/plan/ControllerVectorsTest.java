@@ -70,13 +70,13 @@ class ControllerVectorsTest {
 
     private static final class Run {
         private final JsonNode vector;
-        private final PlayedCluster cluster;
+        private final VectorCluster cluster;
         private final Transitions theirs = new Transitions();
         private final Transitions ours = new Transitions();
 
         Run(JsonNode vector) {
             this.vector = vector;
-            this.cluster = new PlayedCluster(vector.path("lbClass").asText(), SKIPPED);
+            this.cluster = new VectorCluster(vector.path("lbClass").asText(), SKIPPED);
         }
 
         void play() {
@@ -91,7 +91,7 @@ class ControllerVectorsTest {
                 String where = vector.get("id").asText() + " step " + number++ + " " + step;
                 if (cluster.keepsMoreThan(expect.get("services"))) {
                     SKIPPED.count(KEPT);
-                    cluster.goOnWith(expect.get("services"));
+                    cluster.resetTo(expect.get("services"));
                     theirs.markEmitted(expect.get("events"));
                     ours.markEmitted(expect.get("events"));
                     continue;
@@ -192,7 +192,7 @@ class ControllerVectorsTest {
             boolean matches = event.contains(" Warning AllocationFailed ")
                     && !service.equals(subject)
                     && fromOurs.stream().noneMatch(own -> own.startsWith(service + " "))
-                    && cluster.stored(PlayedCluster.key(service))
+                    && cluster.stored(VectorCluster.key(service))
                             .map(stored -> stored.ingress().isEmpty())
                             .orElse(false);
             if (matches) {
@@ -213,10 +213,10 @@ class ControllerVectorsTest {
         }
 
         private boolean isAboutSecondFamilyOfOne(JsonNode event) {
-            ServiceKey key = PlayedCluster.key(event.get("service").asText());
+            ServiceKey key = VectorCluster.key(event.get("service").asText());
             boolean matches = event.get("reason").asText().equals("AdditionalAssignFailed")
                     && cluster.stored(key)
-                            .map(PlayedCluster.Stored::prefersDualWithOneClusterIp)
+                            .map(VectorCluster.Stored::prefersDualWithOneClusterIp)
                             .orElse(false);
             if (matches) {
                 SKIPPED.count(NO_SECOND);

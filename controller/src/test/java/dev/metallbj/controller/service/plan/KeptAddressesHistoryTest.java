@@ -1,11 +1,11 @@
 package dev.metallbj.controller.service.plan;
 
-import static dev.metallbj.controller.service.plan.Views.pool;
+import static dev.metallbj.controller.service.plan.PlanFixtures.pool;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.Pool;
-import dev.metallbj.controller.allocator.Applicant;
+import dev.metallbj.controller.allocator.AllocationRequest;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.allocator.ServicePort;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
@@ -45,7 +45,7 @@ class KeptAddressesHistoryTest {
         private final long seed;
         private final Random random;
         private final PlannedCluster cluster = new PlannedCluster();
-        private final Map<ServiceKey, Views.Svc> services = new HashMap<>();
+        private final Map<ServiceKey, PlanFixtures.TestService> services = new HashMap<>();
 
         History(long seed) {
             this.seed = seed;
@@ -59,7 +59,7 @@ class KeptAddressesHistoryTest {
                 services.values().forEach(service -> before.put(service.key(), addresses(service)));
                 String what = change(step);
                 String where = "seed " + seed + " step " + step + " (" + what + ")";
-                for (Views.Svc service : services.values()) {
+                for (PlanFixtures.TestService service : services.values()) {
                     assertKeepsIps(where, service, before);
                     assertNoInvalidSharing(where, service);
                 }
@@ -70,7 +70,7 @@ class KeptAddressesHistoryTest {
             return switch (random.nextInt(12)) {
                 case 0, 1 -> {
                     changePools();
-                    yield "pools " + cluster.inForce();
+                    yield "pools " + cluster.currentPools();
                 }
                 case 2 -> {
                     cluster.restart();
@@ -85,8 +85,8 @@ class KeptAddressesHistoryTest {
                     yield "deletion";
                 }
                 default -> {
-                    Views.Svc service = services.computeIfAbsent(
-                            key(), key -> Views.svc(key.name()).created(step));
+                    PlanFixtures.TestService service = services.computeIfAbsent(
+                            key(), key -> PlanFixtures.svc(key.name()).created(step));
                     edit(service);
                     cluster.apply(service);
                     yield "edit of " + service.key();
@@ -117,7 +117,7 @@ class KeptAddressesHistoryTest {
             cluster.pools(pools.toArray(Pool[]::new));
         }
 
-        private void edit(Views.Svc service) {
+        private void edit(PlanFixtures.TestService service) {
             Map<String, String> annotations = new HashMap<>();
             ServiceAnnotations written = service.view().annotations();
             written.allocatedFrom().ifPresent(pool -> annotations.put(ServiceAnnotations.ALLOCATED_FROM, pool));
@@ -136,7 +136,8 @@ class KeptAddressesHistoryTest {
             }
         }
 
-        private void assertKeepsIps(String where, Views.Svc service, Map<ServiceKey, List<IpAddress>> before) {
+        private void assertKeepsIps(
+                String where, PlanFixtures.TestService service, Map<ServiceKey, List<IpAddress>> before) {
             ServiceView view = service.view();
             if (!view.isLoadBalancer() || !view.loadBalancerIp().isEmpty()) {
                 return;
@@ -150,7 +151,7 @@ class KeptAddressesHistoryTest {
             }
             List<IpAddress> now = addresses(service);
             String message = where + ": " + service.key() + " had " + before.get(service.key()) + ", could keep "
-                    + keepable + ", has " + now + " of " + cluster.inForce();
+                    + keepable + ", has " + now + " of " + cluster.currentPools();
             if (keepable.isEmpty()) {
                 moved += before.getOrDefault(service.key(), List.of()).isEmpty() ? 0 : 1;
                 return;
@@ -179,12 +180,12 @@ class KeptAddressesHistoryTest {
                     .anyMatch(other -> !canShare(view, other.view()));
         }
 
-        private void assertNoInvalidSharing(String where, Views.Svc service) {
-            for (Views.Svc other : services.values()) {
+        private void assertNoInvalidSharing(String where, PlanFixtures.TestService service) {
+            for (PlanFixtures.TestService other : services.values()) {
                 boolean apart = other == service
                         || Collections.disjoint(addresses(service), addresses(other))
-                        || cluster.isInLimbo(service.key())
-                        || cluster.isInLimbo(other.key());
+                        || cluster.isInGracePeriod(service.key())
+                        || cluster.isInGracePeriod(other.key());
                 assertTrue(
                         apart || canShare(service.view(), other.view()),
                         () -> where + ": " + service.key() + " and " + other.key() + " have " + addresses(service));
@@ -192,21 +193,21 @@ class KeptAddressesHistoryTest {
         }
 
         private static boolean canShare(ServiceView one, ServiceView other) {
-            Applicant a = one.applicant();
-            Applicant b = other.applicant();
+            AllocationRequest a = one.allocationRequest();
+            AllocationRequest b = other.allocationRequest();
             List<ServicePort> common = new ArrayList<>(a.ports());
             common.retainAll(b.ports());
             return a.sharing().sharesWith(b.sharing()) && common.isEmpty();
         }
 
         private Optional<String> poolOf(IpAddress address) {
-            return cluster.inForce().stream()
+            return cluster.currentPools().stream()
                     .filter(pool -> pool.contains(address))
                     .map(Pool::name)
                     .findFirst();
         }
 
-        private static List<IpAddress> addresses(Views.Svc service) {
+        private static List<IpAddress> addresses(PlanFixtures.TestService service) {
             return service.view().ingress().stream().map(IpAddress::parse).toList();
         }
     }

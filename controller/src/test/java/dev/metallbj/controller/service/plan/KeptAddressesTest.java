@@ -1,8 +1,8 @@
 package dev.metallbj.controller.service.plan;
 
-import static dev.metallbj.controller.service.plan.Views.pinned;
-import static dev.metallbj.controller.service.plan.Views.pool;
-import static dev.metallbj.controller.service.plan.Views.svc;
+import static dev.metallbj.controller.service.plan.PlanFixtures.pinned;
+import static dev.metallbj.controller.service.plan.PlanFixtures.pool;
+import static dev.metallbj.controller.service.plan.PlanFixtures.svc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -24,11 +24,11 @@ class KeptAddressesTest {
     private static final String SHARE = "metallb.io/allow-shared-ip";
 
     private final PlannedCluster cluster = new PlannedCluster();
-    private final Views.Svc first = svc("first").created(1).requireDual();
-    private final Views.Svc web = svc("web").created(2);
+    private final PlanFixtures.TestService first = svc("first").created(1).requireDual();
+    private final PlanFixtures.TestService web = svc("web").created(2);
 
     /** Assigns IPs and leaves lower ones free, so that a reallocation would be visible. */
-    private void serve(Views.Svc service, String... expected) {
+    private void serve(PlanFixtures.TestService service, String... expected) {
         cluster.apply(first);
         assertEquals(List.of(expected), cluster.apply(service));
         cluster.delete(first);
@@ -47,7 +47,8 @@ class KeptAddressesTest {
 
     @Test
     void onlyTheFamilyWhoseRangeChangesIsReassigned() {
-        for (Views.Svc service : List.of(web.requireDual(), svc("prefers").preferDual())) {
+        for (PlanFixtures.TestService service :
+                List.of(web.requireDual(), svc("prefers").preferDual())) {
             serve(service, "192.0.2.11", "2001:db8::a1");
             cluster.pools(pool("home", "192.0.2.10-192.0.2.20", "2001:db8:1::a0/124"));
             assertEquals(List.of("192.0.2.11", "2001:db8:1::a0"), service.view().ingress());
@@ -70,7 +71,7 @@ class KeptAddressesTest {
         assertEquals(List.of("192.0.2.11", "2001:db8::a0"), cluster.apply(web.preferDual()));
         assertEquals(
                 List.of("2001:db8::a0"), cluster.apply(web.single().clusterIps("fd00::1")), "the other way round too");
-        Views.Svc other = svc("other");
+        PlanFixtures.TestService other = svc("other");
         assertEquals(List.of("192.0.2.10"), cluster.apply(other));
         assertEquals(List.of("192.0.2.11", "2001:db8::a0"), cluster.apply(web.requireDual()), "the same as before");
     }
@@ -150,10 +151,10 @@ class KeptAddressesTest {
 
     @Test
     void aRestoredPoolServesItsPreviousServicesFirst() {
-        Views.Svc waits = svc("waits").created(0);
+        PlanFixtures.TestService waits = svc("waits").created(0);
         cluster.apply(first);
         cluster.apply(web);
-        Views.Svc third = svc("third").created(3).preferDual();
+        PlanFixtures.TestService third = svc("third").created(3).preferDual();
         assertEquals(List.of("192.0.2.12", "2001:db8::a1"), cluster.apply(third));
         cluster.delete(first);
         cluster.pools();
@@ -210,8 +211,10 @@ class KeptAddressesTest {
 
     @Test
     void servicesEditedInSequenceKeepTheirSharedIp() {
-        Views.Svc udp = svc("udp").annotated(Map.of(SHARE, "dns")).ports(new ServicePort("UDP", 53));
-        Views.Svc tcp = svc("tcp").annotated(Map.of(SHARE, "dns")).ports(new ServicePort("TCP", 53));
+        PlanFixtures.TestService udp =
+                svc("udp").annotated(Map.of(SHARE, "dns")).ports(new ServicePort("UDP", 53));
+        PlanFixtures.TestService tcp =
+                svc("tcp").annotated(Map.of(SHARE, "dns")).ports(new ServicePort("TCP", 53));
         serve(udp, "192.0.2.11");
         cluster.apply(tcp.has("192.0.2.11"));
         cluster.takeWrites();
@@ -232,8 +235,10 @@ class KeptAddressesTest {
     @Test
     void aServiceInItsGracePeriodRanksAbovePendingServices() {
         cluster.pools(pool("one", "192.0.2.10/32"));
-        Views.Svc udp = svc("udp").created(5).annotated(Map.of(SHARE, "dns")).ports(new ServicePort("UDP", 53));
-        Views.Svc tcp = svc("tcp").created(6).annotated(Map.of(SHARE, "dns")).ports(new ServicePort("TCP", 53));
+        PlanFixtures.TestService udp =
+                svc("udp").created(5).annotated(Map.of(SHARE, "dns")).ports(new ServicePort("UDP", 53));
+        PlanFixtures.TestService tcp =
+                svc("tcp").created(6).annotated(Map.of(SHARE, "dns")).ports(new ServicePort("TCP", 53));
         cluster.apply(udp);
         cluster.apply(tcp);
         cluster.apply(web);
@@ -249,7 +254,7 @@ class KeptAddressesTest {
         cluster.apply(web.type("ClusterIP"));
         assertEquals(List.of("192.0.2.11"), cluster.apply(web.type("LoadBalancer")), "the IP is still free");
         cluster.apply(web.type("ClusterIP"));
-        Views.Svc other = svc("other").requests("192.0.2.11");
+        PlanFixtures.TestService other = svc("other").requests("192.0.2.11");
         cluster.apply(other);
         assertEquals(List.of("192.0.2.10"), cluster.apply(web.type("LoadBalancer")));
         cluster.delete(other);
@@ -273,7 +278,7 @@ class KeptAddressesTest {
         Map<String, String> stored = Map.of(Service.ADDRESS_HISTORY, web.history());
         assertEquals(Map.of(Service.ADDRESS_HISTORY, "192.0.2.11,2001:db8::a1"), stored);
         PlannedCluster fresh = new PlannedCluster();
-        Views.Svc restored = svc("web").created(9).requireDual().annotated(stored);
+        PlanFixtures.TestService restored = svc("web").created(9).requireDual().annotated(stored);
         fresh.apply(restored);
         fresh.apply(svc("other"));
         fresh.pools(HOME);
@@ -288,12 +293,13 @@ class KeptAddressesTest {
                 "192.0.2.999,203.0.113.1,192.0.2.0/24,fe80::1%eth0",
                 "\u0000\u00a0",
                 "198.51.100.1,".repeat(20_000))) {
-            Views.Svc odd = svc("odd").annotated(Map.of(Service.ADDRESS_HISTORY, text));
+            PlanFixtures.TestService odd = svc("odd").annotated(Map.of(Service.ADDRESS_HISTORY, text));
             assertEquals(List.of("192.0.2.10"), cluster.apply(odd));
             assertTrue(odd.history().length() < 100);
             cluster.delete(odd);
         }
-        Views.Svc padded = svc("blanks").annotated(Map.of(Service.ADDRESS_HISTORY, " 192.0.2.999, 192.0.2.15 "));
+        PlanFixtures.TestService padded =
+                svc("blanks").annotated(Map.of(Service.ADDRESS_HISTORY, " 192.0.2.999, 192.0.2.15 "));
         assertEquals(List.of("192.0.2.15"), cluster.apply(padded));
     }
 

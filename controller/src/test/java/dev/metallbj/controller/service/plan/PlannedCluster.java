@@ -19,7 +19,7 @@ import java.util.TreeMap;
 final class PlannedCluster {
     private static final int MAX_PASSES = 2_000;
 
-    private final Map<ServiceKey, Views.Svc> services = new TreeMap<>();
+    private final Map<ServiceKey, PlanFixtures.TestService> services = new TreeMap<>();
     private final List<ServiceEvent> events = new ArrayList<>();
     private List<Pool> pools = List.of();
     private Allocator allocator = new Allocator();
@@ -33,7 +33,7 @@ final class PlannedCluster {
         pools = List.of(next);
         allocator.setPools(pools, Map.of());
         Collection<ServiceView> all =
-                services.values().stream().map(Views.Svc::view).toList();
+                services.values().stream().map(PlanFixtures.TestService::view).toList();
         planner.adopt(all);
         settle(all.stream()
                 .sorted(ServicePlanner.ASSIGNED_FIRST)
@@ -42,13 +42,13 @@ final class PlannedCluster {
     }
 
     /** Creates or updates a Service, and returns its IPs. */
-    List<String> apply(Views.Svc service) {
+    List<String> apply(PlanFixtures.TestService service) {
         services.put(service.key(), service);
         settle(List.of(service.key()));
         return service.view().ingress();
     }
 
-    void delete(Views.Svc service) {
+    void delete(PlanFixtures.TestService service) {
         services.remove(service.key());
         settle(waiting.afterDeletion(planner.forget(service.key())));
     }
@@ -66,17 +66,17 @@ final class PlannedCluster {
         settle(waiting.overdue(now));
     }
 
-    Collection<Views.Svc> services() {
+    Collection<PlanFixtures.TestService> services() {
         return services.values();
     }
 
-    List<Pool> inForce() {
+    List<Pool> currentPools() {
         return pools;
     }
 
-    boolean isInLimbo(ServiceKey service) {
+    boolean isInGracePeriod(ServiceKey service) {
         return waiting.waiting(service)
-                .filter(Waiting.ForReturn.class::isInstance)
+                .filter(Waiting.ForGracePeriod.class::isInstance)
                 .isPresent();
     }
 
@@ -102,12 +102,12 @@ final class PlannedCluster {
             if (passes > MAX_PASSES) {
                 throw new AssertionError("never settles: " + queue);
             }
-            Optional<Views.Svc> service = Optional.ofNullable(services.get(queue.remove()));
+            Optional<PlanFixtures.TestService> service = Optional.ofNullable(services.get(queue.remove()));
             service.ifPresent(present -> queue.addAll(plan(present)));
         }
     }
 
-    private List<ServiceKey> plan(Views.Svc service) {
+    private List<ServiceKey> plan(PlanFixtures.TestService service) {
         ServiceView view = service.view();
         Plan plan = planner.plan(view, now);
         List<ServiceKey> next = new ArrayList<>(waiting.after(view, plan));

@@ -1,7 +1,7 @@
 package dev.metallbj.controller.service.plan;
 
-import static dev.metallbj.controller.service.plan.Views.onlyOnRequest;
-import static dev.metallbj.controller.service.plan.Views.pool;
+import static dev.metallbj.controller.service.plan.PlanFixtures.onlyOnRequest;
+import static dev.metallbj.controller.service.plan.PlanFixtures.pool;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -44,7 +44,7 @@ class PlannerHistoryTest {
         private final Allocator allocator = new Allocator();
         private final ServicePlanner planner = new ServicePlanner(allocator, "");
         private final WaitingServices waiting = new WaitingServices();
-        private final Map<ServiceKey, Views.Svc> services = new TreeMap<>();
+        private final Map<ServiceKey, PlanFixtures.TestService> services = new TreeMap<>();
 
         History(long seed) {
             name = "seed " + seed;
@@ -76,14 +76,16 @@ class PlannerHistoryTest {
                 pools.add(onlyOnRequest("r", "192.0.2.16/32", "2001:db8::10/128"));
             }
             allocator.setPools(pools, Map.of());
-            planner.adopt(services.values().stream().map(Views.Svc::view).toList());
+            planner.adopt(services.values().stream()
+                    .map(PlanFixtures.TestService::view)
+                    .toList());
             settle(allServices());
         }
 
         private void apply(int second) {
-            Views.Svc service = services.computeIfAbsent(
+            PlanFixtures.TestService service = services.computeIfAbsent(
                     new ServiceKey("d", "s" + random.nextInt(16)),
-                    key -> Views.svc(key.name()).created(second));
+                    key -> PlanFixtures.svc(key.name()).created(second));
             Map<String, String> annotations = new HashMap<>();
             service.view()
                     .annotations()
@@ -115,7 +117,7 @@ class PlannerHistoryTest {
         private Deque<ServiceKey> allServices() {
             Deque<ServiceKey> keys = new ArrayDeque<>();
             services.values().stream()
-                    .map(Views.Svc::view)
+                    .map(PlanFixtures.TestService::view)
                     .sorted(ServicePlanner.ASSIGNED_FIRST)
                     .forEach(view -> keys.add(view.key()));
             return keys;
@@ -124,7 +126,7 @@ class PlannerHistoryTest {
         private void settle(Deque<ServiceKey> queue) {
             for (int passes = 0; !queue.isEmpty(); passes++) {
                 assertTrue(passes < 1000, name + " never settles");
-                Views.Svc service = services.get(queue.remove());
+                PlanFixtures.TestService service = services.get(queue.remove());
                 if (service != null) {
                     ServiceView view = service.view();
                     Plan plan = planner.plan(view);
@@ -139,7 +141,7 @@ class PlannerHistoryTest {
 
         private void assertConverged(String where) {
             Map<ServiceKey, List<String>> statuses = new TreeMap<>();
-            for (Views.Svc service : services.values()) {
+            for (PlanFixtures.TestService service : services.values()) {
                 Plan plan = planner.plan(service.view());
                 // A message may be outdated, because another Service may have joined the requested IP.
                 assertTrue(

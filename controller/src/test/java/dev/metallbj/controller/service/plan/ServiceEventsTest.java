@@ -1,8 +1,8 @@
 package dev.metallbj.controller.service.plan;
 
-import static dev.metallbj.controller.service.plan.Views.pinned;
-import static dev.metallbj.controller.service.plan.Views.pool;
-import static dev.metallbj.controller.service.plan.Views.svc;
+import static dev.metallbj.controller.service.plan.PlanFixtures.pinned;
+import static dev.metallbj.controller.service.plan.PlanFixtures.pool;
+import static dev.metallbj.controller.service.plan.PlanFixtures.svc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -31,7 +31,7 @@ class ServiceEventsTest {
     private final Allocator allocator = new Allocator();
     private final ServicePlanner planner = new ServicePlanner(allocator, "");
     private final WaitingServices waiting = new WaitingServices();
-    private final Views.Svc web = svc("web");
+    private final PlanFixtures.TestService web = svc("web");
 
     @BeforeEach
     void addPools() {
@@ -129,7 +129,7 @@ class ServiceEventsTest {
 
     @Test
     void noPoolIsOpenToTheService() {
-        setPools(Views.onlyOnRequest("lan", "203.0.113.16/30"));
+        setPools(PlanFixtures.onlyOnRequest("lan", "203.0.113.16/30"));
         assertEvents(web, FAILED + "no available IPs");
         assertPending("NotAllowed");
     }
@@ -203,7 +203,7 @@ class ServiceEventsTest {
     }
 
     /** Reconciles the Service once and expects one Event for each prefix. */
-    private void assertEvents(Views.Svc service, String... prefixes) {
+    private void assertEvents(PlanFixtures.TestService service, String... prefixes) {
         Plan plan = planner.plan(service.view());
         waiting.after(service.view(), plan);
         service.carryOut(plan);

@@ -1,8 +1,8 @@
 package dev.metallbj.controller.service.plan;
 
-import static dev.metallbj.controller.service.plan.Views.onlyOnRequest;
-import static dev.metallbj.controller.service.plan.Views.pool;
-import static dev.metallbj.controller.service.plan.Views.svc;
+import static dev.metallbj.controller.service.plan.PlanFixtures.onlyOnRequest;
+import static dev.metallbj.controller.service.plan.PlanFixtures.pool;
+import static dev.metallbj.controller.service.plan.PlanFixtures.svc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -48,7 +48,7 @@ class ServicePlannerTest {
     @Test
     void aPlanThatWasCarriedOutIsFollowedByOneWithoutAWrite() {
         pools(pool("p", "192.0.2.0/28"));
-        Views.Svc web = svc("web");
+        PlanFixtures.TestService web = svc("web");
         Plan first = planner.plan(web.view());
         assertEquals(write("p", "192.0.2.0"), given(first));
         assertEquals(List.of("IPAllocated"), reasons(first));
@@ -71,7 +71,7 @@ class ServicePlannerTest {
     @Test
     void anUnseenMoveIsNotUndoneByAnOldStatus() {
         pools(pool("p", "192.0.2.0/28"));
-        Views.Svc web = svc("web");
+        PlanFixtures.TestService web = svc("web");
         web.carryOut(planner.plan(web.view()));
         planner.plan(web.view());
         pools(pool("q", "198.51.100.0/28"));
@@ -85,9 +85,9 @@ class ServicePlannerTest {
     @Test
     void aStatusClearedByHandIsFilledAgainAsItWas() {
         pools(pool("p", "192.0.2.0/28"));
-        Views.Svc first = svc("first");
+        PlanFixtures.TestService first = svc("first");
         first.carryOut(planner.plan(first.view()));
-        Views.Svc web = svc("web");
+        PlanFixtures.TestService web = svc("web");
         web.carryOut(planner.plan(web.view()));
         planner.plan(web.view());
         planner.forget(first.key());
@@ -102,8 +102,8 @@ class ServicePlannerTest {
     @Test
     void adoptionGivesAContestedAddressToTheOlderService() {
         pools(pool("p", "192.0.2.0/28"));
-        Views.Svc younger = svc("a").created(20).has("192.0.2.5");
-        Views.Svc older = svc("b").created(10).has("192.0.2.5");
+        PlanFixtures.TestService younger = svc("a").created(20).has("192.0.2.5");
+        PlanFixtures.TestService older = svc("b").created(10).has("192.0.2.5");
         planner.adopt(List.of(younger.view(), older.view()));
         Plan loser = planner.plan(younger.view());
         assertEquals(List.of("ClearAssignment", "IPAllocated"), reasons(loser));
@@ -124,7 +124,7 @@ class ServicePlannerTest {
     @Test
     void anotherSpellingOfTheSameIpCausesNoWrite() {
         pools(pool("p", "2001:db8::/120", "192.0.2.0/28"));
-        Views.Svc web = svc("web").preferDual().has("192.0.2.3", "2001:0db8::0003");
+        PlanFixtures.TestService web = svc("web").preferDual().has("192.0.2.3", "2001:0db8::0003");
         web.annotated(Map.of(ServiceAnnotations.ALLOCATED_FROM, "p"));
         planner.adopt(List.of(web.view()));
         assertEquals(Optional.empty(), planner.plan(web.view()).write());
@@ -150,7 +150,7 @@ class ServicePlannerTest {
     @Test
     void preferDualStackWithOneClusterIpSettlesOnIt() {
         pools(pool("p", "192.0.2.0/28", "2001:db8::/120"));
-        Views.Svc web = svc("web").oneClusterIpButPreferDual();
+        PlanFixtures.TestService web = svc("web").oneClusterIpButPreferDual();
         Plan plan = planner.plan(web.view());
         assertEquals(write("p", "192.0.2.0"), given(plan));
         assertEquals(Optional.empty(), plan.waiting());
@@ -171,7 +171,7 @@ class ServicePlannerTest {
     @Test
     void aFailedRequestClearsAnOutdatedStatusAndReportsTheReason() {
         pools(pool("p", "192.0.2.0/32"));
-        Views.Svc holder = svc("holder");
+        PlanFixtures.TestService holder = svc("holder");
         holder.carryOut(planner.plan(holder.view()));
         Plan plan = planner.plan(
                 svc("web").requests("192.0.2.0").has("198.51.100.1").view());
@@ -198,7 +198,7 @@ class ServicePlannerTest {
     @Test
     void aServiceThatIsNoLoadBalancerAnyMoreIsCleaned() {
         pools(pool("p", "192.0.2.0/28"));
-        Views.Svc web = svc("web");
+        PlanFixtures.TestService web = svc("web");
         web.carryOut(planner.plan(web.view()));
         Plan plan = planner.plan(web.type("ClusterIP").view());
         assertEquals(nothing(), given(plan));
@@ -209,21 +209,22 @@ class ServicePlannerTest {
     @Test
     void theClassDeterminesWhetherAServiceIsManaged() {
         ServicePlanner ofClass = new ServicePlanner(allocator, "metallb");
-        assertTrue(planner.isOurs(svc("a").view()));
-        assertFalse(planner.isOurs(svc("a").lbClass("metallb").view()));
-        assertTrue(ofClass.isOurs(svc("a").lbClass("metallb").view()));
-        assertFalse(ofClass.isOurs(svc("a").view()));
+        assertTrue(planner.isManaged(svc("a").view()));
+        assertFalse(planner.isManaged(svc("a").lbClass("metallb").view()));
+        assertTrue(ofClass.isManaged(svc("a").lbClass("metallb").view()));
+        assertFalse(ofClass.isManaged(svc("a").view()));
         // The API server drops the class together with the type, but the pool annotation remains.
-        Views.Svc former = svc("a").type("ClusterIP").annotated(Map.of(ServiceAnnotations.ALLOCATED_FROM, "p"));
-        assertTrue(ofClass.isOurs(former.view()));
-        assertFalse(ofClass.isOurs(svc("a").type("ClusterIP").view()));
+        PlanFixtures.TestService former =
+                svc("a").type("ClusterIP").annotated(Map.of(ServiceAnnotations.ALLOCATED_FROM, "p"));
+        assertTrue(ofClass.isManaged(former.view()));
+        assertFalse(ofClass.isManaged(svc("a").type("ClusterIP").view()));
     }
 
     @Test
     void theAddressOfANodeIsTheLastToBeGivenAndIsNeverTakenAway() {
         allocator.setNodes(Map.of(IpAddress.parse("192.0.2.0"), "node-a", IpAddress.parse("192.0.2.2"), "node-b"));
         pools(pool("p", "192.0.2.0-192.0.2.3"));
-        Views.Svc first = svc("first");
+        PlanFixtures.TestService first = svc("first");
         Plan plan = planner.plan(first.view());
         assertEquals(write("p", "192.0.2.1"), given(plan));
         assertEquals(List.of("IPAllocated"), reasons(plan));
@@ -253,7 +254,7 @@ class ServicePlannerTest {
     @Test
     void aPoolThatIsRenamedTakesItsServicesAlong() {
         pools(pool("old", "192.0.2.0/28"));
-        Views.Svc web = svc("web");
+        PlanFixtures.TestService web = svc("web");
         web.carryOut(planner.plan(web.view()));
         planner.plan(web.view());
         pools(pool("new", "192.0.2.0/29"));

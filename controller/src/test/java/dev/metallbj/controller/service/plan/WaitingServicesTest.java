@@ -1,7 +1,7 @@
 package dev.metallbj.controller.service.plan;
 
-import static dev.metallbj.controller.service.plan.Views.pool;
-import static dev.metallbj.controller.service.plan.Views.svc;
+import static dev.metallbj.controller.service.plan.PlanFixtures.pool;
+import static dev.metallbj.controller.service.plan.PlanFixtures.svc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -29,24 +29,24 @@ class WaitingServicesTest {
         allocator.setPools(List.of(pools), Map.of());
     }
 
-    private List<ServiceKey> plan(Views.Svc service) {
+    private List<ServiceKey> plan(PlanFixtures.TestService service) {
         Plan plan = planner.plan(service.view());
         List<ServiceKey> woken = waiting.after(service.view(), plan);
         service.carryOut(plan);
         return woken;
     }
 
-    private List<ServiceKey> delete(Views.Svc service) {
+    private List<ServiceKey> delete(PlanFixtures.TestService service) {
         return waiting.afterDeletion(planner.forget(service.key()));
     }
 
     @Test
     void aFreedAddressWakesTheOldestThatWaitsForItsPool() {
         pools(pool("p", "192.0.2.0/32"), pool("q", "2001:db8::/128"));
-        Views.Svc holder = svc("holder");
+        PlanFixtures.TestService holder = svc("holder");
         plan(holder);
-        Views.Svc young = svc("a").created(30);
-        Views.Svc old = svc("b").created(20);
+        PlanFixtures.TestService young = svc("a").created(30);
+        PlanFixtures.TestService old = svc("b").created(20);
         plan(young);
         plan(old);
         assertEquals(Map.of("exhausted", 2), waiting.countByReason());
@@ -59,10 +59,10 @@ class WaitingServicesTest {
     @Test
     void oneThatLeavesTheQueueWithoutTakingWakesTheNext() {
         pools(pool("p", "192.0.2.0/32"));
-        Views.Svc holder = svc("holder");
+        PlanFixtures.TestService holder = svc("holder");
         plan(holder);
-        Views.Svc first = svc("a").created(1);
-        Views.Svc second = svc("b").created(2);
+        PlanFixtures.TestService first = svc("a").created(1);
+        PlanFixtures.TestService second = svc("b").created(2);
         plan(first);
         plan(second);
         assertEquals(List.of(first.key()), delete(holder));
@@ -74,13 +74,13 @@ class WaitingServicesTest {
     @Test
     void servicesThatWaitForAnotherPoolAreNotWoken() {
         pools(pool("p", "192.0.2.0/32"), pool("q", "192.0.2.8/32"));
-        Views.Svc inP = svc("in-p").annotated(Map.of("metallb.io/address-pool", "p"));
-        Views.Svc inQ = svc("in-q").annotated(Map.of("metallb.io/address-pool", "q"));
+        PlanFixtures.TestService inP = svc("in-p").annotated(Map.of("metallb.io/address-pool", "p"));
+        PlanFixtures.TestService inQ = svc("in-q").annotated(Map.of("metallb.io/address-pool", "q"));
         plan(inP);
         plan(inQ);
-        Views.Svc forQ = svc("for-q").annotated(Map.of("metallb.io/address-pool", "q"));
-        Views.Svc forAddress = svc("for-address").requests("192.0.2.8");
-        Views.Svc unreadable = svc("unreadable").requests("x");
+        PlanFixtures.TestService forQ = svc("for-q").annotated(Map.of("metallb.io/address-pool", "q"));
+        PlanFixtures.TestService forAddress = svc("for-address").requests("192.0.2.8");
+        PlanFixtures.TestService unreadable = svc("unreadable").requests("x");
         plan(forQ);
         plan(forAddress);
         plan(unreadable);
@@ -92,10 +92,10 @@ class WaitingServicesTest {
     void aFreedPortWakesThoseThatShare() {
         pools(pool("p", "192.0.2.0/32"));
         Map<String, String> shared = Map.of("metallb.io/allow-shared-ip", "k");
-        Views.Svc holder = svc("holder").annotated(shared).port(80);
+        PlanFixtures.TestService holder = svc("holder").annotated(shared).port(80);
         plan(holder);
         plan(holder);
-        Views.Svc same = svc("same").annotated(shared).port(80);
+        PlanFixtures.TestService same = svc("same").annotated(shared).port(80);
         plan(same);
         assertEquals(List.of(same.key()), plan(holder.port(81)));
         plan(same);
@@ -105,9 +105,9 @@ class WaitingServicesTest {
     @Test
     void aMissingSecondFamilyIsWokenByItsPool() {
         pools(pool("p", "192.0.2.0/31", "2001:db8::/128"));
-        Views.Svc holder = svc("holder").preferDual();
+        PlanFixtures.TestService holder = svc("holder").preferDual();
         plan(holder);
-        Views.Svc half = svc("half").preferDual();
+        PlanFixtures.TestService half = svc("half").preferDual();
         plan(half);
         assertEquals(List.of("192.0.2.1"), half.view().ingress());
         assertTrue(waiting.waiting(half.key()).isPresent());
@@ -128,7 +128,7 @@ class WaitingServicesTest {
                 full.add("pool-" + j);
             }
             Waiting place = new Waiting.ForPools(full, Families.IPV4, false, false);
-            Views.Svc service = svc("service-" + i).created(services - i);
+            PlanFixtures.TestService service = svc("service-" + i).created(services - i);
             waiting.after(service.view(), plan(service, Optional.of(place), Optional.empty()));
         }
         assertTrue(usedBytes() - before < 50L << 20, (usedBytes() - before) + " bytes");
@@ -140,7 +140,7 @@ class WaitingServicesTest {
                 waiting.after(svc("holder").view(), plan(svc("holder"), Optional.empty(), Optional.of(freed))));
     }
 
-    private static Plan plan(Views.Svc service, Optional<Waiting> waits, Optional<Assignment> gaveUp) {
+    private static Plan plan(PlanFixtures.TestService service, Optional<Waiting> waits, Optional<Assignment> gaveUp) {
         return new Plan(service.key(), Optional.empty(), List.of(), waits, gaveUp, Optional.empty());
     }
 

@@ -1,7 +1,7 @@
 package dev.metallbj.controller.service.report;
 
-import static dev.metallbj.controller.service.plan.Views.pool;
-import static dev.metallbj.controller.service.plan.Views.svc;
+import static dev.metallbj.controller.service.plan.PlanFixtures.pool;
+import static dev.metallbj.controller.service.plan.PlanFixtures.svc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -85,7 +85,7 @@ class AllocatorMetricsTest {
     }
 
     private String scrape() throws IOException {
-        allocatorMetrics.show(allocator.counters());
+        allocatorMetrics.update(allocator.counters());
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         metrics.writeTo(out);
         return out.toString(UTF_8);

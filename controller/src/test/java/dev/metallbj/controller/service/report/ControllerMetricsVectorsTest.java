@@ -4,17 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.config.AddressEntry;
 import dev.metallbj.config.InvalidTextException;
 import dev.metallbj.config.IpRange;
 import dev.metallbj.config.Pool;
+import dev.metallbj.config.address.AddressEntry;
 import dev.metallbj.controller.SkippedRules;
 import dev.metallbj.controller.VectorFile;
+import dev.metallbj.controller.allocator.AllocationError;
+import dev.metallbj.controller.allocator.AllocationRequest;
 import dev.metallbj.controller.allocator.Allocator;
-import dev.metallbj.controller.allocator.Applicant;
 import dev.metallbj.controller.allocator.Assignment;
 import dev.metallbj.controller.allocator.Families;
-import dev.metallbj.controller.allocator.Refusal;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.allocator.ServicePort;
 import dev.metallbj.controller.allocator.SharingKey;
@@ -92,9 +92,11 @@ class ControllerMetricsVectorsTest {
         Matcher waiting = Pattern.compile("([\\w-]+) waits for the unknown pool ([\\w-]+)")
                 .matcher(heading);
         while (waiting.find()) {
-            Applicant applicant = applicant(waiting.group(1), "", 80);
+            AllocationRequest applicant = applicant(waiting.group(1), "", 80);
             assertInstanceOf(
-                    Refusal.class, allocator.allocateFromPool(applicant, Families.IPV4, waiting.group(2)), heading);
+                    AllocationError.class,
+                    allocator.allocateFromPool(applicant, Families.IPV4, waiting.group(2)),
+                    heading);
         }
     }
 
@@ -113,7 +115,7 @@ class ControllerMetricsVectorsTest {
     }
 
     private void compare(String heading, String scraped) throws IOException {
-        shown.show(allocator.counters());
+        shown.update(allocator.counters());
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         metrics.writeTo(out);
         NavigableSet<String> lines = new TreeSet<>();
@@ -139,8 +141,8 @@ class ControllerMetricsVectorsTest {
         return true;
     }
 
-    private static Applicant applicant(String name, String sharingKey, int port) {
-        return new Applicant(
+    private static AllocationRequest applicant(String name, String sharingKey, int port) {
+        return new AllocationRequest(
                 new ServiceKey("shop", name),
                 Map.of(),
                 List.of(new ServicePort("TCP", port)),

@@ -3,8 +3,8 @@ package dev.metallbj.controller.service.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.metallbj.controller.allocator.Allocator;
+import dev.metallbj.controller.service.plan.PlanFixtures;
 import dev.metallbj.controller.service.plan.ServicePlanner;
-import dev.metallbj.controller.service.plan.Views;
 import dev.metallbj.controller.service.request.ServiceView;
 import java.util.List;
 import java.util.Map;
@@ -17,10 +17,11 @@ class PoolChoiceLogTest {
     @Test
     void explainsWhyAPoolWasChosenAndOthersWereSkipped() {
         allocator.setPools(
-                List.of(Views.onlyOnRequest("a", "203.0.113.0/28"), Views.pool("b", "192.0.2.0/28")), Map.of());
+                List.of(PlanFixtures.onlyOnRequest("a", "203.0.113.0/28"), PlanFixtures.pool("b", "192.0.2.0/28")),
+                Map.of());
         assertEquals(
                 List.of("a (skipped: autoAssign is false)", "b"),
-                allocator.describePoolOrder(Views.svc("web").view().applicant()));
+                allocator.describePoolOrder(PlanFixtures.svc("web").view().allocationRequest()));
         assertEquals("this is the first pool that has free IPs of the Service's families", reason("new", Map.of()));
         assertEquals("the Service requests this pool", reason("pool", Map.of("metallb.io/address-pool", "a")));
         assertEquals(
@@ -32,7 +33,7 @@ class PoolChoiceLogTest {
     }
 
     private String reason(String name, Map<String, String> annotations) {
-        ServiceView service = Views.svc(name).annotated(annotations).view();
+        ServiceView service = PlanFixtures.svc(name).annotated(annotations).view();
         return PoolChoiceLog.reason(service, planner.plan(service).after().orElseThrow(), allocator);
     }
 }

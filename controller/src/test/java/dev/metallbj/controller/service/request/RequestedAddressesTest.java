@@ -1,13 +1,13 @@
 package dev.metallbj.controller.service.request;
 
-import static dev.metallbj.controller.service.plan.Views.svc;
+import static dev.metallbj.controller.service.plan.PlanFixtures.svc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.controller.service.request.RequestedAddresses.Invalid;
-import dev.metallbj.controller.service.request.RequestedAddresses.These;
+import dev.metallbj.controller.service.request.RequestedAddresses.Specific;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -29,8 +29,8 @@ class RequestedAddressesTest {
         return RequestedAddresses.of(svc("web").requests(text).view());
     }
 
-    private static These these(String... addresses) {
-        return new These(List.of(addresses).stream().map(IpAddress::parse).toList());
+    private static Specific these(String... addresses) {
+        return new Specific(List.of(addresses).stream().map(IpAddress::parse).toList());
     }
 
     @Test
@@ -81,7 +81,7 @@ class RequestedAddressesTest {
             for (int changes = 1 + random.nextInt(4); changes > 0; changes--) {
                 text.insert(random.nextInt(text.length()), alphabet.charAt(random.nextInt(alphabet.length())));
             }
-            if (!(list(text.toString()) instanceof These)) {
+            if (!(list(text.toString()) instanceof Specific)) {
                 Invalid invalid = assertInstanceOf(Invalid.class, list(text.toString()));
                 assertFalse(invalid.problem().isBlank());
             }

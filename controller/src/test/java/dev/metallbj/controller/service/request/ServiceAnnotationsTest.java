@@ -19,14 +19,14 @@ class ServiceAnnotationsTest {
         ServiceAnnotations annotations = ServiceAnnotations.of(Map.of(OLD_POOL, "green"));
         assertEquals("green", annotations.addressPool());
         assertEquals(List.of(OLD_POOL), annotations.deprecated());
-        assertEquals(List.of(), annotations.overruled());
+        assertEquals(List.of(), annotations.overridden());
     }
 
     @Test
     void reportsAnnotationsThatTheNewPrefixOverrides() {
         ServiceAnnotations empty = ServiceAnnotations.of(Map.of(OLD_POOL, "green", "metallb.io/address-pool", ""));
         assertEquals("", empty.addressPool(), "present but empty beats the old one");
-        assertEquals(List.of(OLD_POOL), empty.overruled());
+        assertEquals(List.of(OLD_POOL), empty.overridden());
         assertEquals(
                 "Service uses deprecated annotation metallb.universe.tf/address-pool, "
                         + "which is ignored because of metallb.io/address-pool",
@@ -48,9 +48,9 @@ class ServiceAnnotationsTest {
                 "a",
                 "metallb.io/unknown",
                 "b"));
-        assertEquals(List.of(), annotations.overruled());
+        assertEquals(List.of(), annotations.overridden());
         assertEquals(Optional.of("blue"), annotations.allocatedFrom());
-        assertEquals(Optional.of("green"), annotations.formerlyFrom());
+        assertEquals(Optional.of("green"), annotations.legacyAllocatedFrom());
         assertEquals(List.of(OLD_POOL, "metallb.universe.tf/ip-allocated-from-pool"), annotations.deprecated());
         assertEquals(List.of("metallb.io/unknown", "metallb.universe.tf/unknown"), annotations.unknown());
     }
@@ -69,9 +69,9 @@ class ServiceAnnotationsTest {
                 "metallb.universe.tf/allow-shared-ip",
                 "web"));
         assertEquals("green", annotations.addressPool());
-        assertEquals(Optional.of("blue"), annotations.formerlyFrom());
+        assertEquals(Optional.of("blue"), annotations.legacyAllocatedFrom());
         assertEquals("web ", annotations.allowSharedIp());
-        assertEquals(List.of("metallb.universe.tf/allow-shared-ip"), annotations.overruled());
+        assertEquals(List.of("metallb.universe.tf/allow-shared-ip"), annotations.overridden());
         assertEquals(
                 " ",
                 ServiceAnnotations.of(Map.of("metallb.io/address-pool", " ")).addressPool(),

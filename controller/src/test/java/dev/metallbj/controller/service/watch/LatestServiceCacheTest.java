@@ -33,7 +33,7 @@ class LatestServiceCacheTest {
         watched.put(WEB, service("web", "u1", 9));
         Service response = service("web", "u1", 10, "192.0.2.1");
 
-        cache.learned(response);
+        cache.recordResponse(response);
 
         assertEquals(Optional.of(response), cache.latest(WEB));
         assertEquals(List.of(response), cache.all());
@@ -47,7 +47,7 @@ class LatestServiceCacheTest {
         watched.put(WEB, service("web", "u1", 999));
         Service response = service("web", "u1", 1000);
 
-        cache.learned(response);
+        cache.recordResponse(response);
 
         assertEquals(Optional.of(response), cache.latest(WEB), "as text 1000 is before 999");
     }
@@ -57,7 +57,7 @@ class LatestServiceCacheTest {
         Service recreated = service("web", "u2", 20);
         watched.put(WEB, recreated);
 
-        cache.learned(service("web", "u1", 30, "192.0.2.1"));
+        cache.recordResponse(service("web", "u1", 30, "192.0.2.1"));
 
         assertEquals(Optional.of(recreated), cache.latest(WEB));
     }
@@ -66,16 +66,16 @@ class LatestServiceCacheTest {
     void aRelistWinsEvenIfItIsOlder() {
         Service restored = service("web", "u1", 9);
         watched.put(WEB, restored);
-        cache.learned(service("web", "u1", 10, "192.0.2.1"));
+        cache.recordResponse(service("web", "u1", 10, "192.0.2.1"));
 
-        cache.forgetAnswers();
+        cache.forgetResponses();
 
         assertEquals(Optional.of(restored), cache.latest(WEB));
     }
 
     @Test
     void aServiceThatIsNotInTheWatchCacheIsDeleted() {
-        cache.learned(service("web", "u1", 10));
+        cache.recordResponse(service("web", "u1", 10));
 
         assertEquals(Optional.empty(), cache.latest(WEB));
         assertEquals(List.of(), cache.all());

@@ -19,7 +19,7 @@ class LegacyConfigLookupTest {
             LegacyConfigLookup missing = new LegacyConfigLookup(Optional::empty, checks::add, thread);
             missing.whenKnown(() -> decisions.add("first"));
             missing.whenKnown(() -> decisions.add("second"));
-            missing.lookLater(() -> decisions.add("later"));
+            missing.checkLater(() -> decisions.add("later"));
             assertEquals(1, checks.size());
             assertEquals(List.of(), decisions);
 

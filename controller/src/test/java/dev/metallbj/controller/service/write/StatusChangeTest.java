@@ -1,8 +1,8 @@
 package dev.metallbj.controller.service.write;
 
 import static dev.metallbj.controller.service.TestServices.fromPool;
-import static dev.metallbj.controller.service.TestServices.saying;
 import static dev.metallbj.controller.service.TestServices.service;
+import static dev.metallbj.controller.service.TestServices.withCondition;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -56,10 +56,10 @@ class StatusChangeTest {
         StatusChange change = StatusChange.of(service("web", "u1", 1), GIVE, List.of());
 
         // The API server adds ipMode, which the Services of this test have.
-        assertTrue(change.isDoneIn(fromPool("p", service("web", "u1", 2, "192.0.2.1"))));
-        assertFalse(change.isDoneIn(service("web", "u1", 2, "192.0.2.1")), "without the annotation");
-        assertFalse(change.isDoneIn(fromPool("p", service("web", "u1", 2, "192.0.2.2"))));
-        assertFalse(change.isDoneIn(fromPool("p", service("web", "u2", 2, "192.0.2.1"))), "another Service");
+        assertTrue(change.isAppliedTo(fromPool("p", service("web", "u1", 2, "192.0.2.1"))));
+        assertFalse(change.isAppliedTo(service("web", "u1", 2, "192.0.2.1")), "without the annotation");
+        assertFalse(change.isAppliedTo(fromPool("p", service("web", "u1", 2, "192.0.2.2"))));
+        assertFalse(change.isAppliedTo(fromPool("p", service("web", "u2", 2, "192.0.2.1"))), "another Service");
     }
 
     @Test
@@ -69,27 +69,27 @@ class StatusChangeTest {
         StatusChange change = StatusChange.of(service("web", "u1", 1), pending, List.of());
 
         assertFalse(change.movesAddresses(), "the addresses are not named in the patch");
-        assertTrue(change.turnsCondition(), "it was not there");
-        assertFalse(change.isDoneIn(service("web", "u1", 2)));
-        assertTrue(change.isDoneIn(saying(full, service("web", "u1", 2))));
+        assertTrue(change.changesConditionStatus(), "it was not there");
+        assertFalse(change.isAppliedTo(service("web", "u1", 2)));
+        assertTrue(change.isAppliedTo(withCondition(full, service("web", "u1", 2))));
 
         AssignedCondition reworded = AssignedCondition.pending(PendingReason.EXHAUSTED, "none left");
         StatusChange again = StatusChange.of(
-                saying(full, service("web", "u1", 2)),
+                withCondition(full, service("web", "u1", 2)),
                 new DesiredStatus(List.of(), Optional.empty(), Optional.of(reworded)),
                 List.of());
-        assertFalse(again.turnsCondition(), "its time stays");
-        assertFalse(again.isDoneIn(saying(full, service("web", "u1", 2))));
+        assertFalse(again.changesConditionStatus(), "its time stays");
+        assertFalse(again.isAppliedTo(withCondition(full, service("web", "u1", 2))));
 
         AssignedCondition assigned = AssignedCondition.complete("Assigned IP [\"192.0.2.1\"]");
         StatusChange give = StatusChange.of(
-                saying(full, service("web", "u1", 2)),
+                withCondition(full, service("web", "u1", 2)),
                 new DesiredStatus(List.of("192.0.2.1"), Optional.of("p"), Optional.of(assigned)),
                 List.of());
         assertTrue(give.movesAddresses());
-        assertTrue(give.turnsCondition());
+        assertTrue(give.changesConditionStatus());
         assertTrue(
-                give.isDoneIn(saying(assigned, fromPool("p", service("web", "u1", 3, "192.0.2.1")))),
+                give.isAppliedTo(withCondition(assigned, fromPool("p", service("web", "u1", 3, "192.0.2.1")))),
                 "the message of a success is not compared");
     }
 }

@@ -77,10 +77,10 @@ class StatusWriteQueueTest {
 
     @Test
     void limitsTheRequestsInFlight() throws Exception {
-        for (int i = 0; i < StatusWriteQueue.IN_FLIGHT + 2; i++) {
+        for (int i = 0; i < StatusWriteQueue.MAX_IN_FLIGHT + 2; i++) {
             submit("s" + i);
         }
-        for (int i = 0; i < StatusWriteQueue.IN_FLIGHT; i++) {
+        for (int i = 0; i < StatusWriteQueue.MAX_IN_FLIGHT; i++) {
             requireNonNull(requests.poll(5, TimeUnit.SECONDS), "request " + i);
         }
         assertNull(requests.poll(100, TimeUnit.MILLISECONDS), "one more than allowed");
@@ -88,17 +88,18 @@ class StatusWriteQueueTest {
 
     @Test
     void sendsTheNextRequestWhenOneFinishes() throws Exception {
-        for (int i = 0; i < StatusWriteQueue.IN_FLIGHT + 1; i++) {
+        for (int i = 0; i < StatusWriteQueue.MAX_IN_FLIGHT + 1; i++) {
             submit("s" + i);
         }
         // Each request runs on its own thread, so they may arrive in any order.
         List<Request> inFlight = new ArrayList<>();
-        for (int i = 0; i < StatusWriteQueue.IN_FLIGHT; i++) {
+        for (int i = 0; i < StatusWriteQueue.MAX_IN_FLIGHT; i++) {
             inFlight.add(next());
         }
         Request first = inFlight.getFirst();
         first.response().add(done(first));
-        assertEquals("s" + StatusWriteQueue.IN_FLIGHT, next().change().service().name());
+        assertEquals(
+                "s" + StatusWriteQueue.MAX_IN_FLIGHT, next().change().service().name());
     }
 
     @Test
@@ -143,7 +144,7 @@ class StatusWriteQueueTest {
     @Test
     void aRejectedWriteIsRetriedWithoutDelayingOthers() throws Exception {
         submit("web");
-        next().response().add(new Outcome.Refused("403 not allowed by the test"));
+        next().response().add(new Outcome.Rejected("403 not allowed by the test"));
         submit("other");
         Request other = next();
         other.response().add(done(other));
@@ -152,7 +153,7 @@ class StatusWriteQueueTest {
         assertEquals("again shop/web", nextCallback());
 
         submit("web");
-        next().response().add(new Outcome.Refused("403 not allowed by the test"));
+        next().response().add(new Outcome.Rejected("403 not allowed by the test"));
         assertEquals("again shop/web", nextCallback());
         assertEquals(List.of("403 not allowed by the test"), rejections, "retries do not repeat the Event");
     }
@@ -183,7 +184,7 @@ class StatusWriteQueueTest {
         // Both outcomes are queued before either is processed, so the retry cannot become due between them.
         CompletableFuture<Void> queued = new CompletableFuture<>();
         thread.execute(queued::join);
-        refused.response().add(new Outcome.Refused("403 not allowed by the test"));
+        refused.response().add(new Outcome.Rejected("403 not allowed by the test"));
         awaitCompletedRequests(1);
         late.response().add(new Outcome.NotLeading());
         awaitCompletedRequests(2);
@@ -208,7 +209,7 @@ class StatusWriteQueueTest {
     @Test
     void aServiceThatIsGoneIsNotTriedAgain() throws Exception {
         submit("web");
-        next().response().add(new Outcome.Refused("403 not allowed by the test"));
+        next().response().add(new Outcome.Rejected("403 not allowed by the test"));
         on(() -> {
             writes.forget(key("web"));
             return "";

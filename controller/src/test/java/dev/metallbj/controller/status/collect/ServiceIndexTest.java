@@ -16,9 +16,9 @@ class ServiceIndexTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final ServiceKey WEB = new ServiceKey("shop", "web");
 
-    private final ServiceIndex<RouteObject, Route> routes = new ServiceIndex<>(Route::node);
+    private final ServiceIndex<SlimServiceBGPStatus, Route> routes = new ServiceIndex<>(Route::node);
 
-    private static RouteObject status(String service, String node, String peer) {
+    private static SlimServiceBGPStatus status(String service, String node, String peer) {
         return JSON.convertValue(
                 Map.of(
                         "status",
@@ -31,7 +31,7 @@ class ServiceIndexTest {
                                 node,
                                 "peers",
                                 List.of(peer))),
-                RouteObject.class);
+                SlimServiceBGPStatus.class);
     }
 
     @Test
@@ -53,13 +53,13 @@ class ServiceIndexTest {
         routes.remove(status("web", "a", "tor"));
         assertEquals(Map.of(WEB, List.of(new Route("b", List.of("spine")))), routes.all());
 
-        routes.restart();
+        routes.beginRelist();
         assertEquals(Map.of(), routes.all());
     }
 
     @Test
     void aStatusThatWasStoredWithoutASchemaIsIgnored() {
-        routes.put(JSON.convertValue(Map.of("status", "anything"), RouteObject.class));
+        routes.put(JSON.convertValue(Map.of("status", "anything"), SlimServiceBGPStatus.class));
         assertEquals(Map.of(), routes.all());
     }
 }

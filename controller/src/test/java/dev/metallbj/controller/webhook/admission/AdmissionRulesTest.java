@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks that the webhook enforces each validation rule for pools and advertisements, and names the field. */
 class AdmissionRulesTest {
-    private final Webhook webhook = new Webhook();
+    private final WebhookFixture webhook = new WebhookFixture();
 
     @AfterEach
     void close() {
@@ -59,7 +59,7 @@ class AdmissionRulesTest {
                 .allowed());
     }
 
-    private static void assertDenied(String field, Webhook.Answer response) {
+    private static void assertDenied(String field, WebhookFixture.Response response) {
         assertEquals(200, response.code());
         assertFalse(response.allowed());
         assertTrue(response.message().contains(": " + field), response.message());

@@ -42,7 +42,7 @@ class AdmissionVectorsTest {
         SkippedRules skipped = new SkippedRules("pools.json, admission");
         int accepted = 0;
         int refused = 0;
-        try (Webhook webhook = new Webhook()) {
+        try (WebhookFixture webhook = new WebhookFixture()) {
             for (JsonNode configuration : VectorFile.list("pools.json", "configurations")) {
                 String id = configuration.get("id").asText();
                 JsonNode expected = configuration.get("expect");
@@ -68,7 +68,7 @@ class AdmissionVectorsTest {
     }
 
     /** Returns the denial messages. */
-    private static List<String> apply(Webhook webhook, String id, JsonNode configuration) {
+    private static List<String> apply(WebhookFixture webhook, String id, JsonNode configuration) {
         List<String> messages = new ArrayList<>();
         webhook.pools.clear();
         webhook.advertisements.clear();
@@ -91,10 +91,10 @@ class AdmissionVectorsTest {
         return messages;
     }
 
-    private static void collect(String id, String name, Webhook.Answer response, List<String> messages) {
+    private static void collect(String id, String name, WebhookFixture.Response response, List<String> messages) {
         assertEquals(200, response.code(), () -> id + ": " + response);
         if (!response.allowed()) {
-            String object = name.isEmpty() ? "(unnamed): " : Webhook.SYSTEM + "/" + name + ": ";
+            String object = name.isEmpty() ? "(unnamed): " : WebhookFixture.SYSTEM + "/" + name + ": ";
             for (String line : response.message().split("\n", -1)) {
                 assertTrue(line.contains(object), id + ": " + line);
                 messages.add(line);

@@ -1,13 +1,13 @@
 package dev.metallbj.controller.webhook.admission;
 
-import static dev.metallbj.controller.webhook.admission.Webhook.ADVERTISEMENTS;
+import static dev.metallbj.controller.webhook.admission.WebhookFixture.ADVERTISEMENTS;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.metallbj.controller.webhook.admission.Webhook.Answer;
+import dev.metallbj.controller.webhook.admission.WebhookFixture.Response;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks which L2Advertisements are allowed, and their warnings. */
 class AdvertisementValidatorTest {
-    private final Webhook webhook = new Webhook();
+    private final WebhookFixture webhook = new WebhookFixture();
 
     @AfterEach
     void close() {
@@ -31,7 +31,7 @@ class AdvertisementValidatorTest {
 
     @Test
     void reportsAllProblemsInOneResponse() {
-        Answer response = webhook.advertisement(
+        Response response = webhook.advertisement(
                 "x",
                 "{ipAddressPools: [a, a], nodeSelectors: [{matchLabels: {'b c': d}}], serviceSelectors: [{}, {}]}");
         assertFalse(response.allowed());
@@ -49,14 +49,14 @@ class AdvertisementValidatorTest {
     void allowsAnAdvertisementWhilePoolsAreInvalid() {
         webhook.pool("a", "{addresses: [192.0.2.0/28]}");
         webhook.stored("a").setSpec(null);
-        Answer response = webhook.advertisement("x", "{ipAddressPools: [a]}");
+        Response response = webhook.advertisement("x", "{ipAddressPools: [a]}");
         assertTrue(response.allowed());
         assertEquals(List.of(), response.warnings());
     }
 
     @Test
     void deniesAdvertisementsInOtherNamespaces() {
-        Map<String, Object> object = Webhook.object("L2Advertisement", "x", "shop", Map.of());
+        Map<String, Object> object = WebhookFixture.object("L2Advertisement", "x", "shop", Map.of());
         assertEquals(
                 "L2Advertisement shop/x: metadata.namespace \"shop\" is not the controller's namespace, so"
                         + " the object would have no effect; create it in the namespace \"metallb-system\"",
@@ -144,7 +144,7 @@ class AdvertisementValidatorTest {
                 .valueToTree(new KubernetesSerialization().unmarshal(manifest(), Map.class))
                 .get("webhooks")
                 .forEach(hook -> paths.add(hook.at("/clientConfig/service/path").asText()));
-        TreeSet<String> handled = new TreeSet<>(new Admission(webhook.stored(), "ns", "", List::of, Map::of)
+        TreeSet<String> handled = new TreeSet<>(new AdmissionWebhooks(webhook.stored(), "ns", "", List::of, Map::of)
                 .handlers()
                 .keySet());
         assertTrue(handled.containsAll(paths), paths + " and " + handled);
@@ -152,10 +152,10 @@ class AdvertisementValidatorTest {
         assertEquals(paths, handled);
     }
 
-    private Answer applyFile(String file, String name) throws IOException {
+    private Response applyFile(String file, String name) throws IOException {
         Map<?, ?> object =
                 new KubernetesSerialization().unmarshal(Files.readString(Path.of("../lab/manifests", file)), Map.class);
         assertEquals(name, ((Map<?, ?>) requireNonNull(object.get("metadata"))).get("name"));
-        return webhook.advertisement(name, Webhook.text(requireNonNull(object.get("spec"))));
+        return webhook.advertisement(name, WebhookFixture.text(requireNonNull(object.get("spec"))));
     }
 }

@@ -1,12 +1,12 @@
 package dev.metallbj.controller.webhook.admission;
 
-import static dev.metallbj.controller.webhook.admission.Webhook.POOLS;
-import static dev.metallbj.controller.webhook.admission.Webhook.SYSTEM;
+import static dev.metallbj.controller.webhook.admission.WebhookFixture.POOLS;
+import static dev.metallbj.controller.webhook.admission.WebhookFixture.SYSTEM;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.controller.webhook.admission.Webhook.Answer;
+import dev.metallbj.controller.webhook.admission.WebhookFixture.Response;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -31,13 +31,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks that a malformed request gets an actionable HTTP error and does not affect the next request. */
 class BadRequestsTest {
     private static final Map<String, Object> POOL =
-            Webhook.object("IPAddressPool", "p", SYSTEM, Webhook.json("{addresses: [192.0.2.0/28]}"));
+            WebhookFixture.object("IPAddressPool", "p", SYSTEM, WebhookFixture.json("{addresses: [192.0.2.0/28]}"));
 
-    private static Webhook webhook;
+    private static WebhookFixture webhook;
 
     @BeforeAll
     static void open() {
-        webhook = new Webhook();
+        webhook = new WebhookFixture();
     }
 
     @AfterAll
@@ -57,7 +57,7 @@ class BadRequestsTest {
             assertEquals(405, status(method));
             return;
         }
-        Answer response = webhook.send(to(POOLS).method(method, BodyPublishers.noBody()));
+        Response response = webhook.send(to(POOLS).method(method, BodyPublishers.noBody()));
         assertFailure(response, 405, method + " is not supported here; use POST");
     }
 
@@ -78,7 +78,7 @@ class BadRequestsTest {
 
     @Test
     void contentTypesMayHaveParameters() {
-        Answer response = webhook.send(to(POOLS)
+        Response response = webhook.send(to(POOLS)
                 .header("Content-Type", "Application/JSON; charset=utf-8")
                 .POST(BodyPublishers.ofString(good())));
         assertTrue(response.allowed());
@@ -154,15 +154,15 @@ class BadRequestsTest {
             })
     void namesInvalidRequestFields(String field, String value, String message) {
         Map<String, Object> request = request();
-        request.put(field, Webhook.json(value));
-        assertFailure(webhook.post(POOLS, Webhook.text(Webhook.review(request))), 400, message);
+        request.put(field, WebhookFixture.json(value));
+        assertFailure(webhook.post(POOLS, WebhookFixture.text(WebhookFixture.review(request))), 400, message);
     }
 
     @Test
     void longValuesAreShortened() {
         Map<String, Object> request = request();
         request.put("operation", "x".repeat(1_000_000));
-        Answer response = webhook.post(POOLS, Webhook.text(Webhook.review(request)));
+        Response response = webhook.post(POOLS, WebhookFixture.text(WebhookFixture.review(request)));
         assertFailure(response, 400, "request.operation is \"xxx");
         assertTrue(response.message().length() < 300, () -> response.message().length() + " characters");
     }
@@ -173,7 +173,7 @@ class BadRequestsTest {
         Map<String, Object> request = request();
         request.put("padding", "x".repeat(4 << 20));
         assertFailure(
-                webhook.send(json().POST(body(Webhook.text(Webhook.review(request)), chunked))),
+                webhook.send(json().POST(body(WebhookFixture.text(WebhookFixture.review(request)), chunked))),
                 413,
                 "the body exceeds 3 MiB, twice the size of the largest object that etcd stores; make the object smaller");
     }
@@ -183,7 +183,7 @@ class BadRequestsTest {
     void nearlyThreeMebibytesAreRead(boolean chunked) {
         Map<String, Object> request = request();
         request.put("padding", "x".repeat((3 << 20) - 1_000));
-        assertTrue(webhook.send(json().POST(body(Webhook.text(Webhook.review(request)), chunked)))
+        assertTrue(webhook.send(json().POST(body(WebhookFixture.text(WebhookFixture.review(request)), chunked)))
                 .allowed());
     }
 
@@ -192,20 +192,23 @@ class BadRequestsTest {
         Map<String, Object> request = request();
         request.put(
                 "object",
-                Webhook.object(
+                WebhookFixture.object(
                         "IPAddressPool",
                         "p",
                         SYSTEM,
                         Map.of("addresses", Collections.nCopies(60_000, "192.0.2.1/32"))));
         assertFailure(
-                webhook.post(POOLS, Webhook.text(Webhook.review(request))), 413, "the body has more than 50000 values");
+                webhook.post(POOLS, WebhookFixture.text(WebhookFixture.review(request))),
+                413,
+                "the body has more than 50000 values");
     }
 
     @Test
     void responseRepeatsTheUid() {
         Map<String, Object> request = request();
         request.put("uid", "0f6c \u00fc\ud83d\ude00");
-        String body = webhook.post(POOLS, Webhook.text(Webhook.review(request))).body();
+        String body = webhook.post(POOLS, WebhookFixture.text(WebhookFixture.review(request)))
+                .body();
         assertEquals(
                 "{\"apiVersion\":\"admission.k8s.io/v1\",\"kind\":\"AdmissionReview\",\"response\":{\"uid\":\"0f6c \u00fc\ud83d\ude00\",\"allowed\":true}}",
                 body);
@@ -219,7 +222,7 @@ class BadRequestsTest {
     }
 
     private static String good() {
-        return Webhook.text(Webhook.review(request()));
+        return WebhookFixture.text(WebhookFixture.review(request()));
     }
 
     private static Map<String, Object> request() {
@@ -251,7 +254,7 @@ class BadRequestsTest {
         }
     }
 
-    private static void assertFailure(Answer response, int code, String message) {
+    private static void assertFailure(Response response, int code, String message) {
         assertEquals(code, response.code(), response::body);
         assertTrue(response.message().contains(message), response::body);
         assertTrue(response.body().contains("\"kind\":\"Status\""), response::body);

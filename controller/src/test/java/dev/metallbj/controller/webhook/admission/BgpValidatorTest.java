@@ -3,7 +3,7 @@ package dev.metallbj.controller.webhook.admission;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.controller.webhook.admission.Webhook.Answer;
+import dev.metallbj.controller.webhook.admission.WebhookFixture.Response;
 import dev.metallbj.crd.bgp.BGPAdvertisement;
 import dev.metallbj.crd.bgp.BGPPeer;
 import dev.metallbj.crd.bgp.Community;
@@ -20,7 +20,7 @@ class BgpValidatorTest {
     private static final String PEER = "{myASN: 64500, peerASN: 64501, peerAddress: 192.0.2.1, %s}";
 
     @AutoClose
-    private final Webhook webhook = new Webhook();
+    private final WebhookFixture webhook = new WebhookFixture();
 
     @Test
     void referencedObjectsNeedNotExistYet() {
@@ -57,7 +57,7 @@ class BgpValidatorTest {
     @Test
     void disableMpSkipsNoCheckAndGetsAWarningIfItHasNoEffect() {
         assertDenied("spec.holdTime", webhook.bgp(BGPPeer.class, "a", PEER.formatted("disableMP: true, holdTime: 1s")));
-        Answer response =
+        Response response =
                 webhook.bgp(BGPPeer.class, "a", PEER.formatted("disableMP: true, dualStackAddressFamily: true"));
         assertTrue(response.warnings().getFirst().contains("has no effect"), response::toString);
     }
@@ -75,20 +75,20 @@ class BgpValidatorTest {
     @ValueSource(strings = {"BGPPeer", "BGPAdvertisement", "Community", "BFDProfile"})
     void invalidObjectCanStillBeLabelledAndDeleted(String kind) {
         Map<String, String> refusals =
-                Map.of("shop", "metadata.namespace \"shop\"", Webhook.SYSTEM, "spec must be a map");
+                Map.of("shop", "metadata.namespace \"shop\"", WebhookFixture.SYSTEM, "spec must be a map");
         refusals.forEach((namespace, refusal) -> {
-            Map<String, Object> object = Webhook.object(kind, "x", namespace, "anything");
-            assertDenied(refusal, webhook.review(Webhook.path(kind), kind, object, Optional.empty()));
-            assertAllowed(webhook.review(Webhook.path(kind), kind, object, Optional.of(object)));
-            assertAllowed(webhook.review(Webhook.path(kind), kind, Optional.empty(), Optional.of(object)));
+            Map<String, Object> object = WebhookFixture.object(kind, "x", namespace, "anything");
+            assertDenied(refusal, webhook.review(WebhookFixture.path(kind), kind, object, Optional.empty()));
+            assertAllowed(webhook.review(WebhookFixture.path(kind), kind, object, Optional.of(object)));
+            assertAllowed(webhook.review(WebhookFixture.path(kind), kind, Optional.empty(), Optional.of(object)));
         });
     }
 
-    private static void assertAllowed(Answer response) {
+    private static void assertAllowed(Response response) {
         assertTrue(response.allowed() && response.warnings().isEmpty(), response::toString);
     }
 
-    private static void assertDenied(String words, Answer response) {
+    private static void assertDenied(String words, Response response) {
         assertTrue(
                 response.code() == 200
                         && !response.allowed()

@@ -3,11 +3,11 @@ package dev.metallbj.controller.webhook.admission;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.config.AddressEntry;
 import dev.metallbj.config.Config;
 import dev.metallbj.config.InvalidTextException;
 import dev.metallbj.config.Pool;
-import dev.metallbj.controller.webhook.admission.Webhook.Answer;
+import dev.metallbj.config.address.AddressEntry;
+import dev.metallbj.controller.webhook.admission.WebhookFixture.Response;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import dev.metallbj.runtime.kubernetes.model.ServicePort;
 import dev.metallbj.runtime.kubernetes.model.ServiceSpec;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that pool changes that remove assigned IPs are allowed, with warnings that name the Services. */
 class PoolChangeImpactTest {
-    private final Webhook webhook = new Webhook();
+    private final WebhookFixture webhook = new WebhookFixture();
 
     @AfterEach
     void close() {
@@ -84,7 +84,7 @@ class PoolChangeImpactTest {
         Service noLonger = webhook.service("shop", "no-longer", 0, Map.of(), "192.0.2.202");
         noLonger.setSpec(with(noLonger.getSpec(), "ClusterIP", ""));
         assertEquals(List.of("Service shop/ours loses 192.0.2.200"), services(warnings("{addresses: [192.0.2.0/25]}")));
-        try (Webhook classed = new Webhook("example.com/lb")) {
+        try (WebhookFixture classed = new WebhookFixture("example.com/lb")) {
             classed.services.addAll(webhook.services);
             classed.pool("p", "{addresses: [192.0.2.0/24]}");
             assertEquals(
@@ -103,7 +103,7 @@ class PoolChangeImpactTest {
         b.setSpec(onPort(b.getSpec(), 443));
         webhook.service("shop", "c", 0, Map.of(), "192.0.2.2");
         webhook.service("shop", "q", 0, Map.of(), "198.51.100.2");
-        Answer response = webhook.deletePool("p");
+        Response response = webhook.deletePool("p");
         assertTrue(response.allowed());
         assertEquals(
                 List.of(
@@ -215,8 +215,8 @@ class PoolChangeImpactTest {
     }
 
     private List<String> warnings(String spec) {
-        String before = Webhook.text(webhook.stored("p").getSpec());
-        Answer response = webhook.pool("p", spec);
+        String before = WebhookFixture.text(webhook.stored("p").getSpec());
+        Response response = webhook.pool("p", spec);
         assertTrue(response.allowed(), response::toString);
         // Restores the pool, so that each change starts from the same state.
         webhook.pool("p", before);

@@ -1,14 +1,14 @@
 package dev.metallbj.controller.webhook.admission;
 
-import static dev.metallbj.controller.webhook.admission.Webhook.POOLS;
-import static dev.metallbj.controller.webhook.admission.Webhook.SYSTEM;
+import static dev.metallbj.controller.webhook.admission.WebhookFixture.POOLS;
+import static dev.metallbj.controller.webhook.admission.WebhookFixture.SYSTEM;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.controller.webhook.admission.Webhook.Answer;
+import dev.metallbj.controller.webhook.admission.WebhookFixture.Response;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ class PoolValidatorTest {
             "IPAddressPool shop/p: metadata.namespace \"shop\" is not the controller's namespace, so"
                     + " the object would have no effect; create it in the namespace \"metallb-system\"";
 
-    private final Webhook webhook = new Webhook();
+    private final WebhookFixture webhook = new WebhookFixture();
 
     @AfterEach
     void close() {
@@ -34,7 +34,7 @@ class PoolValidatorTest {
     @Test
     void reportsAllProblemsInOneResponse() {
         assertAllowed(webhook.pool("m", "{addresses: [192.0.2.0/28]}"));
-        Answer response = webhook.pool(
+        Response response = webhook.pool(
                 "a",
                 "{addresses: [rubbish, 192.0.2.9-192.0.2.5, 192.0.2.3-192.0.2.4], serviceAllocation: {namespaces: [x, x]}}");
         assertEquals(
@@ -56,7 +56,7 @@ class PoolValidatorTest {
         webhook.nodes.put(IpAddress.parse("192.0.2.12"), "node-b");
         webhook.nodes.put(IpAddress.parse("192.0.2.11"), "node-a");
         webhook.nodes.put(IpAddress.parse("198.51.100.1"), "node-c");
-        Answer response = webhook.pool("home", "{addresses: [192.0.2.0/24]}");
+        Response response = webhook.pool("home", "{addresses: [192.0.2.0/24]}");
         assertTrue(response.allowed());
         assertEquals(
                 List.of("IPAddressPool metallb-system/home contains node addresses: 192.0.2.11 of node-a,"
@@ -70,12 +70,12 @@ class PoolValidatorTest {
     @Test
     void thousandsOfProblemsStayReadable() {
         String entries = IntStream.range(0, 5_000).mapToObj(i -> "rubbish" + i).collect(Collectors.joining(", "));
-        Answer response = webhook.pool("p", "{addresses: [" + entries + ", " + "x".repeat(100_000) + "]}");
+        Response response = webhook.pool("p", "{addresses: [" + entries + ", " + "x".repeat(100_000) + "]}");
         assertFalse(response.allowed());
         assertTrue(response.message().endsWith("\nand 4901 more problems"), response.message());
         assertTrue(
                 response.message().length() < 30_000, () -> response.message().length() + " characters");
-        Answer longValue = webhook.pool("p", "{addresses: [" + "x".repeat(100_000) + "]}");
+        Response longValue = webhook.pool("p", "{addresses: [" + "x".repeat(100_000) + "]}");
         assertTrue(
                 longValue.message().length() < 1_100, () -> longValue.message().length() + " characters");
         assertTrue(longValue.message().endsWith("192.0.2.10-192.0.2.20"), longValue.message());
@@ -127,22 +127,22 @@ class PoolValidatorTest {
 
     @Test
     void deniesPoolsInOtherNamespaces() {
-        Answer response = webhook.pool("p", "shop", "{addresses: [192.0.2.0/28]}");
+        Response response = webhook.pool("p", "shop", "{addresses: [192.0.2.0/28]}");
         assertEquals(OUTSIDE, response.message());
         // An existing pool in another namespace can still be cleaned up.
         Map<String, Object> object =
-                Webhook.object("IPAddressPool", "p", "shop", Webhook.json("{addresses: [192.0.2.0/28]}"));
+                WebhookFixture.object("IPAddressPool", "p", "shop", WebhookFixture.json("{addresses: [192.0.2.0/28]}"));
         assertAllowed(webhook.review(POOLS, "IPAddressPool", object, Optional.of(object)));
         assertAllowed(webhook.review(POOLS, "IPAddressPool", Optional.empty(), Optional.of(object)));
         Map<String, Object> other =
-                Webhook.object("IPAddressPool", "p", "shop", Webhook.json("{addresses: [192.0.2.0/29]}"));
+                WebhookFixture.object("IPAddressPool", "p", "shop", WebhookFixture.json("{addresses: [192.0.2.0/29]}"));
         assertFalse(webhook.review(POOLS, "IPAddressPool", other, Optional.of(object))
                 .allowed());
     }
 
     @Test
     void aBrokenConfigurationCanBeRepairedStepByStep() {
-        Webhook donor = webhook;
+        WebhookFixture donor = webhook;
         assertAllowed(donor.pool("a", "{addresses: [192.0.2.0/28]}"));
         assertAllowed(donor.pool("b", "{addresses: [198.51.100.0/28]}"));
         // Simulates pools that were stored while the webhook was off.
@@ -166,13 +166,14 @@ class PoolValidatorTest {
     void leavesDuplicateNamesToTheApiServer() {
         assertAllowed(webhook.pool("p", "{addresses: [192.0.2.0/28]}"));
         Map<String, Object> again =
-                Webhook.object("IPAddressPool", "p", SYSTEM, Webhook.json("{addresses: [192.0.2.0/28]}"));
+                WebhookFixture.object("IPAddressPool", "p", SYSTEM, WebhookFixture.json("{addresses: [192.0.2.0/28]}"));
         assertAllowed(webhook.review(POOLS, "IPAddressPool", again, Optional.empty()));
     }
 
     @Test
     void acceptsGenerateName() {
-        Map<String, Object> pool = Webhook.object("IPAddressPool", "", SYSTEM, Webhook.json("{addresses: [rubbish]}"));
+        Map<String, Object> pool =
+                WebhookFixture.object("IPAddressPool", "", SYSTEM, WebhookFixture.json("{addresses: [rubbish]}"));
         pool.put("metadata", Map.of("generateName", "pool-", "namespace", SYSTEM));
         assertTrue(webhook.review(POOLS, "IPAddressPool", pool, Optional.empty())
                 .message()
@@ -183,12 +184,12 @@ class PoolValidatorTest {
     void unavailableApiServerCausesAnErrorInsteadOfADenial() {
         assertAllowed(webhook.pool("p", "{addresses: [192.0.2.0/28]}"));
         webhook.outage = "cannot read the IPAddressPools: no response from the API server within 2 s";
-        Answer response = webhook.pool("q", "{addresses: [198.51.100.0/28]}");
+        Response response = webhook.pool("q", "{addresses: [198.51.100.0/28]}");
         assertEquals(500, response.code());
         assertEquals(webhook.outage, response.message());
         // A deletion is never denied.
         webhook.service("shop", "web", 0, Map.of(), "192.0.2.1");
-        Answer deletion = webhook.deletePool("p");
+        Response deletion = webhook.deletePool("p");
         assertTrue(deletion.allowed());
         assertEquals(
                 List.of("IPAddressPool metallb-system/p: up to 1 Services will lose their IPs; " + webhook.outage),
@@ -205,12 +206,12 @@ class PoolValidatorTest {
         assertTrue(warnings.getFirst().contains("\"team: *\" matches any value of the label"), warnings.getFirst());
     }
 
-    private static void assertAllowed(Answer response) {
+    private static void assertAllowed(Response response) {
         assertTrue(response.allowed(), response::toString);
         assertEquals(List.of(), response.warnings());
     }
 
-    private static void assertDenied(Answer response, String message) {
+    private static void assertDenied(Response response, String message) {
         assertEquals(200, response.code());
         assertFalse(response.allowed(), response::toString);
         assertTrue(response.message().contains(message), response.message());

@@ -1,8 +1,8 @@
 package dev.metallbj.lab.bench.decisions;
 
 import dev.metallbj.controller.allocator.Allocation;
+import dev.metallbj.controller.allocator.AllocationRequest;
 import dev.metallbj.controller.allocator.Allocator;
-import dev.metallbj.controller.allocator.Applicant;
 import dev.metallbj.controller.allocator.Assignment;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.allocator.ServicePort;
@@ -24,11 +24,11 @@ import org.openjdk.jmh.annotations.State;
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
 public class AllocatorPairs {
-    private static final Applicant NEXT = applicant("next");
+    private static final AllocationRequest NEXT = applicant("next");
 
     /** JMH runs each value in a separate JVM. */
     @Param
-    public Circumstances circumstances = Circumstances.SMALL;
+    public AllocatorScenario circumstances = AllocatorScenario.SMALL;
 
     private final Allocator allocator = new Allocator();
 
@@ -58,7 +58,7 @@ public class AllocatorPairs {
         return given;
     }
 
-    private Allocation give(Applicant applicant) {
+    private Allocation give(AllocationRequest applicant) {
         Allocation given = allocator.allocate(applicant, circumstances.families());
         if (!(given instanceof Assignment)) {
             throw new IllegalStateException(circumstances.text() + ": no address for " + applicant.service());
@@ -66,8 +66,8 @@ public class AllocatorPairs {
         return given;
     }
 
-    private static Applicant applicant(String name) {
-        return new Applicant(
+    private static AllocationRequest applicant(String name) {
+        return new AllocationRequest(
                 new ServiceKey("bench", name), Map.of(), List.of(new ServicePort("TCP", 80)), SharingKey.NONE);
     }
 }

@@ -2,10 +2,10 @@ package dev.metallbj.lab.bench.decisions;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.metallbj.config.AddressEntry;
 import dev.metallbj.config.InvalidTextException;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.Pool;
+import dev.metallbj.config.address.AddressEntry;
 import dev.metallbj.controller.allocator.Allocator;
 import dev.metallbj.controller.service.plan.Plan;
 import dev.metallbj.controller.service.plan.ServicePlanner;

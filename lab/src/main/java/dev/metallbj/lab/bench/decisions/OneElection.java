@@ -4,7 +4,7 @@ import dev.metallbj.config.Cidr;
 import dev.metallbj.config.Config;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
-import dev.metallbj.config.L2Advertisement;
+import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.config.Pool;
 import dev.metallbj.election.Decision;
@@ -12,7 +12,7 @@ import dev.metallbj.election.Election;
 import dev.metallbj.election.Endpoints;
 import dev.metallbj.election.Members;
 import dev.metallbj.election.NodeOrder;
-import dev.metallbj.election.NodeReach;
+import dev.metallbj.election.NodeReachability;
 import dev.metallbj.election.NodeSnapshot;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.election.RuleSet;
@@ -59,10 +59,10 @@ public class OneElection {
         }
         snapshot = new NodeSnapshot(views, Members.EVERY_NODE, false, RuleSet.SET_2);
         names = snapshot.nodeNames();
-        NodeReach reach = new NodeReach(
+        NodeReachability reach = new NodeReachability(
                 false,
                 true,
-                List.of(new NodeReach.Place(
+                List.of(new NodeReachability.ReachableInterface(
                         "eth0", Set.of(IpFamily.values()), List.of(NetworkDigest.containing(IP, 24)))));
         snapshot = snapshot.withMembers(Members.of(names))
                 .withReach(names.stream().collect(Collectors.toMap(name -> name, _ -> reach)));
@@ -70,7 +70,8 @@ public class OneElection {
         config = new Config(
                 List.of(new Pool(
                         "bench", Map.of(), List.of(Cidr.containing(IP, 24).range()), true, false, Optional.empty())),
-                List.of(new L2Advertisement("all", List.of(), List.of(), List.of(), List.of(), List.of(), List.of())));
+                List.of(new Layer2Advertisement(
+                        "all", List.of(), List.of(), List.of(), List.of(), List.of(), List.of())));
         if (!(elect() instanceof Decision.Announce)) {
             throw new IllegalStateException("no node was elected: " + elect());
         }

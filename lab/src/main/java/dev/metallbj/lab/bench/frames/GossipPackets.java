@@ -9,7 +9,7 @@ import dev.metallbj.memberlist.wire.Message;
 import dev.metallbj.memberlist.wire.MessageEncoder;
 import dev.metallbj.memberlist.wire.ReplyTo;
 import dev.metallbj.memberlist.wire.Versions;
-import dev.metallbj.speaker.memberlist.config.GroupKey;
+import dev.metallbj.speaker.membership.config.GossipKeyDerivation;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -35,7 +35,7 @@ public class GossipPackets {
             3, "node-2", Bytes.of(InetAddress.ofLiteral("192.0.2.2")), 7946, Bytes.EMPTY, Versions.MEMBERLIST);
 
     private final Encryption encryption = Encryption.with(
-            GroupKey.of("bench".getBytes(StandardCharsets.UTF_8)).orElseThrow());
+            GossipKeyDerivation.of("bench".getBytes(StandardCharsets.UTF_8)).orElseThrow());
     private final DatagramEncoder encoder = new DatagramEncoder(encryption, false);
     private final DatagramDecoder decoder = new DatagramDecoder(encryption);
     private final byte[] nonce = new byte[NONCE_LENGTH];

@@ -1,15 +1,15 @@
 package dev.metallbj.lab.cluster.product;
 
-import dev.metallbj.lab.cluster.Cluster;
 import dev.metallbj.lab.cluster.ClusterNode;
 import dev.metallbj.lab.cluster.ClusterRequirements;
+import dev.metallbj.lab.cluster.LocalCluster;
 import dev.metallbj.lab.demo.Check;
 import dev.metallbj.lab.demo.Durations;
-import dev.metallbj.lab.demo.Interruption;
+import dev.metallbj.lab.demo.InterruptHandler;
 import dev.metallbj.lab.demo.Screen;
 import dev.metallbj.lab.demo.Screen.Style;
-import dev.metallbj.lab.demo.StepFailed;
-import dev.metallbj.lab.demo.Story;
+import dev.metallbj.lab.demo.StepFailedException;
+import dev.metallbj.lab.demo.StepRunner;
 import dev.metallbj.lab.project.ProjectFiles;
 import java.io.IOException;
 import java.time.Duration;
@@ -32,11 +32,11 @@ public final class ClusterDemo {
     private static final Duration EXPECTED_STARTUP_TIME = Duration.ofSeconds(40);
 
     private final Screen screen;
-    private final Story runner;
+    private final StepRunner runner;
 
     private ClusterDemo(Screen screen) {
         this.screen = screen;
-        this.runner = new Story(screen);
+        this.runner = new StepRunner(screen);
     }
 
     /**
@@ -62,8 +62,8 @@ public final class ClusterDemo {
     }
 
     private int runSteps(boolean keep) {
-        try (var _ = Interruption.silences(screen);
-                Cluster cluster = open()) {
+        try (var _ = InterruptHandler.silences(screen);
+                LocalCluster cluster = open()) {
             Installation installation = new Installation(cluster);
             String ip = install(installation);
             if (keep) {
@@ -77,22 +77,22 @@ public final class ClusterDemo {
             }
             screen.print(Style.GOOD, "Done in " + Durations.seconds(runner.elapsed()) + "; all steps passed.");
             return 0;
-        } catch (StepFailed e) {
+        } catch (StepFailedException e) {
             screen.print(Style.BAD, "A step failed. The cluster was removed.");
             return 1;
         }
     }
 
-    private Cluster open() {
+    private LocalCluster open() {
         return runner.step(
                 "Start a cluster: a control plane, " + NODES
                         + " nodes with kubelet and containerd, and a client on their segment",
                 () -> {
                     long begin = System.nanoTime();
-                    Cluster cluster = Cluster.start(NODES, List.of(Installation.image()), runner::say);
+                    LocalCluster cluster = LocalCluster.start(NODES, List.of(Installation.image()), runner::print);
                     Duration took = Duration.ofNanos(System.nanoTime() - begin);
                     if (took.compareTo(EXPECTED_STARTUP_TIME) > 0) {
-                        runner.say("slower than the " + Durations.seconds(EXPECTED_STARTUP_TIME)
+                        runner.print("slower than the " + Durations.seconds(EXPECTED_STARTUP_TIME)
                                 + " that an idle machine takes");
                     }
                     return cluster;
@@ -129,14 +129,14 @@ public final class ClusterDemo {
         return Durations.seconds(Duration.ofNanos(System.nanoTime() - begin));
     }
 
-    private void runDisruptions(Cluster cluster, Installation installation, String ip) {
-        Disturbances disturbances = new Disturbances(cluster, installation, ip);
+    private void runDisruptions(LocalCluster cluster, Installation installation, String ip) {
+        Disruptions disturbances = new Disruptions(cluster, installation, ip);
         replaceSpeakers(cluster, installation, disturbances);
         drain(disturbances);
         String local = installation.applyLocalService();
         runLosslessStep(
                 "kubectl rollout restart of the application, with externalTrafficPolicy: Local",
-                () -> new Disturbances(cluster, installation, local).restartApplication());
+                () -> new Disruptions(cluster, installation, local).restartApplication());
         cutPower(cluster, installation, disturbances);
         uninstall(installation, disturbances);
         runner.step("helm install again: the Service keeps its IP", disturbances::installAgain, ClusterDemo::describe);
@@ -144,7 +144,7 @@ public final class ClusterDemo {
     }
 
     /** Checks that IPs stay on their nodes, and connections survive, however speakers are replaced. */
-    private void replaceSpeakers(Cluster cluster, Installation installation, Disturbances disturbances) {
+    private void replaceSpeakers(LocalCluster cluster, Installation installation, Disruptions disturbances) {
         ClusterNode node = disturbances.announcer();
         try (LongLivedClients clients = connect(cluster, installation)) {
             runLosslessStep(
@@ -161,14 +161,14 @@ public final class ClusterDemo {
         }
     }
 
-    private LongLivedClients connect(Cluster cluster, Installation installation) {
+    private LongLivedClients connect(LocalCluster cluster, Installation installation) {
         return runner.step(
                 "Connect clients through one IP on each node; each sends a request every second",
                 () -> LongLivedClients.connect(cluster, installation),
                 LongLivedClients::toString);
     }
 
-    private void drain(Disturbances disturbances) {
+    private void drain(Disruptions disturbances) {
         ClusterNode node = disturbances.announcer();
         runLosslessStep("kubectl drain " + node.name() + ", the announcing node", () -> disturbances.drain(node));
         runLosslessStep("kubectl uncordon " + node.name(), () -> disturbances.uncordon(node));
@@ -181,7 +181,7 @@ public final class ClusterDemo {
         runLosslessStep("kubectl uncordon " + next.name(), () -> disturbances.uncordon(next));
     }
 
-    private void cutPower(Cluster cluster, Installation installation, Disturbances disturbances) {
+    private void cutPower(LocalCluster cluster, Installation installation, Disruptions disturbances) {
         ClusterNode node = disturbances.announcer();
         try (LongLivedClients clients = connect(cluster, installation)) {
             runner.step("Power off " + node.name(), () -> disturbances.powerOff(node), ClusterDemo::describe);
@@ -196,7 +196,7 @@ public final class ClusterDemo {
         }
     }
 
-    private void uninstall(Installation installation, Disturbances disturbances) {
+    private void uninstall(Installation installation, Disruptions disturbances) {
         String before = installation.describePreservedState();
         runner.step("helm uninstall", disturbances::uninstall, ClusterDemo::describe);
         runner.step("Check that the CRDs, pools, advertisements and the Service's IP remain", () -> {
@@ -205,34 +205,34 @@ public final class ClusterDemo {
         });
     }
 
-    private void runLosslessStep(String title, Supplier<Disturbance> operation) {
+    private void runLosslessStep(String title, Supplier<DisruptionReport> operation) {
         runner.step(
                 title,
                 () -> {
-                    Disturbance seen = operation.get();
+                    DisruptionReport seen = operation.get();
                     Check.that(seen.lostNothing(), "no failed request", seen);
                     return seen;
                 },
                 ClusterDemo::describe);
     }
 
-    private static String describe(Disturbance seen) {
+    private static String describe(DisruptionReport seen) {
         return seen + "; took " + Durations.seconds(seen.took());
     }
 
-    private void keep(Cluster cluster, Installation installation, String ip) {
-        runner.remark("");
-        runner.remark("The cluster stays up until you press Enter. In another terminal:");
+    private void keep(LocalCluster cluster, Installation installation, String ip) {
+        runner.printUnindented("");
+        runner.printUnindented("The cluster stays up until you press Enter. In another terminal:");
         runner.command("export KUBECONFIG=" + cluster.apiServer().kubeconfig());
-        runner.command("alias kubectl=" + cluster.kubectl().program() + " helm="
-                + installation.helm().program());
+        runner.command("alias kubectl=" + cluster.kubectl().executable() + " helm="
+                + installation.helm().executable());
         runner.command("kubectl get pods -A -o wide; kubectl get servicel2statuses -A");
         runner.command("ip netns exec " + cluster.client().host().namespace().name() + " curl http://" + ip + "/");
         for (ClusterNode node : cluster.nodes()) {
             runner.command("nsenter --all --target $(pgrep -P " + node.pid() + ") # into " + node.name());
         }
         if (!awaitEnter()) {
-            runner.remark("(standard input is not a terminal; removing the cluster now)");
+            runner.printUnindented("(standard input is not a terminal; removing the cluster now)");
         }
     }
 

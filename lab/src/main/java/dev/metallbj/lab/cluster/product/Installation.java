@@ -2,10 +2,10 @@ package dev.metallbj.lab.cluster.product;
 
 import dev.metallbj.lab.apiserver.ServiceAddresses;
 import dev.metallbj.lab.chart.Helm;
-import dev.metallbj.lab.cluster.Cluster;
 import dev.metallbj.lab.cluster.ClusterNode;
+import dev.metallbj.lab.cluster.LocalCluster;
 import dev.metallbj.lab.demo.Check;
-import dev.metallbj.lab.probe.ArpAnswer;
+import dev.metallbj.lab.probe.ResolutionReply;
 import dev.metallbj.lab.project.ProjectFiles;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -51,12 +51,12 @@ public final class Installation {
               selector: {app: my-app}
             """;
 
-    private final Cluster cluster;
+    private final LocalCluster cluster;
     private final Helm helm;
 
-    public Installation(Cluster cluster) {
+    public Installation(LocalCluster cluster) {
         this.cluster = cluster;
-        this.helm = Helm.of(cluster.run().folder(), cluster.apiServer().kubeconfig());
+        this.helm = Helm.of(cluster.run().directory(), cluster.apiServer().kubeconfig());
     }
 
     /** Returns the image archive that {@code make image} builds. */
@@ -223,7 +223,7 @@ public final class Installation {
                                                 .filter(wanted)
                                                 .isPresent())
                         .stream()
-                        .map(ArpAnswer::mac)
+                        .map(ResolutionReply::mac)
                         .findFirst()
                         .orElseThrow())
                 .orElseThrow();

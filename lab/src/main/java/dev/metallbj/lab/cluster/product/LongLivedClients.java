@@ -1,8 +1,8 @@
 package dev.metallbj.lab.cluster.product;
 
 import dev.metallbj.lab.apiserver.ServiceAddresses;
-import dev.metallbj.lab.cluster.Cluster;
 import dev.metallbj.lab.cluster.ClusterNode;
+import dev.metallbj.lab.cluster.LocalCluster;
 import dev.metallbj.lab.demo.Check;
 import dev.metallbj.lab.probe.HeldConnections;
 import dev.metallbj.lab.probe.HeldReport;
@@ -30,7 +30,7 @@ public final class LongLivedClients implements AutoCloseable {
             spec: {type: LoadBalancer, ports: [{port: 80, targetPort: 8080}], selector: {app: my-app}}
             """;
 
-    private final Cluster cluster;
+    private final LocalCluster cluster;
     private final Installation installation;
 
     /** The announcing node of each IP at the time when the connections were opened. */
@@ -38,7 +38,7 @@ public final class LongLivedClients implements AutoCloseable {
 
     private final HeldConnections connections;
 
-    private LongLivedClients(Cluster cluster, Installation installation, Map<String, ClusterNode> announcers) {
+    private LongLivedClients(LocalCluster cluster, Installation installation, Map<String, ClusterNode> announcers) {
         this.cluster = cluster;
         this.installation = installation;
         this.announcers = announcers;
@@ -47,7 +47,7 @@ public final class LongLivedClients implements AutoCloseable {
     }
 
     /** Opens the connections, and waits until each has received a response. */
-    public static LongLivedClients connect(Cluster cluster, Installation installation) {
+    public static LongLivedClients connect(LocalCluster cluster, Installation installation) {
         Map<String, ClusterNode> announcers = new LinkedHashMap<>();
         for (int i = 1; announcers.size() < cluster.nodes().size(); i++) {
             Check.that(i <= MAX_SERVICES, "an IP on each node", announcers);
@@ -68,7 +68,7 @@ public final class LongLivedClients implements AutoCloseable {
         return clients;
     }
 
-    private static String createService(Cluster cluster, String service) {
+    private static String createService(LocalCluster cluster, String service) {
         cluster.apiServer().manifests().applyText(SERVICE, "default", Map.of("NAME", service));
         return Check.await(
                         TIMEOUT,

@@ -1,8 +1,8 @@
 package dev.metallbj.lab.cluster.product;
 
-import dev.metallbj.lab.cluster.Cluster;
 import dev.metallbj.lab.cluster.ClusterNode;
 import dev.metallbj.lab.cluster.CommandLine;
+import dev.metallbj.lab.cluster.LocalCluster;
 import dev.metallbj.lab.demo.Check;
 import dev.metallbj.lab.project.ProjectFiles;
 import java.io.IOException;
@@ -27,16 +27,16 @@ public final class MigrationRunner {
     /** A command that contains this placeholder runs for each node in turn. */
     private static final String NODE_PLACEHOLDER = "NODE";
 
-    private final Cluster cluster;
+    private final LocalCluster cluster;
     private final Installation installation;
     private final Path directory;
 
     /** Creates the files that the guide refers to. */
-    public MigrationRunner(Cluster cluster, Installation installation) {
+    public MigrationRunner(LocalCluster cluster, Installation installation) {
         this.cluster = cluster;
         this.installation = installation;
         try {
-            directory = Files.createDirectory(cluster.run().folder().resolve("user"));
+            directory = Files.createDirectory(cluster.run().directory().resolve("user"));
             Files.createSymbolicLink(directory.resolve("helm"), ProjectFiles.get("helm"));
             Files.writeString(directory.resolve("values.yaml"), "{}\n");
             Files.writeString(directory.resolve("migration-values.yaml"), readCodeBlock("migration-values"));
@@ -46,7 +46,7 @@ public final class MigrationRunner {
     }
 
     /** Migrates from MetalLB's chart by upgrading the release. */
-    public Disturbance upgrade() {
+    public DisruptionReport upgrade() {
         installation
                 .helm()
                 .run("install", "metallb", metalLbChart(), "-n", Installation.NAMESPACE, "--create-namespace");
@@ -54,15 +54,15 @@ public final class MigrationRunner {
     }
 
     /** Migrates from MetalLB's manifests in one step. */
-    public Disturbance replace() {
+    public DisruptionReport replace() {
         applyManifests();
         return measureMigration("", () -> runShell(readCodeBlock("manifests")));
     }
 
     /** Migrates from MetalLB's manifests one node at a time. */
-    public Disturbance nodeByNode() {
+    public DisruptionReport nodeByNode() {
         applyManifests();
-        Disturbance seen = measureMigration("", () -> {
+        DisruptionReport seen = measureMigration("", () -> {
             String commands = readCodeBlock("nodes");
             String each = commands.lines()
                     .filter(line -> line.contains(NODE_PLACEHOLDER))
@@ -84,14 +84,14 @@ public final class MigrationRunner {
     }
 
     /** Measures one migration. {@code prefix} is the name prefix of MetalLB's workloads. */
-    private Disturbance measureMigration(String prefix, Disturbances.Operation operation) {
+    private DisruptionReport measureMigration(String prefix, Disruptions.Operation operation) {
         runShell("kubectl -n metallb-system rollout status --timeout=60s deployment/" + prefix + "controller");
         runShell("kubectl -n metallb-system rollout status --timeout=60s daemonset/" + prefix + "speaker");
         installation.applyPool();
         String ip = installation.awaitAddress();
         installation.awaitAnnouncer(ip);
-        Disturbances disturbances = new Disturbances(cluster, installation, ip);
-        Disturbance seen = disturbances.measure(() -> {
+        Disruptions disturbances = new Disruptions(cluster, installation, ip);
+        DisruptionReport seen = disturbances.measure(() -> {
             operation.run();
             disturbances.awaitPods();
             installation.awaitAnnouncer(ip);
@@ -105,7 +105,7 @@ public final class MigrationRunner {
         String rendered = installation
                 .helm()
                 .run("template", "metallb", metalLbChart(), "-n", Installation.NAMESPACE, "--set", "layout=manifests");
-        CommandLine.run(cluster.kubectl().program(), List.of("apply", "-f", "-"), rendered, environment(), TIMEOUT);
+        CommandLine.run(cluster.kubectl().executable(), List.of("apply", "-f", "-"), rendered, environment(), TIMEOUT);
     }
 
     private static String metalLbChart() {
@@ -130,8 +130,8 @@ public final class MigrationRunner {
                 "HELM_DATA_HOME",
                 directory.toString(),
                 "PATH",
-                cluster.kubectl().program().getParent() + ":"
-                        + installation.helm().program().getParent() + ":" + System.getenv("PATH"));
+                cluster.kubectl().executable().getParent() + ":"
+                        + installation.helm().executable().getParent() + ":" + System.getenv("PATH"));
     }
 
     /** Returns the code block after a marker in the guide, with the local chart in place of the published one. */

@@ -1,7 +1,7 @@
 package dev.metallbj.lab.cluster.product;
 
 import dev.metallbj.lab.apiserver.ServiceAddresses;
-import dev.metallbj.lab.cluster.Cluster;
+import dev.metallbj.lab.cluster.LocalCluster;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import java.util.List;
@@ -14,7 +14,7 @@ final class PreservedState {
     private PreservedState() {}
 
     /** Returns the list as a string. */
-    static String of(Cluster cluster) {
+    static String of(LocalCluster cluster) {
         TreeSet<String> kept = new TreeSet<>();
         List<CustomResourceDefinition> crds =
                 cluster.kubernetes().apiextensions().v1().customResourceDefinitions().list().getItems().stream()

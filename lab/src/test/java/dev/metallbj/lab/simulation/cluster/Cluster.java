@@ -5,7 +5,7 @@ import dev.metallbj.config.HomeNode;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.IpRange;
-import dev.metallbj.config.L2Advertisement;
+import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.Pool;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.election.RuleNegotiation;
@@ -14,7 +14,7 @@ import dev.metallbj.lab.simulation.network.Client;
 import dev.metallbj.lab.simulation.network.Segment;
 import dev.metallbj.lab.simulation.time.Scheduler;
 import dev.metallbj.lab.simulation.time.Timeline;
-import dev.metallbj.speaker.gossip.SpeakerPod;
+import dev.metallbj.speaker.membership.SpeakerPod;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -82,7 +82,8 @@ public final class Cluster {
         List<String> interfaces = layout.has(Layout.Option.NAMED_INTERFACE) ? List.of(segment.name()) : List.of();
         return new Config(
                 List.of(new Pool("pool", Map.of(), ranges, true, false, Optional.empty())),
-                List.of(new L2Advertisement("all", List.of(), List.of(), List.of(), interfaces, List.of(), List.of())));
+                List.of(new Layer2Advertisement(
+                        "all", List.of(), List.of(), List.of(), interfaces, List.of(), List.of())));
     }
 
     private void addNode(int number) {

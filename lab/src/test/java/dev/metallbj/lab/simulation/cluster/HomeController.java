@@ -3,12 +3,12 @@ package dev.metallbj.lab.simulation.cluster;
 import dev.metallbj.config.Config;
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.controller.allocator.ServiceKey;
-import dev.metallbj.controller.home.choice.Announcers;
-import dev.metallbj.controller.home.choice.Candidates;
-import dev.metallbj.controller.home.choice.HomeMoveTracker;
-import dev.metallbj.controller.home.choice.HomeRule;
-import dev.metallbj.controller.home.choice.HomeTable;
-import dev.metallbj.controller.home.choice.NodeFacts;
+import dev.metallbj.controller.placement.choice.Announcers;
+import dev.metallbj.controller.placement.choice.HomeCandidates;
+import dev.metallbj.controller.placement.choice.HomeMoveTracker;
+import dev.metallbj.controller.placement.choice.HomeRule;
+import dev.metallbj.controller.placement.choice.HomeTable;
+import dev.metallbj.controller.placement.choice.NodeFacts;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.lab.simulation.time.Scheduler;
 import java.util.HashMap;
@@ -51,9 +51,9 @@ public final class HomeController {
                         new NodeFacts(
                                 name, node.labels(), state.readyNodes().contains(name) && !node.unschedulable())));
         Config config = cluster.config();
-        Candidates candidates =
-                new Candidates(config.pools(), new Announcers(nodes, state.readySpeakers(), config.advertisements()));
-        return table.fewest(
+        HomeCandidates candidates = new HomeCandidates(
+                config.pools(), new Announcers(nodes, state.readySpeakers(), config.advertisements()));
+        return table.leastLoaded(
                         candidates.of(config.pools().getFirst().name(), service.labels()),
                         service.ips(),
                         Optional.empty())

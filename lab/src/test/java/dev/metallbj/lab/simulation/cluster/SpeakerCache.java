@@ -6,9 +6,9 @@ import dev.metallbj.election.Members;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.lab.simulation.time.Alarm;
 import dev.metallbj.lab.simulation.time.Scheduler;
-import dev.metallbj.speaker.gossip.SpeakerPod;
 import dev.metallbj.speaker.layer2.Inbox;
 import dev.metallbj.speaker.layer2.ownership.ClusterView;
+import dev.metallbj.speaker.membership.SpeakerPod;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
@@ -98,7 +98,7 @@ final class SpeakerCache implements ClusterView {
     }
 
     @Override
-    public boolean isRead() {
+    public boolean isSynced() {
         return state.revision() > 0;
     }
 
@@ -136,11 +136,11 @@ final class SpeakerCache implements ClusterView {
 
     @Override
     public Config config() {
-        return isRead() ? cluster.config() : Config.EMPTY;
+        return isSynced() ? cluster.config() : Config.EMPTY;
     }
 
     @Override
     public Collection<SpeakerPod> speakerPods() {
-        return isRead() ? cluster.speakerPods() : List.of();
+        return isSynced() ? cluster.speakerPods() : List.of();
     }
 }

@@ -13,8 +13,8 @@ import dev.metallbj.memberlist.wire.Encryption;
 import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.speaker.layer2.Announcer;
 import dev.metallbj.speaker.layer2.AnnouncerDependencies;
+import dev.metallbj.speaker.layer2.AnnouncerSettings;
 import dev.metallbj.speaker.layer2.Inbox;
-import dev.metallbj.speaker.layer2.Settings;
 import dev.metallbj.speaker.layer2.capture.CaptureDependencies;
 import dev.metallbj.speaker.layer2.capture.CaptureMetrics;
 import dev.metallbj.speaker.layer2.packet.AnnouncedAddresses;
@@ -23,10 +23,10 @@ import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.table.Announcements;
 import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
 import dev.metallbj.speaker.layer2.telemetry.OwnershipMetrics;
-import dev.metallbj.speaker.memberlist.GossipCallbacks;
-import dev.metallbj.speaker.memberlist.MemberlistGossip;
-import dev.metallbj.speaker.memberlist.MemberlistMetrics;
-import dev.metallbj.speaker.memberlist.config.GossipSettings;
+import dev.metallbj.speaker.membership.agent.GossipCallbacks;
+import dev.metallbj.speaker.membership.agent.MemberlistGossip;
+import dev.metallbj.speaker.membership.agent.MemberlistMetrics;
+import dev.metallbj.speaker.membership.config.GossipSettings;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -99,12 +99,12 @@ public final class SpeakerProcess {
                         new CaptureMetrics(metrics),
                         this::wake,
                         scheduler::now,
-                        gossip.stops(),
+                        gossip.pauseDetector(),
                         gossip::dueAt));
         StatusReporter reporter = new StatusReporter(cluster, node, this::run, random.split());
         Duration standIn = cluster.layout().has(Layout.Option.NO_STAND_IN) ? Duration.ZERO : Duration.ofMinutes(2);
         announcer = new Announcer(
-                new Settings(
+                new AnnouncerSettings(
                         node.name(), Optional.of(node.address()), false, Duration.ZERO, false, standIn, newestRules),
                 new AnnouncerDependencies(
                         cache,
@@ -155,7 +155,7 @@ public final class SpeakerProcess {
         boolean replies = !node.isPaused()
                 && current.presence(ip, name) == AnnouncedAddresses.Presence.HERE
                 && captures.isOpen(port, ip.family())
-                && !gossip.stops().anySince(current.turnNanos(), scheduler.now());
+                && !gossip.pauseDetector().pausedSince(current.iterationNanos(), scheduler.now());
         return replies
                 ? Optional.of(new MacAddress(current.mac(ip, name, port.mac().bits())))
                 : Optional.empty();
@@ -183,7 +183,7 @@ public final class SpeakerProcess {
     }
 
     private void wakeForNews() {
-        if (inbox.hasNews() && lastWake != scheduler.now()) {
+        if (inbox.hasUpdates() && lastWake != scheduler.now()) {
             lastWake = scheduler.now();
             announcerAlarm.ringBy(scheduler.now() + latency());
         }
@@ -273,7 +273,7 @@ public final class SpeakerProcess {
             return;
         }
         timeline.enter(node.name());
-        long due = announcer.turn(scheduler.now());
+        long due = announcer.iterate(scheduler.now());
         if (handOverUntil != RUNNING && (announcer.isDone() || scheduler.now() >= handOverUntil)) {
             announcerStopped = true;
             announcer.stop(scheduler.now());
@@ -281,7 +281,7 @@ public final class SpeakerProcess {
             scheduler.after(LEAVE_TIME, () -> run(node::speakerExited));
         } else {
             // A turn takes time, so a loop that is always due does not stop the clock.
-            announcerAlarm.ringBy((inbox.hasNews() ? scheduler.now() : Math.max(due, scheduler.now())) + 100_000);
+            announcerAlarm.ringBy((inbox.hasUpdates() ? scheduler.now() : Math.max(due, scheduler.now())) + 100_000);
         }
     }
 }

@@ -5,7 +5,7 @@ import dev.metallbj.lab.simulation.time.Timeline;
 import dev.metallbj.runtime.report.NodeReport.Problem;
 import dev.metallbj.speaker.layer2.telemetry.AnnouncedServices;
 import dev.metallbj.speaker.layer2.telemetry.ServiceEvents;
-import dev.metallbj.speaker.link.Link;
+import dev.metallbj.speaker.netlink.Link;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;

@@ -5,9 +5,9 @@ import dev.metallbj.config.IpFamily;
 import dev.metallbj.lab.probe.ArpPacket;
 import dev.metallbj.lab.probe.Ndp;
 import dev.metallbj.speaker.layer2.packet.ArpView;
+import dev.metallbj.speaker.layer2.packet.FrameVerdict;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.NdpValidator;
-import dev.metallbj.speaker.layer2.packet.Verdict;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
@@ -64,7 +64,7 @@ public record Frame(
                     arp.targetIp(),
                     true);
         }
-        if (NdpValidator.validate(bytes, bytes.length) != Verdict.VALID) {
+        if (NdpValidator.validate(bytes, bytes.length) != FrameVerdict.VALID) {
             throw new IllegalArgumentException("malformed frame: " + Arrays.toString(bytes));
         }
         Ndp ndp = Ndp.of(bytes).orElseThrow();

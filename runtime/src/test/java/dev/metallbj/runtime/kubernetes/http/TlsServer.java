@@ -1,7 +1,7 @@
 package dev.metallbj.runtime.kubernetes.http;
 
-import dev.metallbj.runtime.http.CertificateExtensions;
-import dev.metallbj.runtime.http.CertificateWriter;
+import dev.metallbj.runtime.tls.CertificateExtensions;
+import dev.metallbj.runtime.tls.CertificateWriter;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

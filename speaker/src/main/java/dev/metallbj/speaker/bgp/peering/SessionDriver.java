@@ -228,7 +228,7 @@ final class SessionDriver {
     private void dial(Peer.Transport transport) {
         try {
             RouterPath found = RouterPath.find(transport);
-            if (ForeignSessionDetector.exist(found, transport.port())) {
+            if (ForeignSessionDetector.exists(found, transport.port())) {
                 String cause = "another BGP daemon on this node (such as Calico, frr-k8s or MetalLB) has a"
                         + " session from "
                         + found.local().address()

@@ -50,7 +50,7 @@ public record RouteRules(Config pools, BgpConfig config, NodeView node, boolean 
             return new Withhold("notOwner");
         }
         matching.removeIf(
-                advertisement -> !LabelSelector.anyOrNone(advertisement.serviceSelectors(), service.labels()));
+                advertisement -> !LabelSelector.matchesAnyOrEmpty(advertisement.serviceSelectors(), service.labels()));
         if (matching.isEmpty()) {
             return new Withhold("noMatchingAdvertisement");
         }

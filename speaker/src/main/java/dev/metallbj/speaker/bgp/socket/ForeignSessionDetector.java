@@ -21,7 +21,7 @@ public final class ForeignSessionDetector {
     private ForeignSessionDetector() {}
 
     /** Returns whether another process has a connection between the ends of the path, in either direction. */
-    public static boolean exist(RouterPath path, int port) throws IOException {
+    public static boolean exists(RouterPath path, int port) throws IOException {
         String ours = ":%04X ".formatted(BGP_PORT);
         String theirs = ":%04X ".formatted(port);
         for (String table : List.of("/proc/self/net/tcp", "/proc/self/net/tcp6")) {

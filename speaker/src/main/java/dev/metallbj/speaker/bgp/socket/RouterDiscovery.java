@@ -6,7 +6,7 @@ import static dev.metallbj.speaker.bgp.socket.SocketOptions.SOL_SOCKET;
 import static dev.metallbj.speaker.bgp.socket.SocketOptions.struct;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.link.SystemCalls;
+import dev.metallbj.speaker.netlink.SystemCalls;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;

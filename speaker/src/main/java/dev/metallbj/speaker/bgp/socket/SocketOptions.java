@@ -1,11 +1,11 @@
 package dev.metallbj.speaker.bgp.socket;
 
-import static dev.metallbj.speaker.link.SystemCalls.check;
+import static dev.metallbj.speaker.netlink.SystemCalls.check;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.jna.Memory;
 import com.sun.jna.Pointer;
-import dev.metallbj.speaker.link.SystemCalls;
+import dev.metallbj.speaker.netlink.SystemCalls;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;

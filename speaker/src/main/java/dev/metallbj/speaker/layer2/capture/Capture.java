@@ -1,6 +1,6 @@
 package dev.metallbj.speaker.layer2.capture;
 
-import dev.metallbj.speaker.link.Link;
+import dev.metallbj.speaker.netlink.Link;
 import java.util.Locale;
 import java.util.function.LongSupplier;
 import org.pcap4j.core.BpfProgram.BpfCompileMode;
@@ -78,8 +78,8 @@ final class Capture {
     }
 
     /** Updates the interface's name and addresses. The handle stays bound to its index. */
-    void identify(Link link) {
-        handler.identify(protocol.responder(link));
+    void updateLink(Link link) {
+        handler.setResponder(protocol.responder(link));
     }
 
     /**

@@ -1,8 +1,8 @@
 package dev.metallbj.speaker.layer2.capture;
 
-import dev.metallbj.speaker.gossip.PauseDetector;
 import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.table.Announcements;
+import dev.metallbj.speaker.membership.PauseDetector;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  * @param metrics counts dropped frames
  * @param onFailure called on the capture's thread if it ends unexpectedly; must not block
  * @param nanoTime the monotonic clock of the published snapshot
- * @param stops detects process pauses
+ * @param pauseDetector detects process pauses
  * @param gossipDueAt since when the gossip loop has been waiting for the CPU, in monotonic nanoseconds; in the future
  *     if it is not waiting. It must be one volatile read
  */
@@ -25,5 +25,5 @@ public record CaptureDependencies(
         CaptureMetrics metrics,
         Runnable onFailure,
         LongSupplier nanoTime,
-        PauseDetector stops,
+        PauseDetector pauseDetector,
         LongSupplier gossipDueAt) {}

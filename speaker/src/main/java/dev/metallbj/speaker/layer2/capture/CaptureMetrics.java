@@ -5,7 +5,7 @@ import dev.metallbj.runtime.metrics.CounterFamily;
 import dev.metallbj.runtime.metrics.Histogram;
 import dev.metallbj.runtime.metrics.HistogramFamily;
 import dev.metallbj.runtime.metrics.Metrics;
-import dev.metallbj.speaker.layer2.packet.Verdict;
+import dev.metallbj.speaker.layer2.packet.FrameVerdict;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
@@ -28,13 +28,13 @@ public final class CaptureMetrics {
 
     private final Histogram arpLatency;
     private final Histogram ndpLatency;
-    private final Map<Verdict, Counter> unanswered = new EnumMap<>(Verdict.class);
+    private final Map<FrameVerdict, Counter> dropped = new EnumMap<>(FrameVerdict.class);
     private final Counter fenced;
     private final Counter shed;
     private final Counter otherOwner;
     private final Counter claimsDropped;
     private final Counter sendFailed;
-    private final Counter broken;
+    private final Counter internalError;
 
     /** Registers the metrics. */
     public CaptureMetrics(Metrics metrics) {
@@ -42,9 +42,9 @@ public final class CaptureMetrics {
                 "metallb_layer2_frames_dropped",
                 "Number of captured frames that the speaker did not reply to, by reason",
                 "reason");
-        for (Verdict verdict : Verdict.values()) {
-            if (verdict != Verdict.ANSWER && verdict != Verdict.VALID) {
-                unanswered.put(verdict, family.series(verdict.name().toLowerCase(Locale.ROOT)));
+        for (FrameVerdict verdict : FrameVerdict.values()) {
+            if (verdict != FrameVerdict.REPLY && verdict != FrameVerdict.VALID) {
+                dropped.put(verdict, family.series(verdict.name().toLowerCase(Locale.ROOT)));
             }
         }
         fenced = family.series("fenced");
@@ -52,7 +52,7 @@ public final class CaptureMetrics {
         otherOwner = family.series("other_owner");
         claimsDropped = family.series("claim_queue_full");
         sendFailed = family.series("send_failed");
-        broken = family.series("internal_error");
+        internalError = family.series("internal_error");
         HistogramFamily answers = metrics.histogram(
                 "metallb_layer2_answer_duration_seconds",
                 "Time from capturing an ARP or NDP request until the kernel accepts the reply",
@@ -67,9 +67,9 @@ public final class CaptureMetrics {
         (protocol == Protocol.ARP ? arpLatency : ndpLatency).observe(nanos);
     }
 
-    /** @param verdict any value except {@link Verdict#ANSWER} */
-    void unanswered(Verdict verdict) {
-        Counter counter = unanswered.get(verdict);
+    /** @param verdict any value except {@link FrameVerdict#REPLY} */
+    void dropped(FrameVerdict verdict) {
+        Counter counter = dropped.get(verdict);
         if (counter != null) {
             counter.increment();
         }
@@ -98,7 +98,7 @@ public final class CaptureMetrics {
         sendFailed.increment();
     }
 
-    void broken() {
-        broken.increment();
+    void internalError() {
+        internalError.increment();
     }
 }

@@ -4,8 +4,8 @@ import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.speaker.layer2.send.OpenLinks;
 import dev.metallbj.speaker.layer2.table.Announcement;
-import dev.metallbj.speaker.link.Link;
-import dev.metallbj.speaker.link.Links;
+import dev.metallbj.speaker.netlink.Link;
+import dev.metallbj.speaker.netlink.Links;
 import java.util.List;
 
 /**

@@ -3,10 +3,10 @@ package dev.metallbj.speaker.layer2.capture;
 import dev.metallbj.speaker.layer2.packet.ArpView;
 import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.packet.EthernetFrame;
+import dev.metallbj.speaker.layer2.packet.FrameVerdict;
 import dev.metallbj.speaker.layer2.packet.IpMap;
 import dev.metallbj.speaker.layer2.packet.NdpView;
 import dev.metallbj.speaker.layer2.packet.Responder;
-import dev.metallbj.speaker.layer2.packet.Verdict;
 import dev.metallbj.speaker.layer2.table.Announcements;
 import dev.metallbj.speaker.layer2.telemetry.AddressCounters;
 import java.util.function.LongSupplier;
@@ -24,7 +24,7 @@ public final class FrameHandler {
 
     /**
      * If gossip is later than this, it is starved of CPU. An exhausted quota alone delays it by up to 90 ms, and a
-     * starting container nearby by somewhat more. Most requests are then dropped ({@link ReplyAllowance}). That costs one
+     * starting container nearby by somewhat more. Most requests are then dropped ({@link ReplyRateLimiter}). That costs one
      * client a second, whereas stalled gossip could cost all clients the IP.
      */
     private static final long GOSSIP_LATE_NANOS = 150_000_000L;
@@ -38,7 +38,7 @@ public final class FrameHandler {
     private final CaptureDependencies dependencies;
     private final Sender sender;
     private final byte[] reply;
-    private final ReplyAllowance allowance = new ReplyAllowance();
+    private final ReplyRateLimiter allowance = new ReplyRateLimiter();
     private volatile Responder responder;
 
     public FrameHandler(Responder responder, CaptureDependencies dependencies, Sender sender) {
@@ -49,7 +49,7 @@ public final class FrameHandler {
     }
 
     /** Replaces the responder, with one for the same protocol, after the interface has changed. Thread-safe. */
-    void identify(Responder changed) {
+    void setResponder(Responder changed) {
         responder = changed;
     }
 
@@ -64,22 +64,22 @@ public final class FrameHandler {
             handle(frame, capturedMillis);
         } catch (RuntimeException e) {
             // This would be a bug, but it must not end the loop that replies for all IPs.
-            dependencies.metrics().broken();
+            dependencies.metrics().internalError();
             LOG.debug("frame not handled", e);
         }
     }
 
     private void handle(byte[] frame, LongSupplier capturedMillis) {
         long startedAt = dependencies.nanoTime().getAsLong();
-        dependencies.stops().capturing(startedAt);
+        dependencies.pauseDetector().recordCapture(startedAt);
         Announcements announced = dependencies.published().get();
         Responder current = responder;
-        int length = EthernetFrame.withoutPriority(frame, frame.length);
-        Verdict verdict = current.respond(frame, length, announced, reply);
-        if (verdict == Verdict.ANSWER) {
+        int length = EthernetFrame.stripPriorityTag(frame, frame.length);
+        FrameVerdict verdict = current.respond(frame, length, announced, reply);
+        if (verdict == FrameVerdict.REPLY) {
             sendReply(frame, announced, capturedMillis, startedAt);
         } else {
-            dependencies.metrics().unanswered(verdict);
+            dependencies.metrics().dropped(verdict);
         }
         if (current.isForeignClaim(frame, length, announced)) {
             Claim.read(frame, length, current.interfaceName()).ifPresent(claim -> report(claim, announced));
@@ -93,10 +93,10 @@ public final class FrameHandler {
         AddressCounters counters = announced.counters(high, low);
         counters.requests().increment();
         long now = dependencies.nanoTime().getAsLong();
-        if (dependencies.stops().anySince(announced.turnNanos(), now)
-                || announced.asksForFrameTime() && !announced.mayAnswerFrameOf(capturedMillis.getAsLong())) {
+        if (dependencies.pauseDetector().pausedSince(announced.iterationNanos(), now)
+                || announced.needsFrameTime() && !announced.mayAnswerFrameOf(capturedMillis.getAsLong())) {
             dependencies.metrics().fenced();
-        } else if (announced.isOfAnother(high, low, now, capturedMillis)) {
+        } else if (announced.isAnsweredElsewhere(high, low, now, capturedMillis)) {
             dependencies.metrics().otherOwner();
         } else if (now - dependencies.gossipDueAt().getAsLong() > GOSSIP_LATE_NANOS && !allowance.take(now)) {
             dependencies.metrics().shed();

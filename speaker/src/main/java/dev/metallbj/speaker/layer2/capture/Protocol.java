@@ -5,7 +5,7 @@ import dev.metallbj.speaker.layer2.packet.ArpResponder;
 import dev.metallbj.speaker.layer2.packet.EthernetFrame;
 import dev.metallbj.speaker.layer2.packet.NdpResponder;
 import dev.metallbj.speaker.layer2.packet.Responder;
-import dev.metallbj.speaker.link.Link;
+import dev.metallbj.speaker.netlink.Link;
 import java.util.List;
 
 /** The two captured protocols and their differences. */

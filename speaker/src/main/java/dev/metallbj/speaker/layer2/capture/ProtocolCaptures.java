@@ -3,7 +3,7 @@ package dev.metallbj.speaker.layer2.capture;
 import dev.metallbj.config.Cidr;
 import dev.metallbj.runtime.kubernetes.Backoff;
 import dev.metallbj.speaker.layer2.send.OpenLinks;
-import dev.metallbj.speaker.link.Link;
+import dev.metallbj.speaker.netlink.Link;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -81,7 +81,7 @@ final class ProtocolCaptures {
         long next = OpenLinks.NEVER;
         for (Link link : wanted) {
             Slot slot = slots.computeIfAbsent(link.index(), _ -> new Slot(link));
-            identify(slot, link);
+            updateLink(slot, link);
             next = Math.min(next, keepOpen(slot, now));
         }
         return next;
@@ -126,7 +126,7 @@ final class ProtocolCaptures {
         unwanted.forEach(index -> close(Objects.requireNonNull(slots.remove(index))));
     }
 
-    private static void identify(Slot slot, Link link) {
+    private static void updateLink(Slot slot, Link link) {
         if (link.equals(slot.link)) {
             return;
         }
@@ -134,7 +134,7 @@ final class ProtocolCaptures {
             close(slot);
         }
         if (slot.capture != null) {
-            slot.capture.identify(link);
+            slot.capture.updateLink(link);
         }
         slot.link = link;
         // The cause of the failure may be gone, so the backoff starts again.

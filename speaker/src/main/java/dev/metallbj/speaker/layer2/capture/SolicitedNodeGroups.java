@@ -3,7 +3,7 @@ package dev.metallbj.speaker.layer2.capture;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.layer2.send.OpenLinks;
 import dev.metallbj.speaker.layer2.table.Announcement;
-import dev.metallbj.speaker.link.Link;
+import dev.metallbj.speaker.netlink.Link;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

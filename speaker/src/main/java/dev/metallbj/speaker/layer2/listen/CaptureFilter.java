@@ -24,7 +24,7 @@ public final class CaptureFilter {
     private final OpenLinks open;
     private final AddressTable table;
     private Config config = Config.EMPTY;
-    private Set<IpAddress> asked = Set.of();
+    private Set<IpAddress> probedIps = Set.of();
     private boolean hasIpv6;
 
     /** @param table the announced IPs */
@@ -39,19 +39,19 @@ public final class CaptureFilter {
      */
     public void followPools() {
         if (!cluster.config().equals(config)) {
-            watch(table.announcements(), asked);
+            watch(table.announcements(), probedIps);
         }
     }
 
     /** Returns whether the filter already watches exactly these probed IPs. */
     public boolean watches(Set<IpAddress> present) {
-        return asked.equals(present);
+        return probedIps.equals(present);
     }
 
     /** Updates the filter for the announced and the probed IPs. */
     public void watch(List<Announcement> announced, Set<IpAddress> present) {
         config = cluster.config();
-        asked = present;
+        probedIps = present;
         List<Cidr> blocks = blocks(config, announced, present);
         hasIpv6 = blocks.stream().anyMatch(block -> block.base().family() == IpFamily.IPV6);
         if (!blocks.isEmpty()) {

@@ -1,8 +1,6 @@
 package dev.metallbj.speaker.layer2.listen;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.gossip.Gossip;
-import dev.metallbj.speaker.gossip.Group;
 import dev.metallbj.speaker.layer2.members.SpeakerMacs;
 import dev.metallbj.speaker.layer2.ownership.AnnouncementPlanner;
 import dev.metallbj.speaker.layer2.ownership.ClusterView;
@@ -12,7 +10,9 @@ import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.table.ServiceAnnouncements;
 import dev.metallbj.speaker.layer2.telemetry.ClaimLog;
-import dev.metallbj.speaker.link.Links;
+import dev.metallbj.speaker.membership.Gossip;
+import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.netlink.Links;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -67,22 +67,22 @@ public final class ClaimListener {
      *
      * @param own this node's interfaces
      */
-    public void hear(Claim claim, Links own, long now) {
+    public void process(Claim claim, Links own, long now) {
         // Two interfaces of this node may be on the same segment.
-        if (isOwn(claim.station(), own)
+        if (isOwn(claim.source(), own)
                 || planner.standIns().replied(claim, now)
                 || macs.identified(claim, cluster::speakerPods, now)) {
             return;
         }
-        Optional<String> sender = speaker(claim.station(), now);
+        Optional<String> sender = speaker(claim.source(), now);
         if (claim.form() == Claim.Form.PASSAGE_TEST) {
-            sender.ifPresent(speaker -> gossip.acknowledgeSpoofCheck(speaker, claim.station()));
+            sender.ifPresent(speaker -> gossip.acknowledgeSpoofCheck(speaker, claim.source()));
             return;
         }
         // A proxy that is not a speaker, such as an EVPN fabric, may reply with a speaker's MAC address.
         Optional<String> named = isOwn(claim.mac(), own) ? Optional.of(node) : speaker(claim.mac(), now);
         if (sender.isEmpty() && named.isEmpty()) {
-            hearForeignHost(claim, now);
+            processForeignClaim(claim, now);
         } else if (sender.isPresent() && !sender.get().equals(node) && isAnnouncement(claim.form())) {
             reportIfDuplicate(claim, sender.get(), now);
             planner.ownerships().heard(sender.get(), named.orElse(sender.get()), claim, now);
@@ -90,12 +90,12 @@ public final class ClaimListener {
     }
 
     private Optional<String> speaker(MacAddress mac, long now) {
-        return gossip.group().phase() == Group.Phase.OFF
+        return gossip.group().phase() == GroupSnapshot.Phase.OFF
                 ? Optional.empty()
                 : macs.nodeOf(mac, cluster::speakerPods, now);
     }
 
-    private void hearForeignHost(Claim claim, long now) {
+    private void processForeignClaim(Claim claim, long now) {
         Set<String> holders = services.holders(claim.ip());
         if (!holders.isEmpty() || foreign.isWatching(claim.ip())) {
             log.claimed(claim, now);
@@ -115,12 +115,12 @@ public final class ClaimListener {
 
     /** A live speaker stops replying after a handover, so a later reply from its node comes from the kernel. */
     private void reportIfDuplicate(Claim claim, String other, long now) {
-        Group.Peer peer = gossip.group().peers().get(other);
+        GroupSnapshot.Peer peer = gossip.group().peers().get(other);
         if (planner.rules().wireCheck()
                 && peer != null
                 && peer.isLive()
                 && !claim.form().isGratuitous()
-                && !claim.isInAnotherName()) {
+                && !claim.isProxied()) {
             services.ownedFor(claim.ip(), HANDOVER_WINDOW, now).ifPresent(service -> {
                 if (duplicates.heard(claim, other, now)) {
                     notices.accept(new Notice.DuplicateAnswer(service, claim, other));
@@ -132,17 +132,19 @@ public final class ClaimListener {
     /** Processes timeouts, after all waiting claims. Returns the Services that have to be evaluated again. */
     public Set<String> conclude(long now) {
         Set<String> due = new LinkedHashSet<>(planner.ownerships().conclude(now));
-        planner.standIns().takeNews().forEach(change -> notices.accept(new Notice.StandIn(change)));
-        planner.standIns().takePassages().forEach((name, isOpen) -> notices.accept(new Notice.Passage(name, isOpen)));
+        planner.standIns().takeChanges().forEach(change -> notices.accept(new Notice.StandIn(change)));
+        planner.standIns()
+                .takeSpoofCheckResults()
+                .forEach((name, isOpen) -> notices.accept(new Notice.SpoofCheckResult(name, isOpen)));
         if (!duplicates.isEmpty()) {
             duplicates.conclude(
                     now,
                     ip -> services.ownedFor(ip, 0, now).isPresent(),
-                    target -> foreign.ask(target, now),
-                    ip -> notices.accept(new Notice.DuplicateOver(ip)));
+                    target -> foreign.scheduleProbe(target, now),
+                    ip -> notices.accept(new Notice.DuplicateEnded(ip)));
         }
         foreign.conclude(now);
-        due.addAll(foreign.takeConcerned());
+        due.addAll(foreign.takeAffected());
         return due;
     }
 

@@ -1,8 +1,8 @@
 package dev.metallbj.speaker.layer2.members;
 
-import dev.metallbj.speaker.gossip.Gossip;
-import dev.metallbj.speaker.gossip.Group;
-import dev.metallbj.speaker.gossip.PauseDetector;
+import dev.metallbj.speaker.membership.Gossip;
+import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.membership.PauseDetector;
 
 /**
  * Silences this speaker after a process pause ({@link PauseDetector}) until it has rechecked its membership, because other
@@ -11,7 +11,7 @@ import dev.metallbj.speaker.gossip.PauseDetector;
 public final class Fence {
     private final Gossip gossip;
     private long lastSeenRunning;
-    private long lastStop;
+    private long lastPause;
     private boolean closed;
     private long closedSince;
     private boolean wasClosed;
@@ -23,9 +23,9 @@ public final class Fence {
     }
 
     /** Returns the group to use in this iteration. Call it at the start of each iteration. */
-    public Group turn(long now) {
+    public GroupSnapshot update(long now) {
         isOpen(now);
-        Group group = gossip.group();
+        GroupSnapshot group = gossip.group();
         if (closed && group.confirmedAt() - closedSince >= 0) {
             closed = false;
             wasClosed = true;
@@ -40,12 +40,12 @@ public final class Fence {
      * @return whether this speaker may reply and send claims
      */
     public boolean isOpen(long now) {
-        PauseDetector stops = gossip.stops();
-        stops.running(now);
-        if (stops.anySince(lastSeenRunning, now)) {
+        PauseDetector stops = gossip.pauseDetector();
+        stops.recordLoopRun(now);
+        if (stops.pausedSince(lastSeenRunning, now)) {
             closed = true;
             closedSince = now;
-            lastStop = stops.lastLength();
+            lastPause = stops.lastLength();
             gossip.confirm(now);
         }
 
@@ -65,7 +65,7 @@ public final class Fence {
     }
 
     /** Returns the length of the last pause. */
-    public long lastStopNanos() {
-        return lastStop;
+    public long lastPauseNanos() {
+        return lastPause;
     }
 }

@@ -2,7 +2,7 @@ package dev.metallbj.speaker.layer2.members;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.layer2.telemetry.AnnouncementLog;
-import dev.metallbj.speaker.link.Links;
+import dev.metallbj.speaker.netlink.Links;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -14,13 +14,13 @@ public final class GossipAddress {
     /** An address can disappear briefly, when a DHCP lease is renewed late or an interface is reconfigured. */
     private static final long GRACE_PERIOD = Duration.ofSeconds(5).toNanos();
 
-    private static final long AGAIN = Duration.ofMinutes(10).toNanos();
+    private static final long REPEAT_INTERVAL = Duration.ofMinutes(10).toNanos();
 
     private final Optional<IpAddress> address;
     private final AnnouncementLog log;
-    private boolean wasThere;
+    private boolean wasPresent;
     private boolean isGone;
-    private boolean isSaid;
+    private boolean isReported;
 
     /** When the address disappeared, or when to report that again. */
     private long since;
@@ -32,22 +32,22 @@ public final class GossipAddress {
     }
 
     /** Checks the address in each iteration. Gossip itself reports an address that never existed. */
-    public void turn(Links links, long now) {
+    public void check(Links links, long now) {
         if (address.isEmpty()) {
             return;
         }
         if (links.local().containsKey(address.get())) {
-            if (isSaid) {
+            if (isReported) {
                 log.gossipAddressBack(address.get());
             }
-            wasThere = true;
+            wasPresent = true;
             isGone = false;
-            isSaid = false;
-        } else if (wasThere && !isGone) {
+            isReported = false;
+        } else if (wasPresent && !isGone) {
             isGone = true;
             since = now;
-        } else if (isGone && now - since >= (isSaid ? AGAIN : GRACE_PERIOD)) {
-            isSaid = true;
+        } else if (isGone && now - since >= (isReported ? REPEAT_INTERVAL : GRACE_PERIOD)) {
+            isReported = true;
             since = now;
             log.gossipAddressGone(address.get());
         }

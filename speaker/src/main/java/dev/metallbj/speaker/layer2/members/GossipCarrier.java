@@ -1,9 +1,9 @@
 package dev.metallbj.speaker.layer2.members;
 
-import dev.metallbj.speaker.gossip.Gossip;
-import dev.metallbj.speaker.gossip.Group;
-import dev.metallbj.speaker.gossip.Group.Phase;
-import dev.metallbj.speaker.link.Carrier;
+import dev.metallbj.speaker.membership.Gossip;
+import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
+import dev.metallbj.speaker.netlink.Carrier;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -13,13 +13,13 @@ import java.util.function.Supplier;
  * announced there (behaviour 6.6). Owned by the announcer's loop thread.
  */
 public final class GossipCarrier {
-    private static final long LOOK_NANOS = Duration.ofMillis(50).toNanos();
+    private static final long POLL_INTERVAL = Duration.ofMillis(50).toNanos();
 
     private final Gossip gossip;
     private final Supplier<Optional<Carrier>> carrier;
     private Optional<Carrier> seen = Optional.empty();
-    private long nextLook;
-    private boolean cut;
+    private long nextPoll;
+    private boolean carrierLost;
     private boolean joinAwaited;
     private long joinAwaitedSince;
 
@@ -30,10 +30,10 @@ public final class GossipCarrier {
     }
 
     /** Checks the carrier. Call it at the start of each iteration. */
-    public void turn(Group group, long now) {
-        if (now - nextLook >= 0 && group.phase() != Phase.OFF) {
-            nextLook = now + LOOK_NANOS;
-            carrier.get().ifPresent(present -> look(present, now));
+    public void poll(GroupSnapshot group, long now) {
+        if (now - nextPoll >= 0 && group.phase() != Phase.OFF) {
+            nextPoll = now + POLL_INTERVAL;
+            carrier.get().ifPresent(present -> update(present, now));
         }
         if (joinAwaited && group.phase() != Phase.STARTING && group.joinedAt() - joinAwaitedSince >= 0) {
             joinAwaited = false;
@@ -41,20 +41,20 @@ public final class GossipCarrier {
     }
 
     /** Returns whether this speaker may take over IPs. While the carrier is down, it may on other interfaces. */
-    public boolean mayTakeOver(Group group) {
+    public boolean mayTakeOver(GroupSnapshot group) {
         return group.phase() == Phase.OFF || group.phase() != Phase.STARTING && !joinAwaited;
     }
 
     /** Returns the gossip interface while the speaker must not reply on it, otherwise the empty string. */
     public String closedInterface() {
-        return cut || joinAwaited ? seen.map(Carrier::interfaceName).orElse("") : "";
+        return carrierLost || joinAwaited ? seen.map(Carrier::interfaceName).orElse("") : "";
     }
 
-    private void look(Carrier present, long now) {
-        cut |= !present.up() || seen.isPresent() && seen.get().changes() != present.changes();
+    private void update(Carrier present, long now) {
+        carrierLost |= !present.up() || seen.isPresent() && seen.get().changes() != present.changes();
         seen = Optional.of(present);
-        if (cut && present.up()) {
-            cut = false;
+        if (carrierLost && present.up()) {
+            carrierLost = false;
             joinAwaited = true;
             joinAwaitedSince = now;
             gossip.rejoin();

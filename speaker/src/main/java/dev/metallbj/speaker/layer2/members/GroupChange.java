@@ -1,10 +1,10 @@
 package dev.metallbj.speaker.layer2.members;
 
-import dev.metallbj.speaker.gossip.Group;
-import dev.metallbj.speaker.gossip.Group.Peer;
-import dev.metallbj.speaker.gossip.Group.Phase;
-import dev.metallbj.speaker.gossip.Group.Status;
-import dev.metallbj.speaker.memberlist.meta.MemberMeta;
+import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
+import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Compares two gossip membership snapshots for the announcer. */
-public record GroupChange(Group before, Group after) {
+public record GroupChange(GroupSnapshot before, GroupSnapshot after) {
     /**
      * Returns the nodes that have died, left, or changed which IPs they can announce. Other nodes may have to take over
      * their IPs. The result is empty if no election is affected.
@@ -21,7 +21,7 @@ public record GroupChange(Group before, Group after) {
         Set<String> lost = new HashSet<>(before.live());
         boolean sameLive = lost.equals(after.live());
         lost.removeAll(after.live());
-        Set<String> moved = withOtherWords();
+        Set<String> moved = withChangedMetadata();
         lost.addAll(moved);
         return sameLive && moved.isEmpty() && isSameForRules() ? Optional.empty() : Optional.of(lost);
     }
@@ -44,15 +44,15 @@ public record GroupChange(Group before, Group after) {
         return before.phase() == Phase.ALONE && after.phase() == Phase.JOINED;
     }
 
-    private Set<String> withOtherWords() {
+    private Set<String> withChangedMetadata() {
         Set<String> changed = new HashSet<>(after.live());
         changed.removeIf(node -> liveMeta(before, node)
-                .flatMap(old -> liveMeta(after, node).map(current -> MetadataConverter.meanTheSame(old, current)))
+                .flatMap(old -> liveMeta(after, node).map(current -> MetadataConverter.areEquivalent(old, current)))
                 .orElse(true));
         return changed;
     }
 
-    private static Optional<MemberMeta> liveMeta(Group group, String node) {
+    private static Optional<MemberMeta> liveMeta(GroupSnapshot group, String node) {
         return Optional.ofNullable(group.peers().get(node)).filter(Peer::isLive).flatMap(Peer::meta);
     }
 

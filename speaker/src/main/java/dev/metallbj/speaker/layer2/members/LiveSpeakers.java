@@ -2,14 +2,14 @@ package dev.metallbj.speaker.layer2.members;
 
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.election.Members;
-import dev.metallbj.election.NodeReach;
+import dev.metallbj.election.NodeReachability;
 import dev.metallbj.election.NodeSnapshot;
 import dev.metallbj.election.RuleNegotiation;
-import dev.metallbj.speaker.gossip.Group;
-import dev.metallbj.speaker.gossip.Group.Phase;
 import dev.metallbj.speaker.layer2.ownership.ClusterView;
 import dev.metallbj.speaker.layer2.telemetry.AnnouncementLog;
-import dev.metallbj.speaker.memberlist.meta.MemberMeta;
+import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -27,10 +27,10 @@ public final class LiveSpeakers {
     private final ClusterView cluster;
     private final AnnouncementLog log;
     private final RuleNegotiation negotiation;
-    private RuleNegotiation.InForce rules = RuleNegotiation.OFF;
+    private RuleNegotiation.NegotiatedRules rules = RuleNegotiation.OFF;
 
     /** The live MetalLB speakers, as last logged. */
-    private List<String> originals = List.of();
+    private List<String> metalLbSpeakers = List.of();
 
     /** The members in the last snapshot, if gossip is off. */
     private Members byPods = Members.EVERY_NODE;
@@ -58,7 +58,7 @@ public final class LiveSpeakers {
      * @param own this speaker's metadata
      * @param leaving whether this node is no longer a candidate
      */
-    public NodeSnapshot snapshot(Group group, MemberMeta own, boolean leaving, long now) {
+    public NodeSnapshot snapshot(GroupSnapshot group, MemberMeta own, boolean leaving, long now) {
         if (group.phase() == Phase.OFF) {
             rules = RuleNegotiation.OFF;
             Members present = cluster.members();
@@ -72,7 +72,7 @@ public final class LiveSpeakers {
         // earlier metadata contained.
         Map<String, Interfaces> up = new HashMap<>();
         up.put(node, MetadataConverter.interfacesUp(own));
-        Map<String, NodeReach> reach = new HashMap<>();
+        Map<String, NodeReachability> reach = new HashMap<>();
         // If no other speaker can learn that this one is starting, that state must not affect the ranking.
         reach.put(
                 node,
@@ -98,7 +98,7 @@ public final class LiveSpeakers {
     /**
      * Excludes the speakers that are being replaced, which are no longer candidates although they are still members.
      */
-    private static Set<String> staying(Group group) {
+    private static Set<String> staying(GroupSnapshot group) {
         Set<String> staying = group.live();
         staying.removeIf(name -> Objects.requireNonNull(group.peers().get(name)).isReplaced());
         return staying;
@@ -110,8 +110,8 @@ public final class LiveSpeakers {
     }
 
     /** Returns when the rule set may change without a membership change, in monotonic nanoseconds. */
-    public long askAgain() {
-        return rules.askAgain();
+    public long nextRuleCheck() {
+        return rules.recheckAt();
     }
 
     /**
@@ -124,44 +124,44 @@ public final class LiveSpeakers {
         return taken;
     }
 
-    private RuleNegotiation.InForce negotiate(Group group, long now) {
+    private RuleNegotiation.NegotiatedRules negotiate(GroupSnapshot group, long now) {
         Map<String, String> versions = new HashMap<>();
         cluster.speakerPods().forEach(pod -> versions.put(pod.node(), pod.version()));
         Map<String, RuleNegotiation.Peer> live = new HashMap<>();
         group.peers().forEach((other, peer) -> {
             if (peer.isLive()) {
-                RuleNegotiation.Peer metalLb = new RuleNegotiation.Original(versions.getOrDefault(other, ""));
+                RuleNegotiation.Peer metalLb = new RuleNegotiation.MetalLbSpeaker(versions.getOrDefault(other, ""));
                 live.put(
                         other,
                         peer.meta()
                                 .<RuleNegotiation.Peer>map(
-                                        meta -> new RuleNegotiation.Ours(meta.newestRules(), meta.rulesInUse()))
+                                        meta -> new RuleNegotiation.JavaSpeaker(meta.newestRules(), meta.rulesInUse()))
                                 .orElse(metalLb));
             }
         });
-        tellOfOriginals(live);
-        RuleNegotiation.InForce present = negotiation.decide(now, group.joinedAt(), live);
+        logMetalLbSpeakers(live);
+        RuleNegotiation.NegotiatedRules present = negotiation.decide(now, group.joinedAt(), live);
         log.rules(rules.number(), present.number());
         return present;
     }
 
-    private void tellOfOriginals(Map<String, RuleNegotiation.Peer> live) {
+    private void logMetalLbSpeakers(Map<String, RuleNegotiation.Peer> live) {
         List<String> present = new ArrayList<>();
         live.forEach((other, peer) -> {
-            if (peer instanceof RuleNegotiation.Original metalLb) {
+            if (peer instanceof RuleNegotiation.MetalLbSpeaker metalLb) {
                 present.add("node " + other + " (version "
                         + (metalLb.version().isEmpty() ? "unknown" : metalLb.version()) + ")");
             }
         });
         Collections.sort(present);
-        if (present.equals(originals)) {
+        if (present.equals(metalLbSpeakers)) {
             return;
         }
         if (present.isEmpty()) {
-            log.noOriginals();
+            log.noMetalLbSpeakers();
         } else {
-            log.originals(present, originals.isEmpty());
+            log.metalLbSpeakers(present, metalLbSpeakers.isEmpty());
         }
-        originals = List.copyOf(present);
+        metalLbSpeakers = List.copyOf(present);
     }
 }

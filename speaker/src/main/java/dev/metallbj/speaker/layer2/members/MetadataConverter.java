@@ -1,9 +1,9 @@
 package dev.metallbj.speaker.layer2.members;
 
 import dev.metallbj.election.Interfaces;
-import dev.metallbj.election.NodeReach;
-import dev.metallbj.speaker.memberlist.meta.MemberMeta;
-import dev.metallbj.speaker.memberlist.meta.MemberMeta.Reach;
+import dev.metallbj.election.NodeReachability;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
+import dev.metallbj.speaker.membership.meta.MemberMeta.Reach;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,19 +23,21 @@ final class MetadataConverter {
     }
 
     /** Returns which IPs the speaker can announce. */
-    static NodeReach reach(MemberMeta meta) {
+    static NodeReachability reach(MemberMeta meta) {
         boolean isWhole = !meta.truncated();
-        List<NodeReach.Place> places = new ArrayList<>(meta.interfaces().size());
+        List<NodeReachability.ReachableInterface> places =
+                new ArrayList<>(meta.interfaces().size());
         for (MemberMeta.Interface one : meta.interfaces()) {
             Optional<Reach> reach = one.reach();
             isWhole &= reach.isPresent();
-            reach.ifPresent(there -> places.add(new NodeReach.Place(one.name(), there.families(), there.networks())));
+            reach.ifPresent(there -> places.add(
+                    new NodeReachability.ReachableInterface(one.name(), there.families(), there.networks())));
         }
-        return new NodeReach(meta.starting(), isWhole, places);
+        return new NodeReachability(meta.starting(), isWhole, places);
     }
 
     /** Returns whether both values give the same election results under any one rule set. */
-    static boolean meanTheSame(MemberMeta one, MemberMeta other) {
+    static boolean areEquivalent(MemberMeta one, MemberMeta other) {
         return one.truncated() == other.truncated()
                 && one.starting() == other.starting()
                 && one.absence().isReplaced() == other.absence().isReplaced()

@@ -3,16 +3,16 @@ package dev.metallbj.speaker.layer2.members;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.NetworkDigest;
-import dev.metallbj.speaker.gossip.Gossip;
-import dev.metallbj.speaker.gossip.Group;
-import dev.metallbj.speaker.gossip.Group.Phase;
 import dev.metallbj.speaker.layer2.ownership.OpenInterfaces;
-import dev.metallbj.speaker.link.Link;
-import dev.metallbj.speaker.memberlist.meta.MemberMeta;
-import dev.metallbj.speaker.memberlist.meta.MemberMeta.Absence;
-import dev.metallbj.speaker.memberlist.meta.MemberMeta.Homes;
-import dev.metallbj.speaker.memberlist.meta.MemberMeta.Reach;
-import dev.metallbj.speaker.memberlist.meta.MemberMetaCodec;
+import dev.metallbj.speaker.membership.Gossip;
+import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
+import dev.metallbj.speaker.membership.meta.MemberMeta.Homes;
+import dev.metallbj.speaker.membership.meta.MemberMeta.Reach;
+import dev.metallbj.speaker.membership.meta.MemberMeta.StandInState;
+import dev.metallbj.speaker.membership.meta.MemberMetaCodec;
+import dev.metallbj.speaker.netlink.Link;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /** Maintains the metadata that this speaker gossips about itself. Owned by the announcer's loop thread. */
 public final class OwnMetadataPublisher {
     /** How long the metadata shows that this speaker announced alone, so that members claim their IPs again. */
-    private static final long ALONE_SHOWN = Duration.ofSeconds(30).toNanos();
+    private static final long ALONE_FLAG_DURATION = Duration.ofSeconds(30).toNanos();
 
     /** The first rule set that considers which IPs an interface can announce. */
     private static final int FIRST_RULE_SET_WITH_REACH = 2;
@@ -42,23 +42,23 @@ public final class OwnMetadataPublisher {
 
     private final Gossip gossip;
     private final int newestRules;
-    private Optional<MemberMeta> described = Optional.empty();
+    private Optional<MemberMeta> published = Optional.empty();
     private OpenInterfaces known = OpenInterfaces.NONE;
     private List<MemberMeta.Interface> interfaces = List.of();
     private boolean starting = true;
-    private Absence absence = Absence.NOTHING;
-    private Homes homes = Homes.NOTHING;
+    private StandInState absence = StandInState.NONE;
+    private Homes homes = Homes.NONE;
     private long homesUpdatedAt;
     private MemberMeta.Takeovers takeovers = MemberMeta.Takeovers.NONE;
     private Map<IpAddress, String> local = Map.of();
-    private MemberMeta shown;
+    private MemberMeta visible;
 
     /** @param newestRules the highest rule set that this speaker supports */
     public OwnMetadataPublisher(Gossip gossip, int newestRules) {
         this.gossip = gossip;
         this.newestRules = newestRules;
         // Until the interfaces have been read, all of them count as usable.
-        this.shown = new MemberMeta(newestRules, 0, false, List.of(), true);
+        this.visible = new MemberMeta(newestRules, 0, false, List.of(), true);
     }
 
     /**
@@ -69,7 +69,7 @@ public final class OwnMetadataPublisher {
      * @param isStarting whether its Node has not been Ready since this speaker started
      * @return whether election results may change
      */
-    public boolean use(OpenInterfaces open, Map<IpAddress, String> addresses, boolean isStarting) {
+    public boolean update(OpenInterfaces open, Map<IpAddress, String> addresses, boolean isStarting) {
         if (open.equals(known) && addresses.equals(local) && isStarting == starting) {
             return false;
         }
@@ -84,7 +84,7 @@ public final class OwnMetadataPublisher {
         interfaces = any.values().stream()
                 .map(link -> new MemberMeta.Interface(link.name(), link.mac(), reach(link), address(link)))
                 .toList();
-        return show();
+        return updateVisible();
     }
 
     /**
@@ -93,7 +93,7 @@ public final class OwnMetadataPublisher {
      * @param newestHome the newest home decision that this speaker has read
      * @param urgent whether other speakers may be about to compare their view with this one
      */
-    public void use(Group group, long newestHome, MemberMeta.Takeovers current, boolean urgent, long now) {
+    public void update(GroupSnapshot group, long newestHome, MemberMeta.Takeovers current, boolean urgent, long now) {
         // Every speaker reads every home decision. In a large group, reporting each at once would flood gossip.
         long interval = Math.max(MIN_HOMES_INTERVAL, (group.peers().size() + 1L) * HOMES_INTERVAL_PER_MEMBER);
         boolean due = urgent || homes.seen() == 0 || now - homesUpdatedAt >= interval || !current.equals(takeovers);
@@ -105,20 +105,20 @@ public final class OwnMetadataPublisher {
     }
 
     /** Returns the value with which speakers of rule set 3 rank this one equal to the most senior member. */
-    private static long seniority(Group group) {
+    private static long seniority(GroupSnapshot group) {
         long lowest = Long.MAX_VALUE;
-        for (Group.Peer peer : group.peers().values()) {
+        for (GroupSnapshot.Peer peer : group.peers().values()) {
             long since = peer.meta().map(meta -> meta.homes().since()).orElse(Homes.UNDECIDED);
             lowest = peer.isLive() && since >= 0 ? Math.min(lowest, since) : lowest;
         }
         return lowest == Long.MAX_VALUE ? 0 : lowest;
     }
 
-    private boolean show() {
-        MemberMeta before = shown;
+    private boolean updateVisible() {
+        MemberMeta before = visible;
         MemberMeta meta = meta(0, false, Set.of());
-        shown = MemberMetaCodec.decode(MemberMetaCodec.encode(meta)).orElse(meta);
-        return !MetadataConverter.meanTheSame(shown, before);
+        visible = MemberMetaCodec.decode(MemberMetaCodec.encode(meta)).orElse(meta);
+        return !MetadataConverter.areEquivalent(visible, before);
     }
 
     /** Prefers IPv4, because ARP is captured on every interface and NDP only with an IPv6 pool. */
@@ -147,14 +147,14 @@ public final class OwnMetadataPublisher {
 
     /** Records that another speaker will follow this one on its node. */
     public void replaced() {
-        absence = new Absence(true, absence.standsInFor());
+        absence = new StandInState(true, absence.standsInFor());
     }
 
     /**
      * Returns the metadata as other speakers see it. If it was truncated, this speaker must elect with the same data.
      */
-    public MemberMeta shown() {
-        return shown;
+    public MemberMeta visible() {
+        return visible;
     }
 
     /**
@@ -162,10 +162,10 @@ public final class OwnMetadataPublisher {
      *
      * @param rules the rule set in use
      * @param servicesFirst as in {@link MemberMeta}
-     * @param standsInFor as in {@link Absence}
+     * @param standsInFor as in {@link StandInState}
      */
-    public void describe(
-            Group group,
+    public void publish(
+            GroupSnapshot group,
             int rules,
             boolean announces,
             Set<Integer> servicesFirst,
@@ -174,11 +174,11 @@ public final class OwnMetadataPublisher {
         if (group.phase() == Phase.OFF) {
             return;
         }
-        absence = new Absence(absence.isReplaced(), standsInFor);
-        MemberMeta meta = meta(rules, isShownAlone(group, announces, now), servicesFirst);
-        if (!described.equals(Optional.of(meta))) {
-            described = Optional.of(meta);
-            gossip.describe(meta);
+        absence = new StandInState(absence.isReplaced(), standsInFor);
+        MemberMeta meta = meta(rules, hasAloneFlag(group, announces, now), servicesFirst);
+        if (!published.equals(Optional.of(meta))) {
+            published = Optional.of(meta);
+            gossip.setMetadata(meta);
         }
     }
 
@@ -193,16 +193,16 @@ public final class OwnMetadataPublisher {
                         false,
                         starting,
                         servicesFirst,
-                        newestRules < FIRST_RULE_SET_WITH_HOMES ? Homes.NOTHING : homes,
+                        newestRules < FIRST_RULE_SET_WITH_HOMES ? Homes.NONE : homes,
                         absence,
                         newestRules < FIRST_RULE_SET_WITH_TAKEOVERS ? MemberMeta.Takeovers.NONE : takeovers);
     }
 
-    private boolean isShownAlone(Group group, boolean announces, long now) {
-        boolean was = described.map(MemberMeta::announcedAlone).orElse(false);
+    private boolean hasAloneFlag(GroupSnapshot group, boolean announces, long now) {
+        boolean was = published.map(MemberMeta::announcedAlone).orElse(false);
         return switch (group.phase()) {
             case ALONE -> was || announces;
-            case JOINED -> was && now - group.joinedAt() < ALONE_SHOWN;
+            case JOINED -> was && now - group.joinedAt() < ALONE_FLAG_DURATION;
             case OFF, STARTING -> was;
         };
     }

@@ -1,13 +1,13 @@
 package dev.metallbj.speaker.layer2.members;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.gossip.Group;
-import dev.metallbj.speaker.gossip.SpeakerPod;
 import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.probe.ProbeRateLimiter;
 import dev.metallbj.speaker.layer2.probe.ProbeRequest;
 import dev.metallbj.speaker.layer2.probe.Target;
+import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.membership.SpeakerPod;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -35,7 +35,7 @@ public final class SpeakerMacs {
     private final Map<MacAddress, String> known = new HashMap<>();
 
     private final List<ProbeRequest> probes = new ArrayList<>();
-    private Group group = Group.OFF;
+    private GroupSnapshot group = GroupSnapshot.OFF;
     private Map<MacAddress, List<IpAddress>> table = Map.of();
     private long nextLookup = Long.MIN_VALUE;
 
@@ -48,7 +48,7 @@ public final class SpeakerMacs {
     }
 
     /** Learns the addresses in the members' metadata. */
-    public void follow(Group current) {
+    public void follow(GroupSnapshot current) {
         Set<String> forgotten = new HashSet<>(group.peers().keySet());
         forgotten.removeAll(current.peers().keySet());
         known.values().removeAll(forgotten);
@@ -86,7 +86,7 @@ public final class SpeakerMacs {
     public void identify(Claim claim, Collection<SpeakerPod> pods, String self, long now) {
         identifying.values().removeIf(timeout -> now >= timeout);
         if (identifying.size() >= MAX_UNKNOWN_SENDERS
-                || identifying.putIfAbsent(claim.station(), now + IDENTIFY_TIMEOUT) != null) {
+                || identifying.putIfAbsent(claim.source(), now + IDENTIFY_TIMEOUT) != null) {
             return;
         }
         Set<String> live = group.live();
@@ -96,17 +96,17 @@ public final class SpeakerMacs {
                 .limit(MAX_IDENTIFY_PROBES)
                 .forEach(ip -> probes.add(new ProbeRequest(
                         new Target(ip, claim.interfaceName()),
-                        List.of(claim.station()),
+                        List.of(claim.source()),
                         ProbeRateLimiter.Purpose.BACKGROUND)));
     }
 
     /** Processes a claim. Returns whether it is the reply to one of the probes of {@link #identify}. */
     public boolean identified(Claim claim, Supplier<Collection<SpeakerPod>> pods, long now) {
-        if (claim.form() != Claim.Form.REPLY || now >= identifying.getOrDefault(claim.station(), now)) {
+        if (claim.form() != Claim.Form.REPLY || now >= identifying.getOrDefault(claim.source(), now)) {
             return false;
         }
         Optional<String> node = nodeWith(List.of(claim.ip()), pods.get());
-        node.ifPresent(name -> known.put(claim.station(), name));
+        node.ifPresent(name -> known.put(claim.source(), name));
         return node.isPresent();
     }
 

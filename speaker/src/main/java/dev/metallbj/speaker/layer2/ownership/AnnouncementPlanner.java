@@ -7,13 +7,13 @@ import dev.metallbj.election.Members;
 import dev.metallbj.election.NodeSnapshot;
 import dev.metallbj.election.RuleSet;
 import dev.metallbj.election.ServiceView;
-import dev.metallbj.speaker.gossip.Group;
 import dev.metallbj.speaker.layer2.ownership.AnnouncementPlan.Announce;
 import dev.metallbj.speaker.layer2.probe.Neighbors;
 import dev.metallbj.speaker.layer2.probe.Prober;
 import dev.metallbj.speaker.layer2.standin.StandIn;
 import dev.metallbj.speaker.layer2.standin.StandIns;
-import dev.metallbj.speaker.memberlist.meta.MemberMeta;
+import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -34,7 +34,7 @@ public final class AnnouncementPlanner {
     private final PlanningContext context;
     private final Elections elections;
     private final OwnershipTable table;
-    private final NodeSegmentLocator places;
+    private final NodeSegmentLocator segments;
     private final PlanBuilder plans;
     private final ForeignHosts foreign;
     private final UnannouncedServices unannounced;
@@ -59,9 +59,9 @@ public final class AnnouncementPlanner {
             Duration standIn,
             Consumer<Notice> notices) {
         this.node = node;
-        this.places = new NodeSegmentLocator(cluster, neighbors, this::services);
+        this.segments = new NodeSegmentLocator(cluster, neighbors, this::services);
         this.context = new PlanningContext(
-                node, cluster, neighbors, prober, new StandIns(standIn, places, neighbors), notices);
+                node, cluster, neighbors, prober, new StandIns(standIn, segments, neighbors), notices);
         this.elections = context.elections;
         this.table = new OwnershipTable(context, this::situation);
         this.plans = new PlanBuilder(context, table, foreign);
@@ -75,14 +75,14 @@ public final class AnnouncementPlanner {
     }
 
     /** Uses these nodes and members from the next evaluation on. */
-    public void follow(NodeSnapshot current, Group group) {
+    public void follow(NodeSnapshot current, GroupSnapshot group) {
         nodes = current;
         servicesFirst.follow(current.addressesOfNodes(), group);
         elections.follow(current.withServicesFirst(servicesFirst.all()));
-        places.follow(current);
+        segments.follow(current);
         context.follow(group);
         unannounced.follow(group, current.members());
-        foreign.lookAt(current.rules().wireCheck() && group.phase() != Group.Phase.OFF);
+        foreign.setEnabled(current.rules().wireCheck() && group.phase() != GroupSnapshot.Phase.OFF);
     }
 
     /**
@@ -90,12 +90,12 @@ public final class AnnouncementPlanner {
      *
      * @param mayTakeOver false while this speaker is joining the group
      */
-    public void follow(Group group, OpenInterfaces open, boolean mayTakeOver, long now) {
+    public void follow(GroupSnapshot group, OpenInterfaces open, boolean mayTakeOver, long now) {
         if (mayTakeOver != context.mayTakeOver) {
             context.prober.restart();
         }
         context.mayTakeOver = mayTakeOver;
-        Group before = context.group;
+        GroupSnapshot before = context.group;
         if (!group.equals(before) || !open.equals(context.open)) {
             if (started && !context.open.names().containsAll(open.names())) {
                 plans.linkRecovered(now);
@@ -103,8 +103,8 @@ public final class AnnouncementPlanner {
             context.open = open;
             context.neighbors.follow(group);
             context.follow(group);
-            places.follow(group, open);
-            context.standIns.follow(before, group, places.links(), watched, now);
+            segments.follow(group, open);
+            context.standIns.follow(before, group, segments.links(), watched, now);
         }
     }
 
@@ -219,11 +219,11 @@ public final class AnnouncementPlanner {
         Interfaces allowed = elections.interfaces(service, view, node);
         allowed = service.isCandidate || current.ips().isEmpty() ? allowed : current.interfaces();
 
-        boolean announceable = !(situation.decision() instanceof Decision.Nobody nobody)
+        boolean announceable = !(situation.decision() instanceof Decision.Unannounced nobody)
                 || nobody.reason() == Decision.Reason.NO_CANDIDATE && !context.mayTakeOver;
         // While this speaker finds no candidate, a node that it cannot reach may still announce the Service.
         List<IpAddress> knownIps = service.wasAnnounceable ? previousIps : List.of();
-        service.wasAnnounceable = !(situation.decision() instanceof Decision.Nobody none)
+        service.wasAnnounceable = !(situation.decision() instanceof Decision.Unannounced none)
                 || none.reason() == Decision.Reason.NO_CANDIDATE;
         table.replace(
                 service, announceable ? ownerships(service, situation, view, allowed, current, knownIps) : List.of());
@@ -313,7 +313,7 @@ public final class AnnouncementPlanner {
     }
 
     private void reportIfUnannounced(ServiceState service, ServiceView view, Decision decision, long now) {
-        if (decision instanceof Decision.Nobody nobody
+        if (decision instanceof Decision.Unannounced nobody
                 && nobody.reason() == Decision.Reason.NO_MATCHING_ADVERTISEMENT
                 && service.placement
                         .filter(each -> context.cluster.isAnnouncedOtherwise(each.pool()))
@@ -326,7 +326,7 @@ public final class AnnouncementPlanner {
 
     /** A Node's address that a Service had first becomes the Node's again once the Service gives it up. */
     private void followNodeAddresses() {
-        if (servicesFirst.dropOld()) {
+        if (servicesFirst.removeStale()) {
             elections.follow(nodes.withServicesFirst(servicesFirst.all()));
         }
     }

@@ -4,7 +4,7 @@ import dev.metallbj.config.Config;
 import dev.metallbj.election.Members;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.election.ServiceView;
-import dev.metallbj.speaker.gossip.SpeakerPod;
+import dev.metallbj.speaker.membership.SpeakerPod;
 import java.util.Collection;
 import java.util.function.Consumer;
 
@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  */
 public interface ClusterView {
     /** Returns whether the caches have synced. Once true, it stays true. */
-    boolean isRead();
+    boolean isSynced();
 
     /**
      * Looks up a Service.

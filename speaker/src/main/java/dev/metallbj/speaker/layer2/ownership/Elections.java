@@ -69,7 +69,7 @@ final class Elections {
     /** Updates the Service's node order and placement. Call it before {@link #decide}. */
     void prepare(ServiceState service, ServiceView view) {
         IpAddress ip = view.rankingIp();
-        service.order = service.order.ip().equals(ip) ? service.order.over(nodes) : NodeOrder.of(ip, nodes);
+        service.order = service.order.ip().equals(ip) ? service.order.withNodes(nodes) : NodeOrder.of(ip, nodes);
         service.placement = placement(service, view.ips());
         if (!service.placedIps.equals(view.ips())) {
             service.placedIps = view.ips();
@@ -84,7 +84,7 @@ final class Elections {
     Decision decide(ServiceState service, ServiceView view, String alsoLive) {
         return service.placement.isPresent()
                 ? Election.decide(view, service.placement.get(), with(alsoLive), service.order)
-                : new Decision.Nobody(Decision.Reason.IP_NOT_ALLOWED, List.of());
+                : new Decision.Unannounced(Decision.Reason.IP_NOT_ALLOWED, List.of());
     }
 
     /** Returns the interfaces on which the node may announce the Service. */

@@ -8,7 +8,7 @@ import dev.metallbj.speaker.layer2.probe.AddressProbes;
 import dev.metallbj.speaker.layer2.probe.ProbeRateLimiter;
 import dev.metallbj.speaker.layer2.probe.ProbeRequest;
 import dev.metallbj.speaker.layer2.probe.Target;
-import dev.metallbj.speaker.link.Link;
+import dev.metallbj.speaker.netlink.Link;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,12 +32,12 @@ public final class ForeignHosts {
     private final Map<IpAddress, Set<String>> refused = new HashMap<>();
 
     private final Set<IpAddress> toDefend = new HashSet<>();
-    private final Set<String> concerned = new HashSet<>();
+    private final Set<String> affected = new HashSet<>();
 
     /** The interfaces on which conflict probes have been scheduled for all announced IPs. */
     private OpenInterfaces scheduledInterfaces = OpenInterfaces.NONE;
 
-    private boolean on;
+    private boolean enabled;
 
     /** @param refuses {@code --on-conflict refuse} */
     public ForeignHosts(boolean refuses, Consumer<Notice> notices) {
@@ -56,15 +56,15 @@ public final class ForeignHosts {
     }
 
     /** Turns conflict detection on or off. It is off under the classic rule set. */
-    public void lookAt(boolean enable) {
-        if (enable && !on) {
+    public void setEnabled(boolean enable) {
+        if (enable && !enabled) {
             scheduledInterfaces = OpenInterfaces.NONE;
-        } else if (!enable && on) {
-            conflicts.clear().forEach(ip -> notices.accept(new Notice.ConflictOver(ip, false)));
-            refused.values().forEach(concerned::addAll);
+        } else if (!enable && enabled) {
+            conflicts.clear().forEach(ip -> notices.accept(new Notice.ConflictEnded(ip, false)));
+            refused.values().forEach(affected::addAll);
             refused.clear();
         }
-        on = enable;
+        enabled = enable;
     }
 
     /**
@@ -74,7 +74,7 @@ public final class ForeignHosts {
      * @param interfaces the open interfaces on which it would be announced
      */
     boolean admits(IpAddress ip, String service, boolean isNew, OpenInterfaces open, Interfaces interfaces, long now) {
-        if (!refuses || !on) {
+        if (!refuses || !enabled) {
             return true;
         }
         if (conflicts.isContested(ip)) {
@@ -101,7 +101,7 @@ public final class ForeignHosts {
 
     private void forget(IpAddress ip) {
         if (conflicts.forget(ip)) {
-            notices.accept(new Notice.ConflictOver(ip, false));
+            notices.accept(new Notice.ConflictEnded(ip, false));
         }
     }
 
@@ -114,21 +114,21 @@ public final class ForeignHosts {
         Set<String> services = new HashSet<>(holders);
         services.addAll(probes.waiting(claim.ip()));
         services.addAll(refused.getOrDefault(claim.ip(), Set.of()));
-        if (!on || services.isEmpty()) {
+        if (!enabled || services.isEmpty()) {
             return;
         }
         if (conflicts.claimed(new Target(claim.ip(), claim.interfaceName()), claim.mac(), now)) {
             notices.accept(new Notice.AddressConflict(services, claim, refuses));
         }
         if (refuses) {
-            concerned.addAll(services);
-        } else if (conflicts.takeDefence(claim.ip(), now)) {
+            affected.addAll(services);
+        } else if (conflicts.takeDefense(claim.ip(), now)) {
             toDefend.add(claim.ip());
         }
     }
 
     /** Returns the IPs to defend now with a single claim. */
-    public Set<IpAddress> takeDefences() {
+    public Set<IpAddress> takeDefenses() {
         Set<IpAddress> taken = Set.copyOf(toDefend);
         toDefend.clear();
         return taken;
@@ -143,7 +143,7 @@ public final class ForeignHosts {
             Target target = new Target(ip, link.name());
             if (!is) {
                 conflicts.withdrawn(target);
-            } else if (on && !before.contains(link.name())) {
+            } else if (enabled && !before.contains(link.name())) {
                 conflicts.announced(target, now);
             }
         }
@@ -158,7 +158,7 @@ public final class ForeignHosts {
      * @param announced returns the IPs that are announced on an interface
      */
     public void follow(OpenInterfaces open, Function<String, List<IpAddress>> announced, long now) {
-        if (!on || open.equals(scheduledInterfaces)) {
+        if (!enabled || open.equals(scheduledInterfaces)) {
             return;
         }
         Set<String> opened = open.names();
@@ -171,24 +171,24 @@ public final class ForeignHosts {
 
     /** Processes timeouts. */
     public void conclude(long now) {
-        concerned.addAll(probes.conclude(now));
+        affected.addAll(probes.conclude(now));
         for (IpAddress ip : conflicts.conclude(now)) {
-            notices.accept(new Notice.ConflictOver(ip, true));
+            notices.accept(new Notice.ConflictEnded(ip, true));
             Set<String> waited = refused.remove(ip);
-            concerned.addAll(waited == null ? Set.of() : waited);
+            affected.addAll(waited == null ? Set.of() : waited);
         }
     }
 
     /** Returns the Services that have to be evaluated again. */
-    public Set<String> takeConcerned() {
-        Set<String> taken = Set.copyOf(concerned);
-        concerned.clear();
+    public Set<String> takeAffected() {
+        Set<String> taken = Set.copyOf(affected);
+        affected.clear();
         return taken;
     }
 
     /** Schedules a broadcast probe for the IP. */
-    public void ask(Target target, long now) {
-        if (on) {
+    public void scheduleProbe(Target target, long now) {
+        if (enabled) {
             conflicts.announced(target, now);
         }
     }

@@ -1,9 +1,9 @@
 package dev.metallbj.speaker.layer2.ownership;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.gossip.Group;
-import dev.metallbj.speaker.gossip.Group.Status;
 import dev.metallbj.speaker.layer2.ownership.Origin.Cause;
+import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import java.util.OptionalLong;
 
 /** Works out why a Service has moved to this node, for logs and Events. Owned by the announcer's loop thread. */
@@ -46,7 +46,7 @@ final class MoveTracker {
     }
 
     private OptionalLong lastHeardIfFailed(ServiceState service, String node) {
-        Group.Peer peer = context.group.peers().get(node);
+        GroupSnapshot.Peer peer = context.group.peers().get(node);
         if (peer != null && peer.status() == Status.DEAD) {
             long byGossipOrKernel = Math.max(peer.heardAt(), context.standIns.heardAt(node));
             return OptionalLong.of(service.interfaceNames().stream()

@@ -19,15 +19,15 @@ final class NewEndpointDelay {
     static final long NEVER = Long.MAX_VALUE;
 
     /** Covers kube-proxy's {@code minSyncPeriod}, one second by default, and the sync itself. */
-    static final long WAIT = Duration.ofSeconds(2).toNanos();
+    static final long DELAY = Duration.ofSeconds(2).toNanos();
 
-    private final Map<String, Known> services = new HashMap<>();
+    private final Map<String, EndpointState> services = new HashMap<>();
 
     /** When to evaluate each Service that has waiting nodes again. */
     private final Map<String, Long> due = new HashMap<>();
 
     /** The endpoint state of one Service. */
-    private static final class Known {
+    private static final class EndpointState {
         private Set<String> ready;
 
         /** The nodes whose endpoints count. */
@@ -36,7 +36,7 @@ final class NewEndpointDelay {
         /** The waiting nodes, with the time at which each became ready. */
         private final Map<String, Long> since = new HashMap<>(0);
 
-        Known(Endpoints first) {
+        EndpointState(Endpoints first) {
             ready = first.readyNodes();
             serving = first.servingNodes();
         }
@@ -48,7 +48,7 @@ final class NewEndpointDelay {
                 }
             }
             ready = present.readyNodes();
-            since.entrySet().removeIf(one -> !ready.contains(one.getKey()) || now - one.getValue() >= WAIT);
+            since.entrySet().removeIf(one -> !ready.contains(one.getKey()) || now - one.getValue() >= DELAY);
             Set<String> able = new HashSet<>(present.servingNodes());
             able.removeIf(node -> since.containsKey(node) && !serving.contains(node));
             if (able.isEmpty()) {
@@ -65,7 +65,7 @@ final class NewEndpointDelay {
         }
 
         long due() {
-            return since.values().stream().mapToLong(one -> one + WAIT).min().orElse(NEVER);
+            return since.values().stream().mapToLong(one -> one + DELAY).min().orElse(NEVER);
         }
     }
 
@@ -75,7 +75,7 @@ final class NewEndpointDelay {
             forget(service);
             return view;
         }
-        Known known = services.computeIfAbsent(service, _ -> new Known(view.endpoints()));
+        EndpointState known = services.computeIfAbsent(service, _ -> new EndpointState(view.endpoints()));
         Endpoints counted = known.follow(view.endpoints(), now);
         if (known.since.isEmpty()) {
             due.remove(service);

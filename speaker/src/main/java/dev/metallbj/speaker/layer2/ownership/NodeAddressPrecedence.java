@@ -2,7 +2,7 @@ package dev.metallbj.speaker.layer2.ownership;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.NetworkDigest;
-import dev.metallbj.speaker.gossip.Group;
+import dev.metallbj.speaker.membership.GroupSnapshot;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -21,7 +21,7 @@ final class NodeAddressPrecedence {
     private final Set<IpAddress> nodesFirst = new HashSet<>();
 
     private Set<IpAddress> ofNodes = Set.of();
-    private Set<Integer> heard = Set.of();
+    private Set<Integer> gossiped = Set.of();
 
     /** @param services the current Service IPs */
     NodeAddressPrecedence(SharedAddresses services) {
@@ -33,19 +33,19 @@ final class NodeAddressPrecedence {
      *
      * @param present the Nodes' addresses
      */
-    void follow(Set<IpAddress> present, Group group) {
+    void follow(Set<IpAddress> present, GroupSnapshot group) {
         for (IpAddress ip : present) {
-            if (!ofNodes.contains(ip) && isServices(ip) && !nodesFirst.contains(ip)) {
+            if (!ofNodes.contains(ip) && belongsToService(ip) && !nodesFirst.contains(ip)) {
                 known.add(ip);
             }
         }
         ofNodes = present;
-        heard = group.peers().values().stream()
-                .filter(Group.Peer::isLive)
+        gossiped = group.peers().values().stream()
+                .filter(GroupSnapshot.Peer::isLive)
                 .flatMap(peer -> peer.meta().stream())
                 .flatMap(meta -> meta.servicesFirst().stream())
                 .collect(Collectors.toSet());
-        dropOld();
+        removeStale();
     }
 
     /** Records a Service's IPs. */
@@ -53,16 +53,16 @@ final class NodeAddressPrecedence {
         for (IpAddress ip : ips) {
             if (ofNodes.contains(ip) && !known.contains(ip)) {
                 // What other speakers gossip is repeated, because they may be gone when the next speaker starts.
-                Set<IpAddress> first = !heard.isEmpty() && heard.contains(digest(ip)) ? known : nodesFirst;
+                Set<IpAddress> first = !gossiped.isEmpty() && gossiped.contains(digest(ip)) ? known : nodesFirst;
                 first.add(ip);
             }
         }
     }
 
     /** Removes the IPs that no longer belong to both a Service and a Node. Returns whether there were any. */
-    boolean dropOld() {
-        nodesFirst.removeIf(ip -> !isServices(ip));
-        return !known.isEmpty() && known.removeIf(ip -> !ofNodes.contains(ip) || !isServices(ip));
+    boolean removeStale() {
+        nodesFirst.removeIf(ip -> !belongsToService(ip));
+        return !known.isEmpty() && known.removeIf(ip -> !ofNodes.contains(ip) || !belongsToService(ip));
     }
 
     /** Returns the digests that this speaker gossips. */
@@ -72,12 +72,12 @@ final class NodeAddressPrecedence {
 
     /** Returns the digests known to this speaker or to any other. */
     Set<Integer> all() {
-        Set<Integer> all = new HashSet<>(heard);
+        Set<Integer> all = new HashSet<>(gossiped);
         all.addAll(known());
         return all;
     }
 
-    private boolean isServices(IpAddress ip) {
+    private boolean belongsToService(IpAddress ip) {
         return !services.inOrder(ip).isEmpty();
     }
 

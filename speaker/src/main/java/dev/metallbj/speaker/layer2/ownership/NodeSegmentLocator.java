@@ -4,13 +4,13 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.election.NodeSnapshot;
-import dev.metallbj.speaker.gossip.Group;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.probe.Neighbors;
 import dev.metallbj.speaker.layer2.standin.SegmentLocator;
 import dev.metallbj.speaker.layer2.standin.SpoofCheckFrame;
-import dev.metallbj.speaker.link.Link;
-import dev.metallbj.speaker.memberlist.meta.MemberMeta;
+import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
+import dev.metallbj.speaker.netlink.Link;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +32,7 @@ final class NodeSegmentLocator implements SegmentLocator {
     private final Neighbors neighbors;
     private final Supplier<Collection<ServiceState>> services;
     private Optional<NodeSnapshot> nodes = Optional.empty();
-    private Group group = Group.OFF;
+    private GroupSnapshot group = GroupSnapshot.OFF;
     private OpenInterfaces open = OpenInterfaces.NONE;
     private Set<Link> links = Set.of();
 
@@ -46,7 +46,7 @@ final class NodeSegmentLocator implements SegmentLocator {
         nodes = Optional.of(current);
     }
 
-    void follow(Group currentGroup, OpenInterfaces currentInterfaces) {
+    void follow(GroupSnapshot currentGroup, OpenInterfaces currentInterfaces) {
         group = currentGroup;
         open = currentInterfaces;
         links = open.byFamily().values().stream().flatMap(List::stream).collect(Collectors.toSet());

@@ -37,16 +37,16 @@ public sealed interface Notice {
     record SplitBrainAvoided(String service, Target target, String other) implements Notice {}
 
     /** This node starts or stops replying on behalf of a node whose speaker is down. */
-    record StandIn(StandInChange news) implements Notice {}
+    record StandIn(StandInChange change) implements Notice {}
 
     /** The kernel of another node replies for an IP that its speaker does not announce. */
     record DuplicateAnswer(String service, Claim claim, String other) implements Notice {}
 
     /** The duplicate replies have stopped, or this node no longer announces the IP. */
-    record DuplicateOver(IpAddress ip) implements Notice {}
+    record DuplicateEnded(IpAddress ip) implements Notice {}
 
     /** A periodic anti-spoofing check has changed whether the interface can be used for a stand-in. */
-    record Passage(String interfaceName, boolean isOpen) implements Notice {}
+    record SpoofCheckResult(String interfaceName, boolean isOpen) implements Notice {}
 
     /**
      * A host that is not a speaker claims an IP. Reported once per MAC address and conflict.
@@ -61,5 +61,5 @@ public sealed interface Notice {
      *
      * @param isSolved true if the other host is silent, false if this node no longer announces the IP
      */
-    record ConflictOver(IpAddress ip, boolean isSolved) implements Notice {}
+    record ConflictEnded(IpAddress ip, boolean isSolved) implements Notice {}
 }

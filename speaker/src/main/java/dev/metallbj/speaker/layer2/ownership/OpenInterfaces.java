@@ -2,7 +2,7 @@ package dev.metallbj.speaker.layer2.ownership;
 
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.election.Interfaces;
-import dev.metallbj.speaker.link.Link;
+import dev.metallbj.speaker.netlink.Link;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;

@@ -11,7 +11,7 @@ public record Origin(String from, Cause cause, long silentNanos) {
     public static final Origin NEW = new Origin("", Cause.NEW, 0);
 
     /** This node resumes announcing the Service, for example after a link was down. */
-    static final Origin HERE = new Origin("", Cause.RULES, 0);
+    static final Origin RESUMED = new Origin("", Cause.RULES, 0);
 
     /** The reason for the move. */
     public enum Cause {

@@ -1,13 +1,13 @@
 package dev.metallbj.speaker.layer2.ownership;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.gossip.Group;
-import dev.metallbj.speaker.gossip.Group.Status;
 import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.probe.Auditor;
 import dev.metallbj.speaker.layer2.probe.ProbeRequest;
 import dev.metallbj.speaker.layer2.probe.ProbeResult;
 import dev.metallbj.speaker.layer2.probe.Target;
+import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -102,7 +102,7 @@ public final class OwnershipTable {
      */
     public void heard(String node, String named, Claim claim, long now) {
         Target target = new Target(claim.ip(), claim.interfaceName());
-        context.prober.heard(node, claim.station(), target, claim.form().isGratuitous(), now);
+        context.prober.heard(node, claim.source(), target, claim.form().isGratuitous(), now);
         if (context.neighbors.isSilent(node, claim.interfaceName())) {
             // Until the node replies, its claim only misleads clients.
             context.defenses.add(claim.ip());
@@ -243,7 +243,7 @@ public final class OwnershipTable {
     /** Starts the audits that are due. Call it after the Services have been evaluated. */
     public void audit(long now) {
         boolean hasUnknownSpeakers = !context.group.peers().keySet().containsAll(context.speakerNodes);
-        boolean enabled = context.mayTakeOver && !context.leaving && context.group.phase() != Group.Phase.OFF;
+        boolean enabled = context.mayTakeOver && !context.leaving && context.group.phase() != GroupSnapshot.Phase.OFF;
         auditor.tick(
                 enabled ? interfacesInUse.keySet() : Set.of(),
                 context.elections.rules().keepsTakenOverIps(),
@@ -312,7 +312,7 @@ public final class OwnershipTable {
     /** Returns when {@link #conclude} or {@link #audit} has work next. */
     public long nextDue(long now) {
         long next = Math.min(auditor.nextDue(), Math.min(context.prober.nextDue(now), context.standIns.nextDue(now)));
-        next = context.elections.rules().standsIn() ? Math.min(next, context.standIns.nextTest()) : next;
+        next = context.elections.rules().standsIn() ? Math.min(next, context.standIns.nextSpoofCheck()) : next;
         return timers.isEmpty() ? next : Math.min(next, timers.peek().at);
     }
 }

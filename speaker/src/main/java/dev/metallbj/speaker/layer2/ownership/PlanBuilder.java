@@ -5,12 +5,12 @@ import dev.metallbj.election.Decision;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.election.Placement;
 import dev.metallbj.election.ServiceView;
-import dev.metallbj.speaker.gossip.Group;
 import dev.metallbj.speaker.layer2.ownership.AnnouncementPlan.Announce;
 import dev.metallbj.speaker.layer2.ownership.AnnouncementPlan.Unable;
 import dev.metallbj.speaker.layer2.ownership.AnnouncementPlan.Withdraw;
 import dev.metallbj.speaker.layer2.ownership.Origin.Cause;
 import dev.metallbj.speaker.layer2.standin.StandIn;
+import dev.metallbj.speaker.membership.GroupSnapshot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -71,7 +71,7 @@ final class PlanBuilder {
         List<Ownership> held = all.stream().filter(Ownership::isHeld).toList();
         String owner = held.isEmpty() ? expectedOwner(service, all) : heldOwner(held);
         if (!current.ips().isEmpty() && current.standIn().isEmpty() && service.origin.cause() == Cause.NEW) {
-            service.origin = Origin.HERE;
+            service.origin = Origin.RESUMED;
         }
         moves.setLeader(service, owner, situation.now());
 
@@ -110,7 +110,7 @@ final class PlanBuilder {
 
     /** With the Local policy, an owner without an endpoint stops without waiting for a claim. */
     private boolean isFromLiveNode(String previous, ServiceView view) {
-        boolean dead = !previous.isEmpty() && context.neighbors.status(previous) == Group.Status.DEAD;
+        boolean dead = !previous.isEmpty() && context.neighbors.status(previous) == GroupSnapshot.Status.DEAD;
         return !dead && context.group.hasLive() && view.canServeFrom(previous);
     }
 
@@ -129,7 +129,7 @@ final class PlanBuilder {
     }
 
     private static String withdrawalReason(ServiceState service, Decision decision, List<Ownership> ownerships) {
-        if (decision instanceof Decision.Nobody nobody) {
+        if (decision instanceof Decision.Unannounced nobody) {
             return nobody.reason().toString();
         }
         if (service.ownerships.isEmpty()) {

@@ -1,12 +1,12 @@
 package dev.metallbj.speaker.layer2.ownership;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.gossip.Group;
-import dev.metallbj.speaker.gossip.SpeakerPod;
 import dev.metallbj.speaker.layer2.probe.Neighbors;
 import dev.metallbj.speaker.layer2.probe.ProbeRequest;
 import dev.metallbj.speaker.layer2.probe.Prober;
 import dev.metallbj.speaker.layer2.standin.StandIns;
+import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.membership.SpeakerPod;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -34,7 +34,7 @@ final class PlanningContext {
     /** This speaker's API revision at its latest contest. */
     long contestRevision;
 
-    Group group = Group.OFF;
+    GroupSnapshot group = GroupSnapshot.OFF;
     OpenInterfaces open = OpenInterfaces.NONE;
 
     /** False while this speaker is joining the group. It then takes no IPs, and keeps those that it has. */
@@ -67,7 +67,7 @@ final class PlanningContext {
     }
 
     /** Applies a change of the group or of the speaker Pods. */
-    void follow(Group current) {
+    void follow(GroupSnapshot current) {
         group = current;
         speakerNodes = cluster.speakerPods().stream()
                 .map(SpeakerPod::node)

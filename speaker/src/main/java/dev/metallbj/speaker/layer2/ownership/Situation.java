@@ -5,14 +5,14 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.Decision;
 import dev.metallbj.election.RuleSet;
 import dev.metallbj.election.ServiceView;
-import dev.metallbj.speaker.gossip.Group.Status;
 import dev.metallbj.speaker.layer2.probe.Neighbors;
 import dev.metallbj.speaker.layer2.probe.ProbeRateLimiter;
 import dev.metallbj.speaker.layer2.probe.ProbeRequest;
 import dev.metallbj.speaker.layer2.probe.Prober;
 import dev.metallbj.speaker.layer2.probe.Target;
 import dev.metallbj.speaker.layer2.standin.StandIns.Verdict;
-import dev.metallbj.speaker.memberlist.meta.MemberMeta;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -65,10 +65,10 @@ final class Situation {
         this.view = view;
         this.now = now;
         Decision elected = context.elections.decide(service, view, Ownership.NO_NODE);
-        boolean needsStandIn = elected instanceof Decision.Nobody
+        boolean needsStandIn = elected instanceof Decision.Unannounced
                 && (context.replaced && service.isHeld()
                         || context.standIns.isPossible(service.leader, now) && keeps(service.leader));
-        this.rankedView = needsStandIn && rules().standsIn() ? view.fromAnywhere() : view;
+        this.rankedView = needsStandIn && rules().standsIn() ? view.withClusterPolicy() : view;
         this.decision =
                 rankedView.equals(view) ? elected : context.elections.decide(service, rankedView, Ownership.NO_NODE);
     }

@@ -1,17 +1,17 @@
 package dev.metallbj.speaker.layer2.ownership;
 
+import dev.metallbj.election.AnnounceFailedMessage;
 import dev.metallbj.election.Decision;
 import dev.metallbj.election.Decision.Excluded;
-import dev.metallbj.election.Decision.Nobody;
+import dev.metallbj.election.Decision.Unannounced;
 import dev.metallbj.election.Exclusion;
 import dev.metallbj.election.Members;
 import dev.metallbj.election.NodeOrder;
 import dev.metallbj.election.Placement;
 import dev.metallbj.election.ServiceView;
-import dev.metallbj.election.UnannouncedText;
-import dev.metallbj.speaker.gossip.Group;
-import dev.metallbj.speaker.gossip.Group.Peer;
-import dev.metallbj.speaker.gossip.Group.Status;
+import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -58,7 +58,7 @@ final class UnannouncedServices {
     private final String node;
     private final Consumer<Notice> notices;
     private final Map<String, Failure> failures = new HashMap<>();
-    private Group group = Group.OFF;
+    private GroupSnapshot group = GroupSnapshot.OFF;
     private Members members = Members.EVERY_NODE;
     private long nextDue = NEVER;
 
@@ -68,7 +68,7 @@ final class UnannouncedServices {
     }
 
     /** Updates the membership. A report that was due from a dead speaker after its last contact becomes due again. */
-    void follow(Group present, Members live) {
+    void follow(GroupSnapshot present, Members live) {
         members = live;
         if (group.equals(present)) {
             return;
@@ -93,7 +93,7 @@ final class UnannouncedServices {
      * @param state provides the node order for the Service's IP, and its pool
      */
     void decided(String service, ServiceView view, ServiceState state, Decision decision, long now) {
-        if (!(decision instanceof Nobody failed) || !isReportable(failed, state)) {
+        if (!(decision instanceof Unannounced failed) || !isReportable(failed, state)) {
             close(service);
             return;
         }
@@ -110,7 +110,7 @@ final class UnannouncedServices {
             schedule(failure, Math.min(failure.dueAt, settledAt));
             return;
         }
-        String message = UnannouncedText.of(view, state.placement, failed);
+        String message = AnnounceFailedMessage.of(view, state.placement, failed);
         if (failure.reported && message.hashCode() == failure.messageHash) {
             failure.dueAt = NEVER;
         } else if (failure.dueAt == NEVER || failure.earliestReport(cause, now) > now) {
@@ -129,7 +129,7 @@ final class UnannouncedServices {
     }
 
     /** A new Service normally has no endpoints at first, but losing the last one is an outage. */
-    private static boolean isReportable(Nobody failed, ServiceState state) {
+    private static boolean isReportable(Unannounced failed, ServiceState state) {
         return switch (failed.reason()) {
             case NO_CANDIDATE, NO_MATCHING_ADVERTISEMENT, SHARED_IP_WITH_SERVICE_SELECTOR -> true;
             case NO_ENDPOINTS -> !state.leader.isEmpty();
@@ -138,7 +138,7 @@ final class UnannouncedServices {
     }
 
     /** Hashes the rules and the configuration behind a failure, but not which nodes exist or have a live speaker. */
-    private static int causeHash(ServiceView view, Optional<Placement> placement, Nobody failed) {
+    private static int causeHash(ServiceView view, Optional<Placement> placement, Unannounced failed) {
         List<Exclusion> rules = failed.excluded().stream()
                 .map(Excluded::rule)
                 .filter(rule -> rule != Exclusion.NO_LIVE_SPEAKER)
@@ -210,10 +210,10 @@ final class UnannouncedServices {
 
     /** MetalLB's speakers do not emit this Event, but they can be recognized only through gossip. */
     private boolean canReport(String name) {
-        if (group.phase() == Group.Phase.OFF) {
+        if (group.phase() == GroupSnapshot.Phase.OFF) {
             return members.isLive(name);
         }
         Peer peer = group.peers().get(name);
-        return name.equals(node) || peer != null && peer.isLive() && !peer.isOriginal();
+        return name.equals(node) || peer != null && peer.isLive() && !peer.isMetalLb();
     }
 }

@@ -22,13 +22,13 @@ public final class ArpResponder implements Responder {
     }
 
     @Override
-    public Verdict respond(byte[] frame, int length, AnnouncedAddresses announced, byte[] reply) {
-        Verdict format = ArpView.validate(frame, length);
-        if (format != Verdict.VALID) {
+    public FrameVerdict respond(byte[] frame, int length, AnnouncedAddresses announced, byte[] reply) {
+        FrameVerdict format = ArpView.validate(frame, length);
+        if (format != FrameVerdict.VALID) {
             return format;
         }
-        Verdict verdict = decide(frame, announced);
-        if (verdict == Verdict.ANSWER) {
+        FrameVerdict verdict = decide(frame, announced);
+        if (verdict == FrameVerdict.REPLY) {
             ArpWriter.reply(
                     reply, frame, announced.mac(0, IpMap.lowOfIpv4(ArpView.targetIp(frame)), interfaceName, mac));
             EthernetFrame.writeSource(reply, mac);
@@ -39,7 +39,7 @@ public final class ArpResponder implements Responder {
     @Override
     public boolean isForeignClaim(byte[] frame, int length, AnnouncedAddresses announced) {
         // A frame that another host sends on behalf of this interface is a claim too.
-        if (ArpView.validate(frame, length) != Verdict.VALID || EthernetFrame.source(frame) == mac) {
+        if (ArpView.validate(frame, length) != FrameVerdict.VALID || EthernetFrame.source(frame) == mac) {
             return false;
         }
         int operation = ArpView.operation(frame);
@@ -60,31 +60,31 @@ public final class ArpResponder implements Responder {
         return EthernetFrame.MIN_LENGTH;
     }
 
-    private Verdict decide(byte[] frame, AnnouncedAddresses announced) {
+    private FrameVerdict decide(byte[] frame, AnnouncedAddresses announced) {
         if (isOwn(frame)) {
-            return Verdict.OWN_FRAME;
+            return FrameVerdict.OWN_FRAME;
         }
         if (ArpView.operation(frame) != ArpView.REQUEST) {
-            return Verdict.NOT_A_REQUEST;
+            return FrameVerdict.NOT_A_REQUEST;
         }
         // Kernels send a unicast request before a cache entry expires.
         long destination = EthernetFrame.destination(frame);
         if (destination != mac && destination != MacAddress.BROADCAST.bits()) {
-            return Verdict.OTHER_DESTINATION;
+            return FrameVerdict.OTHER_DESTINATION;
         }
         if (ArpView.isGratuitous(frame)) {
-            return Verdict.GRATUITOUS;
+            return FrameVerdict.GRATUITOUS;
         }
         if (destination == mac
                 && ArpView.senderIp(frame) == 0
                 && ArpView.targetIp(frame) == LivenessProbe.TARGET.v4Bits()) {
-            return Verdict.ANSWER;
+            return FrameVerdict.REPLY;
         }
         Presence presence = announced.presence(0, IpMap.lowOfIpv4(ArpView.targetIp(frame)), interfaceName);
         return switch (presence) {
-            case HERE -> Verdict.ANSWER;
-            case ELSEWHERE -> Verdict.OTHER_INTERFACE;
-            case NOWHERE -> Verdict.NOT_ANNOUNCED;
+            case HERE -> FrameVerdict.REPLY;
+            case ELSEWHERE -> FrameVerdict.OTHER_INTERFACE;
+            case NOWHERE -> FrameVerdict.NOT_ANNOUNCED;
         };
     }
 

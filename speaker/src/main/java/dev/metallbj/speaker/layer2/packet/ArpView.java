@@ -3,7 +3,7 @@ package dev.metallbj.speaker.layer2.packet;
 /**
  * Reads the fields of an ARP packet for IPv4 over Ethernet (RFC 826) in place from a captured frame.
  *
- * <p>The frame must be {@link Verdict#VALID} according to {@link ArpView#validate}. Any other frame gives meaningless
+ * <p>The frame must be {@link FrameVerdict#VALID} according to {@link ArpView#validate}. Any other frame gives meaningless
  * values or an {@link ArrayIndexOutOfBoundsException}. No method allocates, because they run for every frame.
  */
 public final class ArpView {
@@ -36,31 +36,31 @@ public final class ArpView {
      * @param frame starts with the Ethernet header
      * @param length the number of captured bytes; limited to the array's length
      */
-    public static Verdict validate(byte[] frame, int length) {
+    public static FrameVerdict validate(byte[] frame, int length) {
         int present = Math.min(length, frame.length);
         if (present < EthernetFrame.HEADER_LENGTH) {
-            return Verdict.TRUNCATED;
+            return FrameVerdict.TRUNCATED;
         }
         if (EthernetFrame.isTagged(frame)) {
-            return Verdict.VLAN_TAGGED;
+            return FrameVerdict.VLAN_TAGGED;
         }
         int type = EthernetFrame.etherType(frame);
         if (type != EthernetFrame.TYPE_ARP) {
-            return Verdict.NOT_ARP;
+            return FrameVerdict.NOT_ARP;
         }
         if (present < OPERATION) {
-            return Verdict.TRUNCATED;
+            return FrameVerdict.TRUNCATED;
         }
         if (NetworkOrder.readU16(frame, HARDWARE_TYPE) != HARDWARE_ETHERNET) {
-            return Verdict.WRONG_HARDWARE_TYPE;
+            return FrameVerdict.WRONG_HARDWARE_TYPE;
         }
         if (NetworkOrder.readU16(frame, PROTOCOL_TYPE) != PROTOCOL_IPV4) {
-            return Verdict.WRONG_PROTOCOL_TYPE;
+            return FrameVerdict.WRONG_PROTOCOL_TYPE;
         }
         if (NetworkOrder.readU16(frame, ADDRESS_LENGTHS) != LENGTHS_6_AND_4) {
-            return Verdict.WRONG_ADDRESS_LENGTH;
+            return FrameVerdict.WRONG_ADDRESS_LENGTH;
         }
-        return present < END ? Verdict.TRUNCATED : Verdict.VALID;
+        return present < END ? FrameVerdict.TRUNCATED : FrameVerdict.VALID;
     }
 
     /** Returns the operation code, 0 to 65535: {@link #REQUEST}, {@link #REPLY}, or another one from RFC 5494. */

@@ -18,7 +18,7 @@ public final class ArpWriter {
      * Writes the reply to a request or probe. It goes to the sender hardware address, which can differ from the
      * Ethernet source (RFC 826, "swap hardware and protocol fields").
      *
-     * @param request a {@link Verdict#VALID} request, in another array than {@code out}
+     * @param request a {@link FrameVerdict#VALID} request, in another array than {@code out}
      * @param mac the MAC address of the replying interface
      */
     public static void reply(byte[] out, byte[] request, long mac) {

@@ -8,19 +8,19 @@ import java.util.Optional;
  *
  * @param ip the claimed IP, of either family
  * @param mac the ARP sender hardware address or the NDP target link-layer address
- * @param station the Ethernet source. It differs from {@code mac} if the sender acts as a proxy
+ * @param source the Ethernet source. It differs from {@code mac} if the sender acts as a proxy
  * @param form the kind of frame
  * @param interfaceName the interface on which it was received
  */
-public record Claim(IpAddress ip, MacAddress mac, MacAddress station, Form form, String interfaceName) {
+public record Claim(IpAddress ip, MacAddress mac, MacAddress source, Form form, String interfaceName) {
     /** Creates a claim that a host makes for itself. */
     public Claim(IpAddress ip, MacAddress mac, Form form, String interfaceName) {
         this(ip, mac, mac, form, interfaceName);
     }
 
     /** Returns whether the claim was sent on behalf of another host. */
-    public boolean isInAnotherName() {
-        return !station.equals(mac);
+    public boolean isProxied() {
+        return !source.equals(mac);
     }
 
     /** The kind of frame that carries a claim. */
@@ -63,10 +63,12 @@ public record Claim(IpAddress ip, MacAddress mac, MacAddress station, Form form,
      * @param interfaceName the interface on which the frame was captured
      */
     public static Optional<Claim> read(byte[] frame, int length, String interfaceName) {
-        if (ArpView.validate(frame, length) == Verdict.VALID) {
+        if (ArpView.validate(frame, length) == FrameVerdict.VALID) {
             return readArp(frame, interfaceName);
         }
-        return NdpValidator.validate(frame, length) == Verdict.VALID ? readNdp(frame, interfaceName) : Optional.empty();
+        return NdpValidator.validate(frame, length) == FrameVerdict.VALID
+                ? readNdp(frame, interfaceName)
+                : Optional.empty();
     }
 
     /**
@@ -120,7 +122,7 @@ public record Claim(IpAddress ip, MacAddress mac, MacAddress station, Form form,
             Form form = NdpView.isSolicited(frame) ? Form.SOLICITED_ADVERTISEMENT : Form.UNSOLICITED_ADVERTISEMENT;
             return Optional.of(ofTarget(frame, isSpoofCheck(frame) ? Form.PASSAGE_TEST : form, interfaceName));
         }
-        return NdpView.isFromNobody(frame)
+        return NdpView.hasUnspecifiedSource(frame)
                 ? Optional.of(ofTarget(frame, Form.DUPLICATE_ADDRESS_DETECTION, interfaceName))
                 : Optional.empty();
     }

@@ -76,7 +76,7 @@ public final class EthernetFrame {
      * @param length the number of captured bytes
      * @return the remaining length
      */
-    public static int withoutPriority(byte[] frame, int length) {
+    public static int stripPriorityTag(byte[] frame, int length) {
         if (length < HEADER_LENGTH + TAG_LENGTH
                 || !isTagged(frame)
                 || (NetworkOrder.readU16(frame, TYPE + 2) & VLAN_ID) != 0) {

@@ -33,15 +33,15 @@ public final class NdpResponder implements Responder {
     }
 
     @Override
-    public Verdict respond(byte[] frame, int length, AnnouncedAddresses announced, byte[] reply) {
-        Verdict format = NdpValidator.validate(frame, length);
-        if (format != Verdict.VALID) {
+    public FrameVerdict respond(byte[] frame, int length, AnnouncedAddresses announced, byte[] reply) {
+        FrameVerdict format = NdpValidator.validate(frame, length);
+        if (format != FrameVerdict.VALID) {
             return format;
         }
-        Verdict verdict = decide(frame, announced);
-        if (verdict == Verdict.ANSWER) {
+        FrameVerdict verdict = decide(frame, announced);
+        if (verdict == FrameVerdict.REPLY) {
             long address = announced.mac(NdpView.targetHigh(frame), NdpView.targetLow(frame), interfaceName, mac);
-            NdpWriter.answer(reply, frame, requester(frame), sourceHigh, sourceLow, address);
+            NdpWriter.reply(reply, frame, requester(frame), sourceHigh, sourceLow, address);
             EthernetFrame.writeSource(reply, mac);
         }
         return verdict;
@@ -50,11 +50,11 @@ public final class NdpResponder implements Responder {
     @Override
     public boolean isForeignClaim(byte[] frame, int length, AnnouncedAddresses announced) {
         // A frame that another host sends on behalf of this interface is a claim too.
-        if (NdpValidator.validate(frame, length) != Verdict.VALID || EthernetFrame.source(frame) == mac) {
+        if (NdpValidator.validate(frame, length) != FrameVerdict.VALID || EthernetFrame.source(frame) == mac) {
             return false;
         }
         return NdpView.type(frame) == NdpView.ADVERTISEMENT
-                || NdpView.isFromNobody(frame)
+                || NdpView.hasUnspecifiedSource(frame)
                         && !hasIpv4Target(frame)
                         && announced.watches(NdpView.targetHigh(frame), NdpView.targetLow(frame));
     }
@@ -64,24 +64,24 @@ public final class NdpResponder implements Responder {
         return NdpWriter.LENGTH;
     }
 
-    private Verdict decide(byte[] frame, AnnouncedAddresses announced) {
+    private FrameVerdict decide(byte[] frame, AnnouncedAddresses announced) {
         if (isOwn(frame)) {
-            return Verdict.OWN_FRAME;
+            return FrameVerdict.OWN_FRAME;
         }
         if (NdpView.type(frame) != NdpView.SOLICITATION) {
-            return Verdict.NOT_A_REQUEST;
+            return FrameVerdict.NOT_A_REQUEST;
         }
         if (!isAddressedHere(frame)) {
-            return Verdict.OTHER_DESTINATION;
+            return FrameVerdict.OTHER_DESTINATION;
         }
         if (hasIpv4Target(frame)) {
-            return Verdict.NOT_ANNOUNCED;
+            return FrameVerdict.NOT_ANNOUNCED;
         }
         Presence presence = announced.presence(NdpView.targetHigh(frame), NdpView.targetLow(frame), interfaceName);
         return switch (presence) {
-            case HERE -> requester(frame) == NdpView.NONE ? Verdict.NO_LINK_LAYER_ADDRESS : Verdict.ANSWER;
-            case ELSEWHERE -> Verdict.OTHER_INTERFACE;
-            case NOWHERE -> Verdict.NOT_ANNOUNCED;
+            case HERE -> requester(frame) == NdpView.NONE ? FrameVerdict.NO_LINK_LAYER_ADDRESS : FrameVerdict.REPLY;
+            case ELSEWHERE -> FrameVerdict.OTHER_INTERFACE;
+            case NOWHERE -> FrameVerdict.NOT_ANNOUNCED;
         };
     }
 
@@ -94,7 +94,7 @@ public final class NdpResponder implements Responder {
     /** Returns the source link-layer address, or the Ethernet source if a unicast solicitation omits that option. */
     private long requester(byte[] frame) {
         long address = NdpView.linkLayerAddress(frame);
-        boolean isOptionOptional = NdpView.isFromNobody(frame) || EthernetFrame.destination(frame) == mac;
+        boolean isOptionOptional = NdpView.hasUnspecifiedSource(frame) || EthernetFrame.destination(frame) == mac;
         return address == NdpView.NONE && isOptionOptional ? EthernetFrame.source(frame) : address;
     }
 

@@ -17,45 +17,45 @@ public final class NdpValidator {
      * @param frame starts with the Ethernet header
      * @param length the number of captured bytes; limited to the array's length
      */
-    public static Verdict validate(byte[] frame, int length) {
+    public static FrameVerdict validate(byte[] frame, int length) {
         int present = Math.min(length, frame.length);
         if (present < EthernetFrame.HEADER_LENGTH) {
-            return Verdict.TRUNCATED;
+            return FrameVerdict.TRUNCATED;
         }
         if (EthernetFrame.isTagged(frame)) {
-            return Verdict.VLAN_TAGGED;
+            return FrameVerdict.VLAN_TAGGED;
         }
         int type = EthernetFrame.etherType(frame);
         if (type != EthernetFrame.TYPE_IPV6) {
-            return Verdict.NOT_NDP;
+            return FrameVerdict.NOT_NDP;
         }
-        return present <= NdpView.TYPE ? Verdict.TRUNCATED : validatePacket(frame, present);
+        return present <= NdpView.TYPE ? FrameVerdict.TRUNCATED : validatePacket(frame, present);
     }
 
-    private static Verdict validatePacket(byte[] frame, int present) {
+    private static FrameVerdict validatePacket(byte[] frame, int present) {
         int type = NdpView.type(frame);
         if ((frame[NdpView.IP] & 0xff) >>> 4 != NdpView.IP_VERSION
                 || frame[NdpView.NEXT_HEADER] != NdpView.NEXT_HEADER_ICMPV6
                 || type != NdpView.SOLICITATION && type != NdpView.ADVERTISEMENT) {
-            return Verdict.NOT_NDP;
+            return FrameVerdict.NOT_NDP;
         }
         if ((frame[NdpView.HOP_LIMIT] & 0xff) != NdpView.HOP_LIMIT_ON_LINK) {
-            return Verdict.WRONG_HOP_LIMIT;
+            return FrameVerdict.WRONG_HOP_LIMIT;
         }
         int end = NdpView.ICMP + NdpView.payloadLength(frame);
         if (end < NdpView.OPTIONS || end > present) {
-            return Verdict.TRUNCATED;
+            return FrameVerdict.TRUNCATED;
         }
         if (NdpView.sum(frame) != 0xffff) {
-            return Verdict.WRONG_CHECKSUM;
+            return FrameVerdict.WRONG_CHECKSUM;
         }
         if (frame[NdpView.CODE] != 0) {
-            return Verdict.WRONG_CODE;
+            return FrameVerdict.WRONG_CODE;
         }
         if (isMulticast(frame, NdpView.TARGET)) {
-            return Verdict.MULTICAST_TARGET;
+            return FrameVerdict.MULTICAST_TARGET;
         }
-        return areOptionsValid(frame, end) ? validateAddresses(frame, type) : Verdict.BROKEN_OPTION;
+        return areOptionsValid(frame, end) ? validateAddresses(frame, type) : FrameVerdict.BROKEN_OPTION;
     }
 
     private static boolean areOptionsValid(byte[] frame, int end) {
@@ -75,20 +75,20 @@ public final class NdpValidator {
         return at == end;
     }
 
-    private static Verdict validateAddresses(byte[] frame, int type) {
+    private static FrameVerdict validateAddresses(byte[] frame, int type) {
         if (isMulticast(frame, NdpView.IP_SOURCE)) {
-            return Verdict.WRONG_SOURCE;
+            return FrameVerdict.WRONG_SOURCE;
         }
         if (type == NdpView.ADVERTISEMENT) {
-            if (NdpView.isFromNobody(frame)) {
-                return Verdict.WRONG_SOURCE;
+            if (NdpView.hasUnspecifiedSource(frame)) {
+                return FrameVerdict.WRONG_SOURCE;
             }
             boolean toGroup = isMulticast(frame, NdpView.IP_DESTINATION);
-            return toGroup && NdpView.isSolicited(frame) ? Verdict.SOLICITED_BUT_MULTICAST : Verdict.VALID;
+            return toGroup && NdpView.isSolicited(frame) ? FrameVerdict.SOLICITED_BUT_MULTICAST : FrameVerdict.VALID;
         }
-        boolean wrong = NdpView.isFromNobody(frame)
+        boolean wrong = NdpView.hasUnspecifiedSource(frame)
                 && (!isToSolicitedNodeGroup(frame) || NdpView.option(frame, NdpView.SOURCE_LINK_LAYER) != NdpView.NONE);
-        return wrong ? Verdict.WRONG_SOURCE : Verdict.VALID;
+        return wrong ? FrameVerdict.WRONG_SOURCE : FrameVerdict.VALID;
     }
 
     private static boolean isToSolicitedNodeGroup(byte[] frame) {

@@ -4,7 +4,7 @@ package dev.metallbj.speaker.layer2.packet;
  * Reads the fields of a neighbor solicitation or advertisement (RFC 4861 sections 4.3 and 4.4) in place from a captured
  * frame. An IPv6 address is two longs: its upper and lower 64 bits.
  *
- * <p>The frame must be {@link Verdict#VALID} according to {@link NdpValidator#validate}. Any other frame gives meaningless
+ * <p>The frame must be {@link FrameVerdict#VALID} according to {@link NdpValidator#validate}. Any other frame gives meaningless
  * values or an {@link ArrayIndexOutOfBoundsException}. No method allocates, because they run for every frame.
  */
 public final class NdpView {
@@ -75,7 +75,7 @@ public final class NdpView {
     }
 
     /** Returns whether the source is ::, as in duplicate address detection (RFC 4862 section 5.4.2). */
-    public static boolean isFromNobody(byte[] frame) {
+    public static boolean hasUnspecifiedSource(byte[] frame) {
         return (sourceHigh(frame) | sourceLow(frame)) == 0;
     }
 

@@ -36,22 +36,22 @@ public final class NdpWriter {
      * <p>As in MetalLB, a unicast reply has no Override flag: the sender either has no cache entry or is confirming
      * one. A reply to duplicate address detection has the flag, because all hosts should use this node.
      *
-     * @param solicitation a {@link Verdict#VALID} solicitation, in another array than {@code out}
+     * @param solicitation a {@link FrameVerdict#VALID} solicitation, in another array than {@code out}
      * @param requester the sender's MAC address; ignored if the source is the unspecified address
      * @param sourceHigh the upper half of the interface's link-local address, which is the reply's source
      * @param mac the interface's MAC address
      */
-    public static void answer(
+    public static void reply(
             byte[] out, byte[] solicitation, long requester, long sourceHigh, long sourceLow, long mac) {
         long targetHigh = NdpView.targetHigh(solicitation);
         long targetLow = NdpView.targetLow(solicitation);
-        if (NdpView.isFromNobody(solicitation)) {
+        if (NdpView.hasUnspecifiedSource(solicitation)) {
             unsolicitedAdvertisement(out, mac, sourceHigh, sourceLow, targetHigh, targetLow);
             return;
         }
-        addresses(out, requester, mac, sourceHigh, sourceLow);
-        destination(out, NdpView.sourceHigh(solicitation), NdpView.sourceLow(solicitation));
-        message(out, NdpView.ADVERTISEMENT, NdpView.SOLICITED, targetHigh, targetLow);
+        writeAddresses(out, requester, mac, sourceHigh, sourceLow);
+        writeDestination(out, NdpView.sourceHigh(solicitation), NdpView.sourceLow(solicitation));
+        writeMessage(out, NdpView.ADVERTISEMENT, NdpView.SOLICITED, targetHigh, targetLow);
         finish(out, NdpView.TARGET_LINK_LAYER, mac);
     }
 
@@ -61,9 +61,9 @@ public final class NdpWriter {
      */
     public static void unsolicitedAdvertisement(
             byte[] out, long mac, long sourceHigh, long sourceLow, long targetHigh, long targetLow) {
-        addresses(out, ALL_NODES_MAC, mac, sourceHigh, sourceLow);
-        destination(out, ALL_NODES_HIGH, ALL_NODES_LOW);
-        message(out, NdpView.ADVERTISEMENT, NdpView.OVERRIDE, targetHigh, targetLow);
+        writeAddresses(out, ALL_NODES_MAC, mac, sourceHigh, sourceLow);
+        writeDestination(out, ALL_NODES_HIGH, ALL_NODES_LOW);
+        writeMessage(out, NdpView.ADVERTISEMENT, NdpView.OVERRIDE, targetHigh, targetLow);
         finish(out, NdpView.TARGET_LINK_LAYER, mac);
     }
 
@@ -81,9 +81,9 @@ public final class NdpWriter {
             long sourceLow,
             long targetHigh,
             long targetLow) {
-        addresses(out, destinationMac, mac, sourceHigh, sourceLow);
-        destination(out, targetHigh, targetLow);
-        message(out, NdpView.SOLICITATION, 0, targetHigh, targetLow);
+        writeAddresses(out, destinationMac, mac, sourceHigh, sourceLow);
+        writeDestination(out, targetHigh, targetLow);
+        writeMessage(out, NdpView.SOLICITATION, 0, targetHigh, targetLow);
         finish(out, NdpView.SOURCE_LINK_LAYER, mac);
     }
 
@@ -92,24 +92,24 @@ public final class NdpWriter {
      * {@link #SHORT_LENGTH} bytes.
      */
     public static void duplicateAddressDetection(byte[] out, long mac, long targetHigh, long targetLow) {
-        addresses(out, SOLICITED_NODE_MAC | targetLow & LAST_24_BITS, mac, 0, 0);
-        destination(out, ALL_NODES_HIGH, SOLICITED_NODE_LOW | targetLow & LAST_24_BITS);
-        message(out, NdpView.SOLICITATION, 0, targetHigh, targetLow);
+        writeAddresses(out, SOLICITED_NODE_MAC | targetLow & LAST_24_BITS, mac, 0, 0);
+        writeDestination(out, ALL_NODES_HIGH, SOLICITED_NODE_LOW | targetLow & LAST_24_BITS);
+        writeMessage(out, NdpView.SOLICITATION, 0, targetHigh, targetLow);
         finish(out, NO_OPTION, 0);
     }
 
-    static void addresses(byte[] out, long destination, long source, long ipSourceHigh, long ipSourceLow) {
+    static void writeAddresses(byte[] out, long destination, long source, long ipSourceHigh, long ipSourceLow) {
         EthernetFrame.writeHeader(out, destination, source, EthernetFrame.TYPE_IPV6);
         NetworkOrder.writeU64(out, NdpView.IP_SOURCE, ipSourceHigh);
         NetworkOrder.writeU64(out, NdpView.IP_SOURCE + 8, ipSourceLow);
     }
 
-    static void destination(byte[] out, long high, long low) {
+    static void writeDestination(byte[] out, long high, long low) {
         NetworkOrder.writeU64(out, NdpView.IP_DESTINATION, high);
         NetworkOrder.writeU64(out, NdpView.IP_DESTINATION + 8, low);
     }
 
-    static void message(byte[] out, int type, int flags, long targetHigh, long targetLow) {
+    static void writeMessage(byte[] out, int type, int flags, long targetHigh, long targetLow) {
         out[NdpView.TYPE] = (byte) type;
         out[NdpView.CODE] = 0;
         NetworkOrder.writeU32(out, NdpView.FLAGS, flags);
@@ -120,20 +120,20 @@ public final class NdpWriter {
     private static void finish(byte[] out, int option, long mac) {
         int end = NdpView.OPTIONS;
         if (option != NO_OPTION) {
-            option(out, end, option, mac);
+            writeOption(out, end, option, mac);
             end += NdpView.OPTION_UNIT;
         }
-        seal(out, end);
+        writeHeaderAndChecksum(out, end);
     }
 
-    static void option(byte[] out, int at, int type, long mac) {
+    static void writeOption(byte[] out, int at, int type, long mac) {
         out[at] = (byte) type;
         out[at + 1] = 1;
         NetworkOrder.writeU48(out, at + 2, mac);
     }
 
     /** Writes the IPv6 header and the checksum. Everything else up to {@code end} must already be written. */
-    static void seal(byte[] out, int end) {
+    static void writeHeaderAndChecksum(byte[] out, int end) {
         NetworkOrder.writeU32(out, NdpView.IP, VERSION_6);
         NetworkOrder.writeU16(out, NdpView.PAYLOAD_LENGTH, end - NdpView.ICMP);
         out[NdpView.NEXT_HEADER] = NdpView.NEXT_HEADER_ICMPV6;

@@ -16,9 +16,9 @@ public sealed interface Responder permits ArpResponder, NdpResponder {
      * @param length the number of captured bytes
      * @param announced the snapshot to reply from
      * @param reply a separate buffer of at least {@link #replyLength} bytes. It receives the frame to send if the
-     *     verdict is {@link Verdict#ANSWER}, and is otherwise unchanged
+     *     verdict is {@link FrameVerdict#REPLY}, and is otherwise unchanged
      */
-    Verdict respond(byte[] frame, int length, AnnouncedAddresses announced, byte[] reply);
+    FrameVerdict respond(byte[] frame, int length, AnnouncedAddresses announced, byte[] reply);
 
     /**
      * Returns whether {@link Claim#read} would find another host's claim for a watched IP. This is independent of the

@@ -20,29 +20,29 @@ import java.util.Set;
  */
 public final class AddressConflictTracker {
     /** By this time, the previous owner has handed over. */
-    static final long FIRST_PROBE = Duration.ofSeconds(2).toNanos();
+    static final long FIRST_PROBE_DELAY = Duration.ofSeconds(2).toNanos();
 
     /** How often the IP is probed during a conflict. */
-    static final long AGAIN = Duration.ofSeconds(5).toNanos();
+    static final long PROBE_INTERVAL = Duration.ofSeconds(5).toNanos();
 
     /** Covers two unanswered probes, plus delays from the rate limit. */
-    static final long OVER = Duration.ofSeconds(14).toNanos();
+    static final long EXPIRY_TIMEOUT = Duration.ofSeconds(14).toNanos();
 
     /** RFC 5227 section 2.4 (c): DEFEND_INTERVAL. */
-    static final long DEFEND_PAUSE = Duration.ofSeconds(10).toNanos();
+    static final long DEFEND_INTERVAL = Duration.ofSeconds(10).toNanos();
 
     /** Limits the number of conflicts, because a fabric that replies for everything causes one for each IP. */
     private static final int MAX_CONFLICTS = 1_000;
 
-    private static final int MOST_MACS = 8;
-    private static final long BUDGET_PAUSE = Duration.ofMillis(20).toNanos();
+    private static final int MAX_MACS = 8;
+    private static final long RATE_LIMIT_PAUSE = Duration.ofMillis(20).toNanos();
 
     private static final class Conflict {
         final Set<MacAddress> macs = new LinkedHashSet<>();
         final Set<String> interfaces = new HashSet<>();
         long heardAt;
         long nextProbe;
-        long nextDefence = Long.MIN_VALUE;
+        long nextDefense = Long.MIN_VALUE;
     }
 
     // Insertion order is also due order, because all probes have the same delay.
@@ -51,7 +51,7 @@ public final class AddressConflictTracker {
 
     /** Records that the IP is now announced on the interface. */
     public void announced(Target target, long now) {
-        probes.putIfAbsent(target, now + FIRST_PROBE);
+        probes.putIfAbsent(target, now + FIRST_PROBE_DELAY);
     }
 
     /** Records that the IP is no longer announced on the interface. */
@@ -84,12 +84,12 @@ public final class AddressConflictTracker {
                 return false;
             }
             conflict = new Conflict();
-            conflict.nextProbe = now + AGAIN;
+            conflict.nextProbe = now + PROBE_INTERVAL;
             conflicts.put(target.ip(), conflict);
         }
         conflict.heardAt = now;
         conflict.interfaces.add(target.interfaceName());
-        return conflict.macs.size() < MOST_MACS && conflict.macs.add(mac);
+        return conflict.macs.size() < MAX_MACS && conflict.macs.add(mac);
     }
 
     /** Returns whether another host currently uses the IP. */
@@ -98,19 +98,21 @@ public final class AddressConflictTracker {
     }
 
     /** Returns whether to defend the IP now, which is true at most once in ten seconds. */
-    public boolean takeDefence(IpAddress ip, long now) {
+    public boolean takeDefense(IpAddress ip, long now) {
         Conflict conflict = conflicts.get(ip);
-        if (conflict == null || conflict.nextDefence > now) {
+        if (conflict == null || conflict.nextDefense > now) {
             return false;
         }
-        conflict.nextDefence = now + DEFEND_PAUSE;
+        conflict.nextDefense = now + DEFEND_INTERVAL;
         return true;
     }
 
     /** Ends the conflicts whose hosts have fallen silent. Returns their IPs. */
     public Set<IpAddress> conclude(long now) {
         Set<IpAddress> ended = new HashSet<>();
-        conflicts.entrySet().removeIf(entry -> now - entry.getValue().heardAt >= OVER && ended.add(entry.getKey()));
+        conflicts
+                .entrySet()
+                .removeIf(entry -> now - entry.getValue().heardAt >= EXPIRY_TIMEOUT && ended.add(entry.getKey()));
         return ended;
     }
 
@@ -119,7 +121,7 @@ public final class AddressConflictTracker {
         List<ProbeRequest> requests = new ArrayList<>();
         conflicts.forEach((ip, conflict) -> {
             if (conflict.nextProbe <= now) {
-                conflict.nextProbe = now + AGAIN;
+                conflict.nextProbe = now + PROBE_INTERVAL;
                 for (String one : conflict.interfaces) {
                     add(new Target(ip, one), rateLimiter, now, requests);
                 }
@@ -144,9 +146,9 @@ public final class AddressConflictTracker {
     public long nextDue(long now) {
         long next = probes.isEmpty()
                 ? Prober.NEVER
-                : Math.max(probes.values().iterator().next(), now + BUDGET_PAUSE);
+                : Math.max(probes.values().iterator().next(), now + RATE_LIMIT_PAUSE);
         for (Conflict conflict : conflicts.values()) {
-            next = Math.min(next, Math.min(conflict.nextProbe, conflict.heardAt + OVER));
+            next = Math.min(next, Math.min(conflict.nextProbe, conflict.heardAt + EXPIRY_TIMEOUT));
         }
         return next;
     }

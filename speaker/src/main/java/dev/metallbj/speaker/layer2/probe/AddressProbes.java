@@ -18,7 +18,7 @@ public final class AddressProbes {
     /** The longest that a Service waits when probes are rate limited. The background probe follows in any case. */
     private static final long MAX_WAIT = Duration.ofMillis(400).toNanos();
 
-    private static final long BUDGET_PAUSE = Duration.ofMillis(5).toNanos();
+    private static final long RATE_LIMIT_PAUSE = Duration.ofMillis(5).toNanos();
 
     private static final class Probe {
         final long endsAt;
@@ -91,7 +91,7 @@ public final class AddressProbes {
                 if (!probe.isOver
                         && round.nextDue() <= now
                         && rateLimiter.take(target.interfaceName(), 1, Purpose.STANDBY, now)
-                        && round.takeQuestion(now)) {
+                        && round.takeProbe(now)) {
                     requests.add(new ProbeRequest(target, List.of(), Purpose.BACKGROUND));
                 }
             });
@@ -115,7 +115,7 @@ public final class AddressProbes {
             if (!probe.isOver) {
                 next = Math.min(next, probe.endsAt);
                 for (ProbeRound round : probe.rounds.values()) {
-                    next = Math.min(next, Math.max(round.nextDue(), now + BUDGET_PAUSE));
+                    next = Math.min(next, Math.max(round.nextDue(), now + RATE_LIMIT_PAUSE));
                 }
             }
         }

@@ -1,9 +1,9 @@
 package dev.metallbj.speaker.layer2.probe;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.gossip.Group.Status;
 import dev.metallbj.speaker.layer2.packet.LivenessProbe;
 import dev.metallbj.speaker.layer2.probe.Neighbor.Reachability;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -68,7 +68,7 @@ public final class Auditor {
         }
         for (String interfaceName : interfaces) {
             neighbors.group().peers().forEach((node, peer) -> {
-                if (peer.status() == Status.SUSPECT && !peer.isOriginal()) {
+                if (peer.status() == Status.SUSPECT && !peer.isMetalLb()) {
                     auditClosely(neighbors.get(node, interfaceName), Prober.SAMPLE_SIZE, now);
                 }
             });
@@ -128,7 +128,7 @@ public final class Auditor {
 
     private void audit(String interfaceName, boolean hasUnknownSpeakers, long now) {
         neighbors.group().peers().forEach((node, peer) -> {
-            if (!peer.isOriginal()) {
+            if (!peer.isMetalLb()) {
                 neighbors.get(node, interfaceName);
             }
         });

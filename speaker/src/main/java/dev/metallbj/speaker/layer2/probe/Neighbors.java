@@ -1,11 +1,11 @@
 package dev.metallbj.speaker.layer2.probe;
 
-import dev.metallbj.speaker.gossip.Group;
-import dev.metallbj.speaker.gossip.Group.Peer;
-import dev.metallbj.speaker.gossip.Group.Status;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.probe.Neighbor.Reachability;
-import dev.metallbj.speaker.memberlist.meta.MemberMeta;
+import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -32,7 +32,7 @@ public final class Neighbors {
 
     private final Map<String, Map<String, Neighbor>> byInterface = new HashMap<>();
     private final Map<String, Long> interfaceHeardAt = new HashMap<>();
-    private Group group = Group.OFF;
+    private GroupSnapshot group = GroupSnapshot.OFF;
 
     private final boolean probing;
 
@@ -42,7 +42,7 @@ public final class Neighbors {
     }
 
     /** Applies gossip's current view. */
-    public void follow(Group current) {
+    public void follow(GroupSnapshot current) {
         for (Map<String, Neighbor> neighbors : byInterface.values()) {
             neighbors.values().removeIf(neighbor -> isForgotten(neighbor, current));
             for (Neighbor neighbor : neighbors.values()) {
@@ -55,7 +55,7 @@ public final class Neighbors {
         group = current;
     }
 
-    private boolean isForgotten(Neighbor neighbor, Group current) {
+    private boolean isForgotten(Neighbor neighbor, GroupSnapshot current) {
         return group.peers().containsKey(neighbor.node)
                 && !current.peers().containsKey(neighbor.node)
                 && neighbor.reachability != Reachability.REPLYING
@@ -168,7 +168,7 @@ public final class Neighbors {
         return status(group, node);
     }
 
-    private static Status status(Group group, String node) {
+    private static Status status(GroupSnapshot group, String node) {
         Peer peer = group.peers().get(node);
         return peer == null ? Status.DEAD : peer.status();
     }
@@ -221,7 +221,7 @@ public final class Neighbors {
                 .toList();
     }
 
-    Group group() {
+    GroupSnapshot group() {
         return group;
     }
 

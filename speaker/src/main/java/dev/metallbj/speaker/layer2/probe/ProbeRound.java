@@ -58,7 +58,7 @@ public final class ProbeRound {
     }
 
     /** Returns whether a probe is due, and if so, counts it as sent. */
-    public boolean takeQuestion(long now) {
+    public boolean takeProbe(long now) {
         if (!isProbeDue(now)) {
             return false;
         }

@@ -1,12 +1,12 @@
 package dev.metallbj.speaker.layer2.probe;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.gossip.Group.Status;
 import dev.metallbj.speaker.layer2.packet.LivenessProbe;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.probe.Neighbor.Reachability;
 import dev.metallbj.speaker.layer2.probe.ProbeRateLimiter.Purpose;
 import dev.metallbj.speaker.layer2.probe.ProbeRound.Pace;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,7 +40,7 @@ public final class Prober {
     private static final long SEGMENT_FAILURE_INTERVAL = Duration.ofMillis(300).toNanos();
 
     private final Neighbors neighbors;
-    private final ProbeRateLimiter budget;
+    private final ProbeRateLimiter rateLimiter;
     private final Set<Neighbor> busy = new LinkedHashSet<>();
     private final Map<String, List<String>> lostPaths = new HashMap<>();
     private final List<ProbeResult> results = new ArrayList<>();
@@ -48,7 +48,7 @@ public final class Prober {
     /** @param budget the rate limit that all probes of this speaker share */
     public Prober(Neighbors neighbors, ProbeRateLimiter budget) {
         this.neighbors = neighbors;
-        this.budget = budget;
+        this.rateLimiter = budget;
     }
 
     /**
@@ -249,8 +249,8 @@ public final class Prober {
                     && isConclusiveForNode(neighbor);
             first = false;
             int frames = Math.max(1, destinations.size()) + (withLivenessProbe ? 1 : 0);
-            if (round.isProbeDue(now) && budget.take(neighbor.interfaceName, frames, urgency, now)) {
-                round.takeQuestion(now);
+            if (round.isProbeDue(now) && rateLimiter.take(neighbor.interfaceName, frames, urgency, now)) {
+                round.takeProbe(now);
                 Purpose purpose = pace == Pace.FAST ? Purpose.FAILOVER : neighbor.purpose;
                 probes.add(new ProbeRequest(new Target(entry.getKey(), neighbor.interfaceName), destinations, purpose));
                 if (withLivenessProbe) {

@@ -6,7 +6,7 @@ import dev.metallbj.speaker.layer2.packet.EthernetFrame;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.NdpWriter;
 import dev.metallbj.speaker.layer2.probe.Target;
-import dev.metallbj.speaker.link.Link;
+import dev.metallbj.speaker.netlink.Link;
 import java.util.Optional;
 
 /**

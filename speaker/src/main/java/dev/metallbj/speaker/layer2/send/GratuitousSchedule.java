@@ -39,11 +39,11 @@ final class GratuitousSchedule {
     private static final int ROUNDS = 5;
     private static final int DEFENSE_ROUNDS = 4;
     private static final long DEFENSE_DELAY = 300_000_000L;
-    private static final Pace FIRST_ROUND = new Pace(250_000L, 5_000_000L);
-    private static final Pace LATER_ROUNDS = new Pace(2_000_000L, 10_000_000L);
+    private static final RateLimit FIRST_ROUND = new RateLimit(250_000L, 5_000_000L);
+    private static final RateLimit LATER_ROUNDS = new RateLimit(2_000_000L, 10_000_000L);
 
     /** A rate limit of one frame per {@code interval}. A late caller may catch up by at most {@code slack}. */
-    private record Pace(long interval, long slack) {}
+    private record RateLimit(long interval, long slack) {}
 
     private record Key(IpAddress ip, int interfaceIndex) {}
 
@@ -68,7 +68,7 @@ final class GratuitousSchedule {
     }
 
     /** The queues of one interface. */
-    private static final class Lane {
+    private static final class InterfaceQueues {
         final ArrayDeque<Burst> firstReplies = new ArrayDeque<>();
         final ArrayDeque<Burst> firstRequests = new ArrayDeque<>();
         final PriorityQueue<Burst> later = new PriorityQueue<>(
@@ -83,7 +83,7 @@ final class GratuitousSchedule {
 
     // The active burst for each IP and interface. A queued burst that is missing here was canceled and is skipped.
     private final Map<Key, Burst> live = new HashMap<>();
-    private final Map<Integer, Lane> lanes = new HashMap<>();
+    private final Map<Integer, InterfaceQueues> lanes = new HashMap<>();
     private long orders;
 
     /** Starts a full burst, or restarts the one in progress. */
@@ -131,7 +131,7 @@ final class GratuitousSchedule {
 
     /** Returns the next frame that may be sent at {@code now}. Call it until the result is empty. */
     Optional<Frame> poll(long now) {
-        for (Lane lane : lanes.values()) {
+        for (InterfaceQueues lane : lanes.values()) {
             Optional<Frame> frame = pollFirst(lane, now);
             if (frame.isEmpty()) {
                 frame = pollLater(lane, now);
@@ -146,7 +146,7 @@ final class GratuitousSchedule {
 
     /** Returns whether a frame of a first round is waiting. */
     boolean hasFirstRounds() {
-        for (Lane lane : lanes.values()) {
+        for (InterfaceQueues lane : lanes.values()) {
             if (!lane.firstReplies.isEmpty() || !lane.firstRequests.isEmpty()) {
                 return true;
             }
@@ -157,7 +157,7 @@ final class GratuitousSchedule {
     /** Returns when to call {@link #poll} next, or {@link #NEVER} if nothing is waiting. */
     long nextDue() {
         long next = NEVER;
-        for (Lane lane : lanes.values()) {
+        for (InterfaceQueues lane : lanes.values()) {
             if (!lane.firstReplies.isEmpty() || !lane.firstRequests.isEmpty()) {
                 next = Math.min(next, lane.firstFree);
             }
@@ -169,7 +169,7 @@ final class GratuitousSchedule {
         return next;
     }
 
-    private Optional<Frame> pollFirst(Lane lane, long now) {
+    private Optional<Frame> pollFirst(InterfaceQueues lane, long now) {
         dropCancelled(lane.firstReplies);
         dropCancelled(lane.firstRequests);
         if (lane.firstFree > now || lane.firstReplies.isEmpty() && lane.firstRequests.isEmpty()) {
@@ -190,7 +190,7 @@ final class GratuitousSchedule {
         return Optional.of(frame(burst, Form.REQUEST));
     }
 
-    private Optional<Frame> pollLater(Lane lane, long now) {
+    private Optional<Frame> pollLater(InterfaceQueues lane, long now) {
         Burst burst = lane.later.peek();
         while (burst != null && live.get(burst.key) != burst) {
             lane.later.remove();
@@ -213,7 +213,7 @@ final class GratuitousSchedule {
     }
 
     // Schedules the next round at its fixed time, but keeps a minimum gap after a delayed round.
-    private void endRound(Lane lane, Burst burst, long now) {
+    private void endRound(InterfaceQueues lane, Burst burst, long now) {
         burst.roundsLeft--;
         if (burst.roundsLeft == 0) {
             live.remove(burst.key);
@@ -231,7 +231,7 @@ final class GratuitousSchedule {
         }
     }
 
-    private static long afterOne(long free, long now, Pace pace) {
+    private static long afterOne(long free, long now, RateLimit pace) {
         return Math.max(free, now - pace.slack) + pace.interval;
     }
 
@@ -239,7 +239,7 @@ final class GratuitousSchedule {
         return new Frame(burst.key.ip, burst.key.interfaceIndex, form);
     }
 
-    private Lane lane(int interfaceIndex) {
-        return lanes.computeIfAbsent(interfaceIndex, _ -> new Lane());
+    private InterfaceQueues lane(int interfaceIndex) {
+        return lanes.computeIfAbsent(interfaceIndex, _ -> new InterfaceQueues());
     }
 }

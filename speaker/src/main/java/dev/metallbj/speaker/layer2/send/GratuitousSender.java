@@ -7,7 +7,7 @@ import dev.metallbj.speaker.layer2.table.AddressTable;
 import dev.metallbj.speaker.layer2.table.Announcement;
 import dev.metallbj.speaker.layer2.table.Announcements;
 import dev.metallbj.speaker.layer2.telemetry.AnnouncementLog;
-import dev.metallbj.speaker.link.Link;
+import dev.metallbj.speaker.netlink.Link;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -109,7 +109,7 @@ public final class GratuitousSender {
     }
 
     /** Schedules the defense of an IP that a lower-ranked speaker claims. */
-    public void contradict(IpAddress ip, long now) {
+    public void scheduleDefense(IpAddress ip, long now) {
         table.announcement(ip).stream()
                 .flatMap(this::claimedOn)
                 .forEach(link -> schedule.defend(ip, link.index(), now));

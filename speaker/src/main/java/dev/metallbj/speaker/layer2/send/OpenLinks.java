@@ -3,8 +3,8 @@ package dev.metallbj.speaker.layer2.send;
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.speaker.layer2.table.Announcement;
-import dev.metallbj.speaker.link.Link;
-import dev.metallbj.speaker.link.Links;
+import dev.metallbj.speaker.netlink.Link;
+import dev.metallbj.speaker.netlink.Links;
 import java.util.List;
 
 /**

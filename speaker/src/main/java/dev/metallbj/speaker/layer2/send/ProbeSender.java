@@ -17,7 +17,7 @@ public final class ProbeSender {
     private final AnnouncementPlanner planner;
     private final ForeignHosts foreign;
     private final SpeakerMacs macs;
-    private final ProbeRateLimiter budget;
+    private final ProbeRateLimiter rateLimiter;
     private final FrameSender sender;
     private final OwnershipMetrics metrics;
 
@@ -34,7 +34,7 @@ public final class ProbeSender {
         this.planner = planner;
         this.foreign = foreign;
         this.macs = macs;
-        this.budget = budget;
+        this.rateLimiter = budget;
         this.sender = sender;
         this.metrics = metrics;
     }
@@ -42,15 +42,15 @@ public final class ProbeSender {
     /** Sends the probes. The capture filter must already pass their replies. */
     public void send(long now) {
         prober.collect(now).forEach(this::send);
-        planner.standIns().questions(now).forEach(this::send);
+        planner.standIns().collectProbes(now).forEach(this::send);
         if (planner.rules().standsIn()) {
             planner.standIns()
-                    .tests(now)
+                    .collectSpoofChecks(now)
                     .forEach(check -> sender.sendClaim(
                             new Target(check.ip(), check.interfaceName()), Optional.of(check.mac()), check.witness()));
         }
         macs.takeProbes().forEach(this::send);
-        foreign.collect(budget, now).forEach(this::send);
+        foreign.collect(rateLimiter, now).forEach(this::send);
         for (ProbeRequest notification : planner.ownerships().takeNotifications()) {
             notification.to().forEach(mac -> sender.sendClaim(notification.target(), Optional.empty(), mac));
         }
@@ -60,11 +60,11 @@ public final class ProbeSender {
         Target target = request.target();
         for (MacAddress mac : request.to()) {
             sender.sendProbe(target, mac);
-            metrics.asked(request.purpose());
+            metrics.probeSent(request.purpose());
         }
         if (request.to().isEmpty()) {
             sender.broadcastProbe(target);
-            metrics.asked(request.purpose());
+            metrics.probeSent(request.purpose());
         }
     }
 }

@@ -68,7 +68,7 @@ final class KernelProbe {
 
     /** Returns the probe to send now, if one is due. */
     Optional<ProbeRequest> collect(long now) {
-        return state != State.SILENT && round.takeQuestion(now)
+        return state != State.SILENT && round.takeProbe(now)
                 ? Optional.of(new ProbeRequest(target, List.of(mac), Purpose.FAILOVER))
                 : Optional.empty();
     }

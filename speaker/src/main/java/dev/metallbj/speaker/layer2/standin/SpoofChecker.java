@@ -2,7 +2,7 @@ package dev.metallbj.speaker.layer2.standin;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
-import dev.metallbj.speaker.link.Link;
+import dev.metallbj.speaker.netlink.Link;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,25 +20,25 @@ import java.util.Set;
  */
 final class SpoofChecker {
     /** The timeout when clients are waiting and there is no earlier result. */
-    static final long LIMIT = Duration.ofMillis(300).toNanos();
+    static final long URGENT_TIMEOUT = Duration.ofMillis(300).toNanos();
 
     /** The timeout if the interface has passed before. A speaker with a 100m CPU limit may acknowledge late. */
-    static final long LIMIT_IF_OPEN = Duration.ofMillis(600).toNanos();
+    static final long URGENT_TIMEOUT_IF_OPEN = Duration.ofMillis(600).toNanos();
 
     /** The timeout of a periodic check, for which no client waits. */
-    static final long PATIENT_LIMIT = Duration.ofSeconds(3).toNanos();
+    static final long PERIODIC_TIMEOUT = Duration.ofSeconds(3).toNanos();
 
-    private static final long PAUSE = Duration.ofMillis(100).toNanos();
-    private static final long AGAIN = Duration.ofMinutes(10).toNanos();
-    private static final long AGAIN_IF_CLOSED = Duration.ofMinutes(1).toNanos();
+    private static final long FRAME_INTERVAL = Duration.ofMillis(100).toNanos();
+    private static final long CHECK_INTERVAL = Duration.ofMinutes(10).toNanos();
+    private static final long BLOCKED_CHECK_INTERVAL = Duration.ofMinutes(1).toNanos();
 
     /** The first retry is quick: a new speaker briefly has no witness, and may have to stand in soon. */
-    private static final long FIRST_WAIT = Duration.ofMillis(100).toNanos();
+    private static final long INITIAL_BACKOFF = Duration.ofMillis(100).toNanos();
 
-    private static final long LONGEST_WAIT = Duration.ofSeconds(30).toNanos();
+    private static final long MAX_BACKOFF = Duration.ofSeconds(30).toNanos();
 
     /** The result for an interface. */
-    enum Passage {
+    enum Result {
         /** Not checked yet, or no speaker could have acknowledged the check. */
         UNKNOWN,
         OPEN,
@@ -48,17 +48,17 @@ final class SpoofChecker {
     private static final class Segment {
         final String name;
         final MacAddress own;
-        Passage passage = Passage.UNKNOWN;
-        List<SpoofCheckFrame> tests = List.of();
+        Result result = Result.UNKNOWN;
+        List<SpoofCheckFrame> frames = List.of();
         long endsAt;
         long nextFrame;
-        long againAt = Long.MIN_VALUE;
-        long wait = FIRST_WAIT;
+        long nextCheck = Long.MIN_VALUE;
+        long backoff = INITIAL_BACKOFF;
 
         /** Whether clients wait for the running check. Its timeout is then too short to be conclusive. */
         boolean isUrgent;
 
-        boolean isToldClosed;
+        boolean isReportedClosed;
 
         Segment(String name, MacAddress own) {
             this.name = name;
@@ -67,7 +67,7 @@ final class SpoofChecker {
     }
 
     private final Map<String, Segment> segments = new HashMap<>();
-    private final Map<String, Boolean> news = new LinkedHashMap<>();
+    private final Map<String, Boolean> results = new LinkedHashMap<>();
     private boolean changed;
 
     /**
@@ -81,11 +81,11 @@ final class SpoofChecker {
                     .noneMatch(link ->
                             link.name().equals(segment.name) && link.mac().equals(segment.own))) {
                 segments.remove(segment.name);
-                if (segment.isToldClosed) {
-                    news.put(segment.name, true);
+                if (segment.isReportedClosed) {
+                    results.put(segment.name, true);
                 }
             }
-            segment.tests = segment.tests.stream()
+            segment.frames = segment.frames.stream()
                     .filter(frame -> speakers.contains(frame.witness()))
                     .toList();
         }
@@ -93,27 +93,27 @@ final class SpoofChecker {
     }
 
     /** Returns the interfaces that have got a conclusive result since the last call, with that result. */
-    Map<String, Boolean> takeNews() {
-        Map<String, Boolean> taken = Map.copyOf(news);
-        news.clear();
+    Map<String, Boolean> takeResults() {
+        Map<String, Boolean> taken = Map.copyOf(results);
+        results.clear();
         return taken;
     }
 
-    Passage of(String interfaceName) {
+    Result resultOf(String interfaceName) {
         Segment segment = segments.get(interfaceName);
-        return segment == null ? Passage.UNKNOWN : segment.passage;
+        return segment == null ? Result.UNKNOWN : segment.result;
     }
 
     /** Returns whether a check is running on the interface. */
-    boolean isTested(String interfaceName) {
+    boolean isChecking(String interfaceName) {
         Segment segment = segments.get(interfaceName);
-        return segment != null && !segment.tests.isEmpty();
+        return segment != null && !segment.frames.isEmpty();
     }
 
     /** Returns the interfaces that are due for a periodic check. */
     List<String> due(long now) {
         return segments.values().stream()
-                .filter(segment -> segment.tests.isEmpty() && now >= segment.againAt)
+                .filter(segment -> segment.frames.isEmpty() && now >= segment.nextCheck)
                 .map(segment -> segment.name)
                 .toList();
     }
@@ -126,7 +126,7 @@ final class SpoofChecker {
      * @param witnesses the speakers on the same segment; nothing happens if there are none
      * @param isUrgent whether clients are waiting for the result
      */
-    void test(
+    void startCheck(
             String interfaceName,
             IpAddress ip,
             MacAddress mac,
@@ -134,25 +134,25 @@ final class SpoofChecker {
             boolean isUrgent,
             long now) {
         Segment segment = segments.get(interfaceName);
-        if (segment == null || witnesses.isEmpty() || !segment.tests.isEmpty() && (segment.isUrgent || !isUrgent)) {
+        if (segment == null || witnesses.isEmpty() || !segment.frames.isEmpty() && (segment.isUrgent || !isUrgent)) {
             return;
         }
-        segment.tests = witnesses.stream()
+        segment.frames = witnesses.stream()
                 .map(witness -> new SpoofCheckFrame(ip, mac, interfaceName, witness))
                 .toList();
         segment.isUrgent = isUrgent;
-        long limit = segment.passage == Passage.OPEN ? LIMIT_IF_OPEN : LIMIT;
-        segment.endsAt = now + (isUrgent ? limit : PATIENT_LIMIT);
+        long limit = segment.result == Result.OPEN ? URGENT_TIMEOUT_IF_OPEN : URGENT_TIMEOUT;
+        segment.endsAt = now + (isUrgent ? limit : PERIODIC_TIMEOUT);
         segment.nextFrame = now;
-        segment.againAt = now + AGAIN;
+        segment.nextCheck = now + CHECK_INTERVAL;
     }
 
     /** Postpones a check for which there is no witness. */
     void postpone(String interfaceName, long now) {
         Segment segment = segments.get(interfaceName);
         if (segment != null) {
-            segment.againAt = now + segment.wait;
-            segment.wait = Math.min(2 * segment.wait, LONGEST_WAIT);
+            segment.nextCheck = now + segment.backoff;
+            segment.backoff = Math.min(2 * segment.backoff, MAX_BACKOFF);
         }
     }
 
@@ -160,7 +160,7 @@ final class SpoofChecker {
     void spoofCheckAcknowledged(MacAddress station) {
         for (Segment segment : segments.values()) {
             if (segment.own.equals(station)) {
-                end(segment, Passage.OPEN);
+                end(segment, Result.OPEN);
             }
         }
     }
@@ -168,21 +168,21 @@ final class SpoofChecker {
     /** Ends the checks that have timed out. */
     void conclude(long now) {
         for (Segment segment : segments.values()) {
-            if (!segment.tests.isEmpty() && now - segment.endsAt >= 0) {
-                end(segment, Passage.CLOSED);
-                segment.againAt = now + AGAIN_IF_CLOSED;
+            if (!segment.frames.isEmpty() && now - segment.endsAt >= 0) {
+                end(segment, Result.CLOSED);
+                segment.nextCheck = now + BLOCKED_CHECK_INTERVAL;
             }
         }
     }
 
-    private void end(Segment segment, Passage passage) {
-        segment.tests = List.of();
-        changed |= segment.passage != passage;
-        segment.passage = passage;
-        boolean isClosed = passage == Passage.CLOSED;
-        if (isClosed != segment.isToldClosed && !(isClosed && segment.isUrgent)) {
-            segment.isToldClosed = isClosed;
-            news.put(segment.name, !isClosed);
+    private void end(Segment segment, Result passage) {
+        segment.frames = List.of();
+        changed |= segment.result != passage;
+        segment.result = passage;
+        boolean isClosed = passage == Result.CLOSED;
+        if (isClosed != segment.isReportedClosed && !(isClosed && segment.isUrgent)) {
+            segment.isReportedClosed = isClosed;
+            results.put(segment.name, !isClosed);
         }
     }
 
@@ -197,9 +197,9 @@ final class SpoofChecker {
     List<SpoofCheckFrame> collect(long now) {
         List<SpoofCheckFrame> frames = new ArrayList<>();
         for (Segment segment : segments.values()) {
-            if (!segment.tests.isEmpty() && now - segment.nextFrame >= 0) {
-                segment.nextFrame = now + PAUSE;
-                frames.addAll(segment.tests);
+            if (!segment.frames.isEmpty() && now - segment.nextFrame >= 0) {
+                segment.nextFrame = now + FRAME_INTERVAL;
+                frames.addAll(segment.frames);
             }
         }
         return frames;
@@ -210,7 +210,7 @@ final class SpoofChecker {
         long next = Long.MAX_VALUE;
         for (Segment segment : segments.values()) {
             next = Math.min(
-                    next, segment.tests.isEmpty() ? segment.againAt : Math.min(segment.nextFrame, segment.endsAt));
+                    next, segment.frames.isEmpty() ? segment.nextCheck : Math.min(segment.nextFrame, segment.endsAt));
         }
         return next;
     }

@@ -1,8 +1,6 @@
 package dev.metallbj.speaker.layer2.standin;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.gossip.Group;
-import dev.metallbj.speaker.gossip.Group.Status;
 import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.probe.Neighbors;
@@ -10,9 +8,11 @@ import dev.metallbj.speaker.layer2.probe.ProbeRequest;
 import dev.metallbj.speaker.layer2.probe.Prober;
 import dev.metallbj.speaker.layer2.probe.Target;
 import dev.metallbj.speaker.layer2.standin.KernelProbe.State;
-import dev.metallbj.speaker.layer2.standin.SpoofChecker.Passage;
-import dev.metallbj.speaker.link.Link;
-import dev.metallbj.speaker.memberlist.meta.MemberMeta.Absence;
+import dev.metallbj.speaker.layer2.standin.SpoofChecker.Result;
+import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
+import dev.metallbj.speaker.membership.meta.MemberMeta.StandInState;
+import dev.metallbj.speaker.netlink.Link;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -62,19 +62,19 @@ public final class StandIns {
     }
 
     private final long limit;
-    private final SegmentLocator places;
+    private final SegmentLocator segments;
     private final Neighbors neighbors;
-    private final SpoofChecker passages = new SpoofChecker();
+    private final SpoofChecker spoofChecker = new SpoofChecker();
     private final Map<String, AbsentNode> absent = new HashMap<>();
     private final Map<String, List<Downtime>> downtimes = new HashMap<>();
     private final Map<String, Long> gossipUntil = new HashMap<>();
     private final Set<String> changed = new HashSet<>();
-    private final List<StandInChange> news = new ArrayList<>();
+    private final List<StandInChange> changes = new ArrayList<>();
 
     /** @param limit how long to stand in for a speaker; zero turns the feature off */
     public StandIns(Duration limit, SegmentLocator places, Neighbors neighbors) {
         this.limit = limit.toNanos();
-        this.places = places;
+        this.segments = places;
         this.neighbors = neighbors;
     }
 
@@ -83,7 +83,7 @@ public final class StandIns {
      *
      * @param watched the nodes whose IPs this speaker would take over
      */
-    public void follow(Group before, Group group, Set<Link> links, Set<String> watched, long now) {
+    public void follow(GroupSnapshot before, GroupSnapshot group, Set<Link> links, Set<String> watched, long now) {
         if (limit == 0) {
             return;
         }
@@ -101,14 +101,14 @@ public final class StandIns {
             if (replaced || peer.status() == Status.DEAD) {
                 node.downSince = Math.min(node.downSince, replaced ? now : peer.since());
             }
-            Group.Peer previous = before.peers().get(name);
+            GroupSnapshot.Peer previous = before.peers().get(name);
             if (watched.contains(name) && (previous == null || previous.status() != peer.status())) {
                 // Probe now, so that the result is known when the IPs have to be taken over.
                 node.prepareUntil = now + PREPARE_DURATION;
                 startProbes(name, node, now);
             }
         });
-        passages.follow(links, liveSpeakers);
+        spoofChecker.follow(links, liveSpeakers);
         removeReturned(now);
     }
 
@@ -147,7 +147,7 @@ public final class StandIns {
         if (now >= expiry(name, node)) {
             return Optional.of(StandInChange.Kind.TOO_LONG);
         }
-        return places.isReady(name) ? node.failure : Optional.of(StandInChange.Kind.NOT_READY);
+        return segments.isReady(name) ? node.failure : Optional.of(StandInChange.Kind.NOT_READY);
     }
 
     private long expiry(String name, AbsentNode node) {
@@ -176,7 +176,9 @@ public final class StandIns {
             return Verdict.PENDING;
         }
         if (evidence == State.REPLYING && !node.active) {
-            places.macs(name).forEach((each, mac) -> passages.test(each, ip, mac, places.witnesses(each), true, now));
+            segments.macs(name)
+                    .forEach(
+                            (each, mac) -> spoofChecker.startCheck(each, ip, mac, segments.witnesses(each), true, now));
         }
         if (evidence == State.SILENT || identity(name, interfaces).macs().isEmpty()) {
             node.failure =
@@ -186,7 +188,7 @@ public final class StandIns {
         }
         if (!node.active) {
             node.active = true;
-            news.add(new StandInChange(name, StandInChange.Kind.BEGUN));
+            changes.add(new StandInChange(name, StandInChange.Kind.BEGUN));
             gossipUntil.put(name, Prober.NEVER);
         }
         return Verdict.YES;
@@ -203,8 +205,8 @@ public final class StandIns {
 
     private void startProbes(String name, AbsentNode node, long now) {
         if (node.probes.isEmpty()) {
-            places.macs(name)
-                    .forEach((each, mac) -> places.address(name, each)
+            segments.macs(name)
+                    .forEach((each, mac) -> segments.address(name, each)
                             .ifPresent(ip -> node.probes.put(each, new KernelProbe(new Target(ip, each), mac, now))));
         }
     }
@@ -240,13 +242,13 @@ public final class StandIns {
     /** Returns the MAC addresses to reply with. On interfaces that are left out, this node replies with its own. */
     public StandIn identity(String name, Set<String> interfaces) {
         AbsentNode node = absent.get(name);
-        Map<String, MacAddress> macs = new HashMap<>(places.macs(name));
+        Map<String, MacAddress> macs = new HashMap<>(segments.macs(name));
         macs.keySet()
                 .removeIf(each -> node == null
                         || !interfaces.contains(each)
                         || state(name, node, each) != State.REPLYING
-                        || passages.of(each) == Passage.CLOSED
-                        || passages.of(each) == Passage.UNKNOWN && !passages.isTested(each));
+                        || spoofChecker.resultOf(each) == Result.CLOSED
+                        || spoofChecker.resultOf(each) == Result.UNKNOWN && !spoofChecker.isChecking(each));
         return new StandIn(name, macs);
     }
 
@@ -269,7 +271,7 @@ public final class StandIns {
 
     /** Records that another speaker has received this interface's anti-spoofing check. */
     public void spoofCheckAcknowledged(MacAddress station) {
-        passages.spoofCheckAcknowledged(station);
+        spoofChecker.spoofCheckAcknowledged(station);
     }
 
     /** Starts the current probes again, after this process was paused. */
@@ -279,8 +281,8 @@ public final class StandIns {
 
     /** Processes timeouts. Returns the nodes whose Services have to be evaluated again. */
     public Set<String> conclude(long now) {
-        passages.conclude(now);
-        boolean passagesChanged = passages.takeChanged();
+        spoofChecker.conclude(now);
+        boolean passagesChanged = spoofChecker.takeChanged();
         absent.forEach((name, node) -> {
             if (node.services.isEmpty() && now >= node.prepareUntil) {
                 node.probes.clear();
@@ -296,7 +298,7 @@ public final class StandIns {
             }
             if (node.active && (obstacle.isPresent() || node.services.isEmpty())) {
                 node.active = false;
-                news.add(new StandInChange(
+                changes.add(new StandInChange(
                         name, obstacle.orElse(node.returned ? StandInChange.Kind.RETURNED : StandInChange.Kind.MOVED)));
                 gossipUntil.put(name, node.returned ? now + GOSSIP_LINGER : now);
             }
@@ -311,37 +313,37 @@ public final class StandIns {
     }
 
     /** Returns the stand-ins that have begun or ended since the last call. */
-    public List<StandInChange> takeNews() {
-        List<StandInChange> taken = List.copyOf(news);
-        news.clear();
+    public List<StandInChange> takeChanges() {
+        List<StandInChange> taken = List.copyOf(changes);
+        changes.clear();
         return taken;
     }
 
     /** Returns the new results of the anti-spoofing check, by interface. */
-    public Map<String, Boolean> takePassages() {
-        return passages.takeNews();
+    public Map<String, Boolean> takeSpoofCheckResults() {
+        return spoofChecker.takeResults();
     }
 
     /** Returns the kernel probes to send now. */
-    public List<ProbeRequest> questions(long now) {
+    public List<ProbeRequest> collectProbes(long now) {
         return probes().flatMap(probe -> probe.collect(now).stream()).toList();
     }
 
     /** Returns the anti-spoofing checks to send now. Each interface is checked before a stand-in depends on it. */
-    public List<SpoofCheckFrame> tests(long now) {
-        for (String each : passages.due(now)) {
-            places.sample(each)
+    public List<SpoofCheckFrame> collectSpoofChecks(long now) {
+        for (String each : spoofChecker.due(now)) {
+            segments.sample(each)
                     .ifPresentOrElse(
-                            sample -> passages.test(
+                            sample -> spoofChecker.startCheck(
                                     each, sample.ip(), sample.mac(), List.of(sample.witness()), false, now),
-                            () -> passages.postpone(each, now));
+                            () -> spoofChecker.postpone(each, now));
         }
-        return passages.collect(now);
+        return spoofChecker.collect(now);
     }
 
-    /** Returns when {@link #tests} has work next. */
-    public long nextTest() {
-        return passages.nextDue();
+    /** Returns when {@link #collectSpoofChecks} has work next. */
+    public long nextSpoofCheck() {
+        return spoofChecker.nextDue();
     }
 
     /** Adds the addresses whose replies must pass the capture filter. */
@@ -349,10 +351,10 @@ public final class StandIns {
         probes().forEach(probe -> out.add(probe.target().ip()));
     }
 
-    /** Returns the value of {@link Absence#standsInFor} for this speaker. */
+    /** Returns the value of {@link StandInState#standsInFor} for this speaker. */
     public Map<Integer, Integer> gossiped() {
         Map<Integer, Integer> nodes = new HashMap<>();
-        gossipUntil.keySet().forEach(name -> nodes.put(Absence.digest(name), 0));
+        gossipUntil.keySet().forEach(name -> nodes.put(StandInState.digest(name), 0));
         return nodes;
     }
 
@@ -364,7 +366,7 @@ public final class StandIns {
 
     /** Returns when this class has work next. */
     public long nextDue(long now) {
-        long next = changed.isEmpty() && news.isEmpty() ? Prober.NEVER : now;
+        long next = changed.isEmpty() && changes.isEmpty() ? Prober.NEVER : now;
         for (Map.Entry<String, AbsentNode> entry : absent.entrySet()) {
             AbsentNode node = entry.getValue();
             if (node.active) {

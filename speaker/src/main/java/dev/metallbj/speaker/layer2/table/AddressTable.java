@@ -52,22 +52,22 @@ public final class AddressTable {
      */
     public record Change(IpAddress ip, Interfaces before, Interfaces after, boolean isKnown) {}
 
-    private record Before(Interfaces answeredOn, Interfaces claimedOn, Optional<StandIn> standIn) {
-        static final Before NOTHING = new Before(Interfaces.NONE, Interfaces.NONE, Optional.empty());
+    private record EntryState(Interfaces answeredOn, Interfaces claimedOn, Optional<StandIn> standIn) {
+        static final EntryState NOTHING = new EntryState(Interfaces.NONE, Interfaces.NONE, Optional.empty());
 
-        static Before of(Entry entry) {
-            return new Before(entry.announcement.interfaces(), entry.claimedOn(), entry.announcement.standIn());
+        static EntryState of(Entry entry) {
+            return new EntryState(entry.announcement.interfaces(), entry.claimedOn(), entry.announcement.standIn());
         }
 
         /** Returns the interfaces on which the later state claims the IP with the same MAC address. */
-        Interfaces claimedLike(Before after) {
+        Interfaces claimedLike(EntryState after) {
             return standIn.equals(after.standIn) ? claimedOn : Interfaces.NONE;
         }
     }
 
     private final AnnounceMetrics metrics;
     private final Map<IpAddress, Entry> entries = new HashMap<>();
-    private final Map<IpAddress, Before> before = new LinkedHashMap<>();
+    private final Map<IpAddress, EntryState> before = new LinkedHashMap<>();
     private final List<OwnerChange> takenOver = new ArrayList<>();
 
     public AddressTable(AnnounceMetrics metrics) {
@@ -128,7 +128,7 @@ public final class AddressTable {
         List<Change> changes = new ArrayList<>();
         before.forEach((ip, was) -> {
             Entry entry = entries.get(ip);
-            Before is = entry == null ? Before.NOTHING : Before.of(entry);
+            EntryState is = entry == null ? EntryState.NOTHING : EntryState.of(entry);
             if (!is.equals(was)) {
                 boolean isKnown =
                         is.standIn.isPresent() || was.standIn.isEmpty() && was.answeredOn.equals(is.answeredOn);
@@ -180,7 +180,7 @@ public final class AddressTable {
     }
 
     private void update(IpAddress ip, Entry entry, Map<String, Holder> holders) {
-        before.putIfAbsent(ip, Before.of(entry));
+        before.putIfAbsent(ip, EntryState.of(entry));
         entry.holders = Map.copyOf(holders); // Kept compact, because nearly every IP has one holder.
         Interfaces union = Interfaces.NONE;
         boolean owned = false;

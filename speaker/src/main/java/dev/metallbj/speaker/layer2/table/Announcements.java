@@ -4,11 +4,11 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.runtime.metrics.Counter;
 import dev.metallbj.runtime.metrics.Metrics;
-import dev.metallbj.speaker.gossip.PauseDetector;
 import dev.metallbj.speaker.layer2.packet.AnnouncedAddresses;
 import dev.metallbj.speaker.layer2.packet.AnnouncedAddresses.Presence;
 import dev.metallbj.speaker.layer2.packet.IpMap;
 import dev.metallbj.speaker.layer2.telemetry.AddressCounters;
+import dev.metallbj.speaker.membership.PauseDetector;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -31,13 +31,13 @@ public final class Announcements implements AnnouncedAddresses {
     /**
      * Limits when, and for which frames, a snapshot may be used (behaviour 6.7).
      *
-     * @param turnNanos the loop's last iteration, in monotonic nanoseconds. If the process has been paused since
+     * @param iterationNanos the loop's last iteration, in monotonic nanoseconds. If the process has been paused since
      *     ({@link PauseDetector}), the snapshot is not used for replies
      * @param notBefore the end of the last pause in epoch milliseconds, or {@link Long#MIN_VALUE}. Frames captured
      *     before it get no reply
      * @param closedInterface an interface on which the speaker must not reply even if it is up; empty if there is none
      */
-    public record Validity(long turnNanos, long notBefore, String closedInterface) {
+    public record Validity(long iterationNanos, long notBefore, String closedInterface) {
         /** Returns an unrestricted validity that starts at the given iteration. */
         public static Validity at(long turnNanos) {
             return new Validity(turnNanos, Long.MIN_VALUE, "");
@@ -47,7 +47,7 @@ public final class Announcements implements AnnouncedAddresses {
     /**
      * Returns an empty snapshot.
      *
-     * @param turnNanos as in {@link #turnNanos}
+     * @param turnNanos as in {@link #iterationNanos}
      */
     public static Announcements none(long turnNanos) {
         return new Announcements(new IpMap<>(Map.of()), Validity.at(turnNanos));
@@ -57,7 +57,7 @@ public final class Announcements implements AnnouncedAddresses {
      * Returns a snapshot that never expires, for callers such as benchmarks that have captures but no loop.
      *
      * @param announced the announcements, one per IP
-     * @param turnNanos as in {@link #turnNanos}
+     * @param turnNanos as in {@link #iterationNanos}
      */
     public static Announcements of(Collection<Announcement> announced, long turnNanos) {
         return of(announced, Validity.at(turnNanos));
@@ -78,8 +78,8 @@ public final class Announcements implements AnnouncedAddresses {
     }
 
     /** Returns the time of the loop's last iteration, in monotonic nanoseconds. */
-    public long turnNanos() {
-        return validity.turnNanos;
+    public long iterationNanos() {
+        return validity.iterationNanos;
     }
 
     /** Returns whether a frame captured at this time, in epoch milliseconds, may get a reply. */
@@ -88,7 +88,7 @@ public final class Announcements implements AnnouncedAddresses {
     }
 
     /** Returns whether {@link #mayAnswerFrameOf} can be false. This is cheaper than reading a frame's timestamp. */
-    public boolean asksForFrameTime() {
+    public boolean needsFrameTime() {
         return validity.notBefore != Long.MIN_VALUE;
     }
 
@@ -166,11 +166,11 @@ public final class Announcements implements AnnouncedAddresses {
      * @param now monotonic nanoseconds
      * @param capturedMillis when the frame was captured, in epoch milliseconds
      */
-    public boolean isOfAnother(long high, long low, long now, LongSupplier capturedMillis) {
+    public boolean isAnsweredElsewhere(long high, long low, long now, LongSupplier capturedMillis) {
         Announcement found = byIp.getOrDefault(high, low, NOT_ANNOUNCED);
         OwnerChange change = found.ownerChange();
-        return found.mayBeClaimed() && change.isClaimedAfter(validity.turnNanos)
-                || change.wasOfAnother(now, capturedMillis);
+        return found.mayBeClaimed() && change.isClaimedAfter(validity.iterationNanos)
+                || change.wasAnsweredElsewhere(now, capturedMillis);
     }
 
     private Announcement find(IpAddress ip) {

@@ -16,12 +16,12 @@ import java.util.function.BiConsumer;
 final class AwayFromHomeTracker {
     static final long NEVER = Long.MAX_VALUE;
 
-    private static final long WHILE = Duration.ofSeconds(10).toNanos();
+    private static final long REPORT_DELAY = Duration.ofSeconds(10).toNanos();
 
     /** When each Service arrived, oldest first. */
     private final Map<String, Long> waiting = new LinkedHashMap<>();
 
-    private final Set<String> told = new HashSet<>();
+    private final Set<String> reported = new HashSet<>();
     private final BiConsumer<String, Boolean> listener;
 
     /** @param listener is notified when a Service has been away from home for the delay, and when that ends */
@@ -30,10 +30,10 @@ final class AwayFromHomeTracker {
     }
 
     /** Records whether the Service is away from its home node. */
-    void look(String service, boolean isAway, long now) {
+    void update(String service, boolean isAway, long now) {
         if (!isAway) {
             end(service);
-        } else if (!told.contains(service)) {
+        } else if (!reported.contains(service)) {
             waiting.putIfAbsent(service, now);
         }
     }
@@ -41,7 +41,7 @@ final class AwayFromHomeTracker {
     /** Records that the Service is at home, or is announced by another node. */
     void end(String service) {
         waiting.remove(service);
-        if (told.remove(service)) {
+        if (reported.remove(service)) {
             listener.accept(service, false);
         }
     }
@@ -50,10 +50,10 @@ final class AwayFromHomeTracker {
     void tick(long now) {
         for (Iterator<Map.Entry<String, Long>> all = waiting.entrySet().iterator(); all.hasNext(); ) {
             Map.Entry<String, Long> longest = all.next();
-            if (now - longest.getValue() < WHILE) {
+            if (now - longest.getValue() < REPORT_DELAY) {
                 return;
             }
-            told.add(longest.getKey());
+            reported.add(longest.getKey());
             listener.accept(longest.getKey(), true);
             all.remove();
         }
@@ -61,6 +61,6 @@ final class AwayFromHomeTracker {
 
     /** Returns when {@link #tick} has work next. */
     long nextDue() {
-        return waiting.isEmpty() ? NEVER : waiting.values().iterator().next() + WHILE;
+        return waiting.isEmpty() ? NEVER : waiting.values().iterator().next() + REPORT_DELAY;
     }
 }

@@ -12,7 +12,7 @@ final class OwnerChange {
      * The longest that a request waits in the buffer of a throttled process. Wall clock timestamps are ignored after
      * that, because the clock may be adjusted.
      */
-    private static final long WAIT_NANOS = 1_000_000_000L;
+    private static final long MAX_BUFFER_DELAY = 1_000_000_000L;
 
     private volatile boolean fromAnother;
     // Written before {@code fromAnother}.
@@ -49,7 +49,7 @@ final class OwnerChange {
     }
 
     /** Returns whether the previous owner replied to a frame captured at the given time, in epoch milliseconds. */
-    boolean wasOfAnother(long now, LongSupplier capturedMillis) {
-        return fromAnother && now - sinceNanos < WAIT_NANOS && capturedMillis.getAsLong() < sinceMillis;
+    boolean wasAnsweredElsewhere(long now, LongSupplier capturedMillis) {
+        return fromAnother && now - sinceNanos < MAX_BUFFER_DELAY && capturedMillis.getAsLong() < sinceMillis;
     }
 }

@@ -29,7 +29,7 @@ public final class ServiceAnnouncements {
     private static final String NO_INTERFACE = "noInterface";
 
     /** A Service that this node replies for. */
-    private static final class Current {
+    private static final class AnnouncedService {
         Coverage coverage = Coverage.NOTHING;
 
         /** Since when this node has replied for any of the IPs without a gap. */
@@ -46,7 +46,7 @@ public final class ServiceAnnouncements {
     private final AnnouncementPlanner planner;
     private final AddressTable table;
     private final AnnouncementLog log;
-    private final Map<String, Current> announced = new HashMap<>();
+    private final Map<String, AnnouncedService> announced = new HashMap<>();
 
     /** The IPs that this node should announce but cannot, by Service. Each is reported once. */
     private final Map<String, List<IpAddress>> failed = new HashMap<>();
@@ -69,7 +69,7 @@ public final class ServiceAnnouncements {
      * @param again receives the other Services that have to be evaluated again as a result
      */
     public void reconcile(String service, long now, Consumer<String> again) {
-        Current current = announced.get(service);
+        AnnouncedService current = announced.get(service);
         AnnouncementPlan plan = switch (cluster.service(service)) {
             case Lookup.Absent(String reason) -> {
                 planner.forget(service, again);
@@ -96,7 +96,7 @@ public final class ServiceAnnouncements {
     }
 
     private void announce(String service, Announce plan, long now) {
-        Current current = announced.computeIfAbsent(service, _ -> new Current());
+        AnnouncedService current = announced.computeIfAbsent(service, _ -> new AnnouncedService());
         Coverage before = current.coverage;
         Coverage coverage = plan.coverage();
         if (!coverage.equals(before)) {
@@ -128,7 +128,7 @@ public final class ServiceAnnouncements {
             log.disowned(service);
         }
         current.reported = owns;
-        away.look(service, owns && plan.awayFromHome(), now);
+        away.update(service, owns && plan.awayFromHome(), now);
     }
 
     private void reportFailed(String service, List<IpAddress> ips, Interfaces interfaces) {
@@ -141,7 +141,7 @@ public final class ServiceAnnouncements {
     }
 
     private void withdraw(String service, String reason) {
-        Current current = announced.remove(service);
+        AnnouncedService current = announced.remove(service);
         if (current == null) {
             return;
         }
@@ -173,7 +173,7 @@ public final class ServiceAnnouncements {
     /** Returns a Service for which this node has announced the IP for at least the given time. */
     public Optional<String> ownedFor(IpAddress ip, long nanos, long now) {
         for (String service : table.holders(ip)) {
-            Current current = announced.get(service);
+            AnnouncedService current = announced.get(service);
             if (current != null && !current.coverage.releasing().contains(ip) && now - current.since >= nanos) {
                 return Optional.of(service);
             }

@@ -16,7 +16,7 @@ import java.util.Optional;
 public final class AnnounceMetrics {
     private static final String LAYER2 = "layer2";
 
-    private static final List<Duration> TURN_BOUNDS = List.of(
+    private static final List<Duration> RECONCILE_BUCKETS = List.of(
             Duration.ofMillis(1),
             Duration.ofMillis(5),
             Duration.ofMillis(20),
@@ -29,7 +29,7 @@ public final class AnnounceMetrics {
     private final CounterFamily requests;
     private final CounterFamily responses;
     private final CounterFamily gratuitous;
-    private final Histogram turns;
+    private final Histogram reconcileDuration;
 
     /**
      * Registers the metric families.
@@ -56,17 +56,17 @@ public final class AnnounceMetrics {
                 "metallb_layer2_gratuitous_sent",
                 "Number of gratuitous layer2 packets sent for owned IPs as a result of failovers",
                 "ip");
-        turns = metrics.histogram(
+        reconcileDuration = metrics.histogram(
                         "metallb_speaker_reconcile_duration_seconds",
                         "Time to process a batch of changed services, from the first decision until the"
                                 + " last announcement frame is sent",
-                        TURN_BOUNDS)
+                        RECONCILE_BUCKETS)
                 .series();
     }
 
     /** Records the duration of an iteration that evaluated a Service. */
     public void reconciled(long nanos) {
-        turns.observe(nanos);
+        reconcileDuration.observe(nanos);
     }
 
     /**

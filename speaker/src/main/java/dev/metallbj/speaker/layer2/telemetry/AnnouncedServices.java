@@ -2,7 +2,7 @@ package dev.metallbj.speaker.layer2.telemetry;
 
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.runtime.report.NodeReport.Problem;
-import dev.metallbj.speaker.link.Link;
+import dev.metallbj.speaker.netlink.Link;
 import java.util.List;
 
 /**
@@ -42,7 +42,7 @@ public interface AnnouncedServices {
     void allDecided();
 
     /** A listener that ignores all calls. */
-    AnnouncedServices UNTOLD = new AnnouncedServices() {
+    AnnouncedServices NONE = new AnnouncedServices() {
         @Override
         public void announced(String service, Interfaces interfaces, boolean tookOver) {}
 

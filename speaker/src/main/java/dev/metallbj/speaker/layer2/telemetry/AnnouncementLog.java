@@ -5,9 +5,9 @@ import dev.metallbj.election.Interfaces;
 import dev.metallbj.runtime.report.Move;
 import dev.metallbj.runtime.report.Move.Cause;
 import dev.metallbj.speaker.layer2.ownership.Notice;
-import dev.metallbj.speaker.layer2.ownership.Notice.ConflictOver;
+import dev.metallbj.speaker.layer2.ownership.Notice.ConflictEnded;
 import dev.metallbj.speaker.layer2.ownership.Origin;
-import dev.metallbj.speaker.link.Link;
+import dev.metallbj.speaker.netlink.Link;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -25,25 +25,25 @@ import org.slf4j.LoggerFactory;
 public final class AnnouncementLog {
     private static final Logger LOG = LoggerFactory.getLogger(AnnouncementLog.class);
     private static final String PROTOCOL = "layer2";
-    private static final int SHOWN = 20;
+    private static final int MAX_ITEMS_SHOWN = 20;
 
     private final String node;
-    private final ServiceLines lines;
+    private final ServiceLogFormatter lines;
     private final NoticeLog notices;
     private final ServiceEvents events;
     private final AnnouncedServices listener;
-    private final ArrayDeque<Runnable> unsaid = new ArrayDeque<>();
+    private final ArrayDeque<Runnable> pending = new ArrayDeque<>();
     private final AnnouncerProblemTracker problems = new AnnouncerProblemTracker();
     private boolean hasDecidedAll;
 
     /** Creates an instance without an {@link AnnouncedServices} listener. */
     public AnnouncementLog(String node, ServiceEvents events) {
-        this(node, events, AnnouncedServices.UNTOLD);
+        this(node, events, AnnouncedServices.NONE);
     }
 
     public AnnouncementLog(String node, ServiceEvents events, AnnouncedServices listener) {
         this.node = node;
-        this.lines = new ServiceLines(LOG, PROTOCOL, node);
+        this.lines = new ServiceLogFormatter(LOG, PROTOCOL, node);
         this.notices = new NoticeLog(LOG, node, events, listener);
         this.events = events;
         this.listener = listener;
@@ -51,8 +51,8 @@ public final class AnnouncementLog {
 
     /** Writes at most {@code limit} of the queued log lines and Events. */
     public void flush(int limit) {
-        for (int i = 0; i < limit && !unsaid.isEmpty(); i++) {
-            unsaid.remove().run();
+        for (int i = 0; i < limit && !pending.isEmpty(); i++) {
+            pending.remove().run();
         }
         if (problems.haveChanged()) {
             listener.problems(problems.take());
@@ -61,7 +61,7 @@ public final class AnnouncementLog {
 
     /** Returns whether the queue is empty. */
     public boolean isFlushed() {
-        return unsaid.isEmpty();
+        return pending.isEmpty();
     }
 
     /**
@@ -72,10 +72,10 @@ public final class AnnouncementLog {
      */
     public void announced(String service, String pool, List<IpAddress> ips, Origin origin, boolean isAssigned) {
         Move move = move(origin);
-        unsaid.add(() -> {
+        pending.add(() -> {
             lines.announced(service, pool, ips);
             if (isAssigned) {
-                sayAssigned(service, origin, move);
+                emitAssigned(service, origin, move);
             }
         });
     }
@@ -93,7 +93,7 @@ public final class AnnouncementLog {
         return new Move(from, cause, Duration.ofNanos(origin.silentNanos()));
     }
 
-    private void sayAssigned(String service, Origin origin, Move move) {
+    private void emitAssigned(String service, Origin origin, Move move) {
         String cause = origin.cause() != Origin.Cause.FAILOVER
                 ? ""
                 : ", failover " + move.silent().toMillis() + " ms after its previous node was last heard from";
@@ -103,7 +103,7 @@ public final class AnnouncementLog {
     /** Logs the rule set if it has changed. Set 0 is MetalLB's. */
     public void rules(int before, int after) {
         if (before != after) {
-            unsaid.add(() -> LOG.atInfo()
+            pending.add(() -> LOG.atInfo()
                     .addKeyValue("event", "electionRules")
                     .addKeyValue("before", before)
                     .addKeyValue("after", after)
@@ -116,14 +116,14 @@ public final class AnnouncementLog {
      *
      * @param first whether there were none before
      */
-    public void originals(List<String> speakers, boolean first) {
-        String shown = String.join(", ", speakers.subList(0, Math.min(SHOWN, speakers.size())));
+    public void metalLbSpeakers(List<String> speakers, boolean first) {
+        String shown = String.join(", ", speakers.subList(0, Math.min(MAX_ITEMS_SHOWN, speakers.size())));
         String message = "MetalLB speakers are members of the gossip group: "
                 + shown
                 + "; until the last one leaves, all speakers use MetalLB's election rules and take over IPs"
                 + " without an ARP or NDP ownership probe. This is normal during a migration; otherwise"
                 + " remove MetalLB's DaemonSet";
-        unsaid.add(() -> {
+        pending.add(() -> {
             LOG.atWarn()
                     .addKeyValue("event", "originalSpeakers")
                     .addKeyValue("count", speakers.size())
@@ -135,8 +135,8 @@ public final class AnnouncementLog {
     }
 
     /** Logs that the last MetalLB speaker has left. */
-    public void noOriginals() {
-        unsaid.add(() -> LOG.atInfo()
+    public void noMetalLbSpeakers() {
+        pending.add(() -> LOG.atInfo()
                 .addKeyValue("event", "originalSpeakers")
                 .addKeyValue("count", 0)
                 .log("the last MetalLB speaker has left the gossip group; MetalLB's election rules"
@@ -152,7 +152,7 @@ public final class AnnouncementLog {
                 + address
                 + ", which its speaker uses for gossip (--ml-bindaddr), so the other speakers cannot reach"
                 + " it; delete this Pod so that its replacement uses the node's current address";
-        unsaid.add(() -> {
+        pending.add(() -> {
             LOG.atWarn()
                     .addKeyValue("event", "gossipAddressGone")
                     .addKeyValue("address", address.toString())
@@ -164,7 +164,7 @@ public final class AnnouncementLog {
     /** Reports that the node has regained its gossip address. */
     public void gossipAddressBack(IpAddress address) {
         problems.gossipAddressBack(address);
-        unsaid.add(() -> LOG.atInfo()
+        pending.add(() -> LOG.atInfo()
                 .addKeyValue("event", "gossipAddressBack")
                 .addKeyValue("address", address.toString())
                 .log("the node has its gossip address again"));
@@ -172,33 +172,33 @@ public final class AnnouncementLog {
 
     /** Reports that this node owns the Service; see {@link AnnouncedServices#announced}. */
     public void owned(String service, Interfaces interfaces, boolean tookOver) {
-        unsaid.add(() -> listener.announced(service, interfaces, tookOver));
+        pending.add(() -> listener.announced(service, interfaces, tookOver));
     }
 
     /** Reports that this node no longer owns the Service. It may still reply until the next owner does. */
     public void disowned(String service) {
-        unsaid.add(() -> listener.withdrawn(service));
+        pending.add(() -> listener.withdrawn(service));
     }
 
     /** See {@link AnnouncedServices#awayFromHome}. */
     public void awayFromHome(String service, boolean isAway) {
-        unsaid.add(() -> listener.awayFromHome(service, isAway));
+        pending.add(() -> listener.awayFromHome(service, isAway));
     }
 
     /** See {@link AnnouncedServices#links}. */
     public void links(List<Link> links) {
-        unsaid.add(() -> listener.links(links));
+        pending.add(() -> listener.links(links));
     }
 
     /** See {@link AnnouncedServices#allDecided}. */
     public void allDecided() {
         hasDecidedAll = true;
-        unsaid.add(listener::allDecided);
+        pending.add(listener::allDecided);
     }
 
     /** Logs the start of a burst of claims. */
     public void burst(IpAddress ip, Link link) {
-        unsaid.add(() -> LOG.atInfo()
+        pending.add(() -> LOG.atInfo()
                 .addKeyValue("event", "gratuitousBurst")
                 .addKeyValue("ip", ip.toString())
                 .addKeyValue("interface", link.name())
@@ -212,15 +212,15 @@ public final class AnnouncementLog {
      * @param reason one word in camel case
      */
     public void withdrawn(String service, List<IpAddress> ips, String reason) {
-        unsaid.add(() -> lines.withdrawn(service, ips, reason));
+        pending.add(() -> lines.withdrawn(service, ips, reason));
     }
 
     /** Reports that this node should announce the Service, but has no usable interface. */
     public void announceFailed(String service, List<IpAddress> ips, Interfaces interfaces) {
-        unsaid.add(() -> sayAnnounceFailed(service, ips, interfaces));
+        pending.add(() -> writeAnnounceFailed(service, ips, interfaces));
     }
 
-    private void sayAnnounceFailed(String service, List<IpAddress> ips, Interfaces interfaces) {
+    private void writeAnnounceFailed(String service, List<IpAddress> ips, Interfaces interfaces) {
         for (IpAddress ip : ips) {
             String message = switch (interfaces) {
                 case Interfaces.Named _ ->
@@ -236,23 +236,26 @@ public final class AnnouncementLog {
     }
 
     /** Reports a notice. */
-    public void tell(Notice notice) {
+    public void report(Notice notice) {
         if (notice instanceof Notice.Transition && !LOG.isDebugEnabled()) {
             return;
         }
-        problems.tell(notice);
-        if (!(notice instanceof ConflictOver over) || over.isSolved()) {
-            unsaid.add(() -> notices.write(notice));
+        problems.apply(notice);
+        if (!(notice instanceof ConflictEnded over) || over.isSolved()) {
+            pending.add(() -> notices.write(notice));
         }
     }
 
     /** Writes the periodic log line of an idle speaker. */
-    public void atRest(List<IpAddress> announced) {
+    public void idle(List<IpAddress> announced) {
         LOG.atInfo()
                 .addKeyValue("count", announced.size())
                 .addKeyValue(
                         "ips",
-                        announced.stream().limit(SHOWN).map(IpAddress::toString).toList())
+                        announced.stream()
+                                .limit(MAX_ITEMS_SHOWN)
+                                .map(IpAddress::toString)
+                                .toList())
                 .addKeyValue("node", node)
                 .log("announcing");
     }

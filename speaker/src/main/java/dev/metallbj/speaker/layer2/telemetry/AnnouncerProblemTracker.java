@@ -28,7 +28,7 @@ final class AnnouncerProblemTracker {
     private boolean changed;
 
     /** Applies a notice that starts or ends a problem. */
-    void tell(Notice notice) {
+    void apply(Notice notice) {
         switch (notice) {
             case Notice.AddressConflict conflict -> {
                 Claim claim = conflict.claim();
@@ -40,7 +40,7 @@ final class AnnouncerProblemTracker {
                         ProblemFormats.formatConflict(host) + (conflict.refused() ? ", so it is not announced" : ""),
                         "Give that host a different address, or remove this IP from the pool");
             }
-            case Notice.ConflictOver over -> end(CONFLICT, over.ip().toString());
+            case Notice.ConflictEnded over -> end(CONFLICT, over.ip().toString());
             case Notice.DuplicateAnswer duplicate ->
                 begin(
                         Severity.ERROR,
@@ -49,9 +49,10 @@ final class AnnouncerProblemTracker {
                         "the kernel of node " + duplicate.other() + " also replies for this IP",
                         "Set ipvs.strictARP: true in kube-proxy's configuration, and remove the IP from"
                                 + " the interfaces of that node");
-            case Notice.DuplicateOver over -> end(DUPLICATE, over.ip().toString());
-            case Notice.Passage(String interfaceName, boolean isOpen) when isOpen -> end(BLOCKED, interfaceName);
-            case Notice.Passage(String interfaceName, boolean _) ->
+            case Notice.DuplicateEnded over -> end(DUPLICATE, over.ip().toString());
+            case Notice.SpoofCheckResult(String interfaceName, boolean isOpen)
+            when isOpen -> end(BLOCKED, interfaceName);
+            case Notice.SpoofCheckResult(String interfaceName, boolean _) ->
                 begin(
                         Severity.WARNING,
                         BLOCKED,

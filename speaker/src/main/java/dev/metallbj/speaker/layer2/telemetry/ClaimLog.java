@@ -12,25 +12,25 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClaimLog {
     private static final Logger LOG = LoggerFactory.getLogger(ClaimLog.class);
-    private static final long QUIET_NANOS = 600_000_000_000L;
-    private static final int REMEMBERED = 1024;
+    private static final long REPEAT_INTERVAL = 600_000_000_000L;
+    private static final int MAX_ENTRIES = 1024;
 
     private record Claimant(Claim.Form form, String ip, long mac) {}
 
-    private final Map<Claimant, Long> said = new LinkedHashMap<>();
+    private final Map<Claimant, Long> loggedAt = new LinkedHashMap<>();
 
     /** Records a claim at {@code now}, in monotonic nanoseconds. */
     public void claimed(Claim claim, long now) {
         Claimant claimant =
                 new Claimant(claim.form(), claim.ip().toString(), claim.mac().bits());
-        Long last = said.get(claimant);
-        if (last != null && now - last < QUIET_NANOS) {
+        Long last = loggedAt.get(claimant);
+        if (last != null && now - last < REPEAT_INTERVAL) {
             return;
         }
-        said.remove(claimant); // Keeps the entries in the order in which they were logged.
-        said.put(claimant, now);
-        if (said.size() > REMEMBERED) {
-            said.remove(said.keySet().iterator().next());
+        loggedAt.remove(claimant); // Keeps the entries in the order in which they were logged.
+        loggedAt.put(claimant, now);
+        if (loggedAt.size() > MAX_ENTRIES) {
+            loggedAt.remove(loggedAt.keySet().iterator().next());
         }
         LOG.atInfo()
                 .addKeyValue("event", "addressClaimed")

@@ -3,7 +3,7 @@ package dev.metallbj.speaker.layer2.telemetry;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.layer2.ownership.Notice;
 import dev.metallbj.speaker.layer2.ownership.Notice.AddressConflict;
-import dev.metallbj.speaker.layer2.ownership.Notice.ConflictOver;
+import dev.metallbj.speaker.layer2.ownership.Notice.ConflictEnded;
 import dev.metallbj.speaker.layer2.ownership.Notice.DuplicateAnswer;
 import dev.metallbj.speaker.layer2.ownership.Notice.Failover;
 import dev.metallbj.speaker.layer2.ownership.Notice.LeaderChanged;
@@ -31,10 +31,10 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
             case SplitBrainAvoided avoided -> write(avoided);
             case Notice.StandIn(StandInChange change) -> write(change);
             case DuplicateAnswer duplicate -> write(duplicate);
-            case Notice.DuplicateOver _,
-                    Notice.Passage _ -> {} // Not logged, because these are reported as ongoing problems.
+            case Notice.DuplicateEnded _,
+                    Notice.SpoofCheckResult _ -> {} // Not logged, because these are reported as ongoing problems.
             case AddressConflict conflict -> write(conflict);
-            case ConflictOver over ->
+            case ConflictEnded over ->
                 log.atInfo()
                         .addKeyValue("event", "addressConflictOver")
                         .addKeyValue("ip", over.ip().toString())

@@ -15,7 +15,7 @@ import java.util.Locale;
 /** The metrics for takeovers, ownership probes and their results (behaviour 7). Used by the announcer's loop thread. */
 public final class OwnershipMetrics {
     /** The buckets are densest around normal failover times (docs/reference/performance.md, "Failover"). */
-    private static final List<Duration> FAILOVER_BOUNDS = List.of(
+    private static final List<Duration> FAILOVER_BUCKETS = List.of(
             Duration.ofMillis(200),
             Duration.ofMillis(300),
             Duration.ofMillis(400),
@@ -28,7 +28,7 @@ public final class OwnershipMetrics {
             Duration.ofSeconds(10),
             Duration.ofSeconds(30));
 
-    private final CounterFamily questions;
+    private final CounterFamily probes;
     private final Counter avoided;
     private final Counter duplicates;
     private final GaugeFamily conflicts;
@@ -37,12 +37,12 @@ public final class OwnershipMetrics {
 
     /** Registers the metric families. */
     public OwnershipMetrics(Metrics metrics) {
-        questions = metrics.counter(
+        probes = metrics.counter(
                 "metallb_layer2_questions_sent",
                 "Number of ARP and NDP ownership probes sent to check whether another host uses an IP, by" + " purpose",
                 "purpose");
         for (Purpose purpose : List.of(Purpose.FAILOVER, Purpose.HAND_OVER, Purpose.BACKGROUND)) {
-            questions.series(word(purpose));
+            probes.series(label(purpose));
         }
         avoided = metrics.counter(
                         "metallb_layer2_split_brains_avoided",
@@ -64,37 +64,37 @@ public final class OwnershipMetrics {
                         "metallb_layer2_failover_duration_seconds",
                         "Time from the last contact with a failed node until this node took over,"
                                 + " observed once per service",
-                        FAILOVER_BOUNDS)
+                        FAILOVER_BUCKETS)
                 .series();
     }
 
     /** Counts a probe. All probes to speakers that gossip has lost use {@link Purpose#FAILOVER}. */
-    public void asked(Purpose purpose) {
-        questions.series(word(purpose)).increment();
+    public void probeSent(Purpose purpose) {
+        probes.series(label(purpose)).increment();
     }
 
     /** Updates the metrics for a notice. */
-    public void tell(Notice notice) {
+    public void record(Notice notice) {
         switch (notice) {
             case Notice.Failover failover -> failovers.observe(failover.silentNanos());
             case Notice.SplitBrainAvoided _ -> avoided.increment();
             case Notice.DuplicateAnswer _ -> duplicates.increment();
             case Notice.AddressConflict conflict ->
                 conflicts.set(1, conflict.claim().ip().toString());
-            case Notice.ConflictOver over -> conflicts.remove(over.ip().toString());
+            case Notice.ConflictEnded over -> conflicts.remove(over.ip().toString());
             case Notice.StandIn(StandInChange change)
             when change.kind() == StandInChange.Kind.BEGUN -> standIns.set(1, change.node());
             case Notice.StandIn(StandInChange change) -> standIns.remove(change.node());
             case Notice.LeaderChanged _,
                     Notice.Unannounced _,
-                    Notice.DuplicateOver _,
-                    Notice.Passage _,
+                    Notice.DuplicateEnded _,
+                    Notice.SpoofCheckResult _,
                     Notice.Transition _,
                     Notice.PathChanged _ -> {}
         }
     }
 
-    private static String word(Purpose purpose) {
+    private static String label(Purpose purpose) {
         return purpose.name().toLowerCase(Locale.ROOT);
     }
 }

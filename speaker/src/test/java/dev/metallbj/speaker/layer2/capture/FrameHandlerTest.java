@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.management.ThreadMXBean;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.runtime.metrics.Metrics;
-import dev.metallbj.speaker.gossip.PauseDetector;
 import dev.metallbj.speaker.layer2.packet.ArpPacket;
 import dev.metallbj.speaker.layer2.packet.ArpResponder;
 import dev.metallbj.speaker.layer2.packet.ArpView;
@@ -19,7 +18,8 @@ import dev.metallbj.speaker.layer2.packet.NdpResponder;
 import dev.metallbj.speaker.layer2.packet.NdpWriter;
 import dev.metallbj.speaker.layer2.packet.Responder;
 import dev.metallbj.speaker.layer2.table.Announcements;
-import dev.metallbj.speaker.layer2.table.AnnouncementsOf;
+import dev.metallbj.speaker.layer2.table.AnnouncementsFactory;
+import dev.metallbj.speaker.membership.PauseDetector;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -40,7 +40,7 @@ class FrameHandlerTest {
     private static final String ANNOUNCED_IPV6 = "2001:db8::1";
 
     private final Metrics metrics = new Metrics();
-    private Announcements announced = AnnouncementsOf.addresses(metrics, ANNOUNCED, ANNOUNCED_IPV6);
+    private Announcements announced = AnnouncementsFactory.addresses(metrics, ANNOUNCED, ANNOUNCED_IPV6);
     private final List<Claim> claims = new ArrayList<>();
     private final List<ArpPacket> replies = new ArrayList<>();
     private long now;
@@ -134,7 +134,7 @@ class FrameHandlerTest {
     @Test
     void repliesWithTheNewMacAfterAChange() {
         MacAddress changed = MacAddress.parse("02:00:5e:10:00:99");
-        handler.identify(new ArpResponder("eth0", changed));
+        handler.setResponder(new ArpResponder("eth0", changed));
         handler.accept(request(ANNOUNCED), () -> captured);
         assertEquals(changed, replies.getFirst().senderMac());
     }
@@ -197,7 +197,7 @@ class FrameHandlerTest {
     @Test
     void handlesIpv6LikeIpv4() throws IOException {
         String ip = ANNOUNCED_IPV6;
-        pauses.countAbove(200);
+        pauses.setThreshold(200);
         IpAddress local = IpAddress.parse("fe80::2");
         List<NdpPacket> advertised = new ArrayList<>();
         FrameHandler ndp = new FrameHandler(
@@ -228,7 +228,7 @@ class FrameHandlerTest {
 
     @Test
     void doesNotReplyFromASnapshotTakenBeforeAPause() throws IOException {
-        pauses.countAbove(200);
+        pauses.setThreshold(200);
         now = 200;
         handler.accept(request(ANNOUNCED), () -> captured);
         assertEquals(1, replies.size());
@@ -240,9 +240,9 @@ class FrameHandlerTest {
 
     @Test
     void repliesFromAnOldSnapshotWhileGossipRuns() throws IOException {
-        pauses.countAbove(200);
+        pauses.setThreshold(200);
         for (now = 0; now < 5_000; now += 100) {
-            pauses.running(now);
+            pauses.recordLoopRun(now);
         }
         handler.accept(request(ANNOUNCED), () -> captured);
         assertEquals(1, replies.size(), "the announcer is busy, but gossip keeps the speaker alive");
@@ -250,7 +250,7 @@ class FrameHandlerTest {
 
     @Test
     void doesNotReplyToAFrameCapturedBeforeAPauseEnded() throws IOException {
-        announced = AnnouncementsOf.notBefore(announced, 5_000);
+        announced = AnnouncementsFactory.notBefore(announced, 5_000);
         captured = 4_999;
         handler.accept(request(ANNOUNCED), () -> captured);
         assertEquals(List.of(), replies);
@@ -268,12 +268,12 @@ class FrameHandlerTest {
         assertEquals(500, replies.size(), "gossip is in time");
         gossipDueAt--;
         sendRequests(500);
-        assertEquals(500 + ReplyAllowance.PER_WINDOW, replies.size());
-        assertCounted("metallb_layer2_frames_dropped{reason=\"shed\"} " + (500 - ReplyAllowance.PER_WINDOW));
+        assertEquals(500 + ReplyRateLimiter.PER_WINDOW, replies.size());
+        assertCounted("metallb_layer2_frames_dropped{reason=\"shed\"} " + (500 - ReplyRateLimiter.PER_WINDOW));
         assertCounted("metallb_layer2_requests_received{ip=\"" + ANNOUNCED + "\"} 1000");
-        now += ReplyAllowance.WINDOW_NANOS;
+        now += ReplyRateLimiter.WINDOW_NANOS;
         sendRequests(1);
-        assertEquals(501 + ReplyAllowance.PER_WINDOW, replies.size(), "a few requests still get a reply");
+        assertEquals(501 + ReplyRateLimiter.PER_WINDOW, replies.size(), "a few requests still get a reply");
     }
 
     private void sendRequests(int times) {

@@ -11,9 +11,9 @@ import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.send.OpenLinks;
 import dev.metallbj.speaker.layer2.table.Announcement;
-import dev.metallbj.speaker.layer2.table.AnnouncementsOf;
+import dev.metallbj.speaker.layer2.table.AnnouncementsFactory;
 import dev.metallbj.speaker.layer2.telemetry.AddressCounters;
-import dev.metallbj.speaker.link.Link;
+import dev.metallbj.speaker.netlink.Link;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -132,7 +132,7 @@ class SolicitedNodeGroupsTest {
     }
 
     private static List<Announcement> announced(String... ips) {
-        AddressCounters unseen = AnnouncementsOf.addresses(new Metrics()).counters(0, 0);
+        AddressCounters unseen = AnnouncementsFactory.addresses(new Metrics()).counters(0, 0);
         List<Announcement> announced = new ArrayList<>();
         for (String ip : ips) {
             announced.add(new Announcement(IpAddress.parse(ip), Interfaces.ALL, true, unseen));

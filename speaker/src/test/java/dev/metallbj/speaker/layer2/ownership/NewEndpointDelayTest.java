@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class NewEndpointDelayTest {
     private static final String SERVICE = "default/web";
-    private static final long WAIT = NewEndpointDelay.WAIT;
+    private static final long WAIT = NewEndpointDelay.DELAY;
 
     private final NewEndpointDelay endpoints = new NewEndpointDelay();
     private long now;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.NetworkDigest;
-import dev.metallbj.speaker.gossip.Group;
-import dev.metallbj.speaker.gossip.Group.Peer;
-import dev.metallbj.speaker.gossip.Group.Phase;
-import dev.metallbj.speaker.gossip.Group.Status;
-import dev.metallbj.speaker.memberlist.meta.MemberMeta;
+import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
+import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,12 +24,12 @@ class NodeAddressPrecedenceTest {
 
     @Test
     void serviceThatHadTheIpFirstKeepsIt() {
-        precedence.follow(Set.of(), Group.OFF);
+        precedence.follow(Set.of(), GroupSnapshot.OFF);
         assignIp("a/x");
-        precedence.follow(Set.of(IP), Group.OFF);
+        precedence.follow(Set.of(IP), GroupSnapshot.OFF);
         assertEquals(DIGEST, precedence.known());
         services.remove("a/x");
-        precedence.dropOld();
+        precedence.removeStale();
         assertEquals(Set.of(), precedence.all(), "the Node takes precedence over the next Service");
         assignIp("a/y");
         assertEquals(Set.of(), precedence.all());
@@ -37,10 +37,10 @@ class NodeAddressPrecedenceTest {
 
     @Test
     void nodeKeepsItsAddressWhenItIsRegisteredAgain() {
-        precedence.follow(Set.of(IP), Group.OFF);
+        precedence.follow(Set.of(IP), GroupSnapshot.OFF);
         assignIp("a/x");
-        precedence.follow(Set.of(), Group.OFF);
-        precedence.follow(Set.of(IP), Group.OFF);
+        precedence.follow(Set.of(), GroupSnapshot.OFF);
+        precedence.follow(Set.of(IP), GroupSnapshot.OFF);
         assertEquals(Set.of(), precedence.all());
     }
 
@@ -60,9 +60,9 @@ class NodeAddressPrecedenceTest {
         precedence.follow(List.of(IP));
     }
 
-    private static Group groupGossiping(Set<Integer> digests) {
+    private static GroupSnapshot groupGossiping(Set<Integer> digests) {
         MemberMeta meta = new MemberMeta(2, 2, false, List.of(), false, false, digests);
         Peer peer = new Peer(Status.ALIVE, Optional.of(meta), 0, 0);
-        return new Group(Phase.JOINED, 0, Map.of("node-2", peer), 0, 0);
+        return new GroupSnapshot(Phase.JOINED, 0, Map.of("node-2", peer), 0, 0);
     }
 }

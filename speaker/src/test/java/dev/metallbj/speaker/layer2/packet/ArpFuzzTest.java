@@ -18,7 +18,7 @@ final class ArpFuzzTest {
     private static final MacAddress NODE = MacAddress.parse("02:00:5e:00:53:02");
 
     private final ArpResponder responder = new ArpResponder("eth0", NODE);
-    private final Announced announced = Announced.on(OURS);
+    private final FakeAnnouncedAddresses announced = FakeAnnouncedAddresses.on(OURS);
     private final byte[] reply = new byte[EthernetFrame.MIN_LENGTH];
 
     @Test
@@ -30,31 +30,31 @@ final class ArpFuzzTest {
             int length = random.nextInt(8) == 0 ? random.nextInt(100) - 5 : frame.length;
             byte[] before = frame.clone();
             Arrays.fill(reply, (byte) 0x55);
-            Verdict verdict = responder.respond(frame, length, announced, reply);
+            FrameVerdict verdict = responder.respond(frame, length, announced, reply);
             assertArrayEquals(before, frame, "a captured frame is never written to");
             check(verdict, frame, length);
-            replies += verdict == Verdict.ANSWER ? 1 : 0;
+            replies += verdict == FrameVerdict.REPLY ? 1 : 0;
         }
         assertTrue(replies > INPUTS / 100, "too few mutated frames got a reply: " + replies);
         assertTrue(replies < INPUTS, "no mutation had an effect");
     }
 
     /** Compares a verdict with the one that follows from the decoded packet. */
-    private void check(Verdict verdict, byte[] frame, int length) {
+    private void check(FrameVerdict verdict, byte[] frame, int length) {
         switch (ArpPacket.decode(frame, length)) {
-            case ArpPacket.Decoded.Invalid(Verdict reason) -> {
+            case ArpPacket.Decoded.Invalid(FrameVerdict reason) -> {
                 assertEquals(reason, verdict);
-                assertTrue(EnumSet.range(Verdict.TRUNCATED, Verdict.SOLICITED_BUT_MULTICAST)
+                assertTrue(EnumSet.range(FrameVerdict.TRUNCATED, FrameVerdict.SOLICITED_BUT_MULTICAST)
                         .contains(verdict));
                 assertTrue(Claim.read(frame, length, "eth0").isEmpty());
             }
             case ArpPacket.Decoded.Valid(ArpPacket packet) -> {
-                assertEquals(mustReply(packet), verdict == Verdict.ANSWER, packet::toString);
+                assertEquals(mustReply(packet), verdict == FrameVerdict.REPLY, packet::toString);
                 Claim.read(frame, length, "eth0").ifPresent(claim -> {
                     assertEquals(packet.senderIp(), claim.ip());
                     assertEquals(packet.senderMac(), claim.mac());
                 });
-                if (verdict == Verdict.ANSWER) {
+                if (verdict == FrameVerdict.REPLY) {
                     assertArrayEquals(replyTo(packet).encode(), reply);
                 }
             }

@@ -30,8 +30,8 @@ public record ArpPacket(
         /** The frame could be read. */
         record Valid(ArpPacket packet) implements Decoded {}
 
-        /** The frame could not be read; {@code reason} is never {@link Verdict#VALID}. */
-        record Invalid(Verdict reason) implements Decoded {}
+        /** The frame could not be read; {@code reason} is never {@link FrameVerdict#VALID}. */
+        record Invalid(FrameVerdict reason) implements Decoded {}
     }
 
     /** @throws IllegalArgumentException if the operation does not fit into 16 bits or an address is not IPv4 */
@@ -51,8 +51,8 @@ public record ArpPacket(
      * @param length how many bytes of {@code frame} were captured; padding after the packet is ignored
      */
     public static Decoded decode(byte[] frame, int length) {
-        Verdict format = ArpView.validate(frame, length);
-        if (format != Verdict.VALID) {
+        FrameVerdict format = ArpView.validate(frame, length);
+        if (format != FrameVerdict.VALID) {
             return new Decoded.Invalid(format);
         }
         return new Decoded.Valid(new ArpPacket(

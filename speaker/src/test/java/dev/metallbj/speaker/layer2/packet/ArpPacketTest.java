@@ -73,13 +73,13 @@ final class ArpPacketTest {
 
     @Test
     void validationNamesTheInvalidField() {
-        assertEquals(Verdict.NOT_ARP, reason(REQUEST.replace("0806 0001", "0800 0001")));
-        assertEquals(Verdict.VLAN_TAGGED, reason(REQUEST.replace("0806 0001", "81000005 0806 0001")));
-        assertEquals(Verdict.VLAN_TAGGED, reason(REQUEST.replace("0806 0001", "88a80005 81000006 0806 0001")));
-        assertEquals(Verdict.WRONG_HARDWARE_TYPE, reason(REQUEST.replace("0806 0001", "0806 0006")));
-        assertEquals(Verdict.WRONG_PROTOCOL_TYPE, reason(REQUEST.replace("0001 0800 06", "0001 86dd 06")));
-        assertEquals(Verdict.WRONG_ADDRESS_LENGTH, reason(REQUEST.replace("06 04 0001", "08 04 0001")));
-        assertEquals(Verdict.WRONG_ADDRESS_LENGTH, reason(REQUEST.replace("06 04 0001", "06 10 0001")));
+        assertEquals(FrameVerdict.NOT_ARP, reason(REQUEST.replace("0806 0001", "0800 0001")));
+        assertEquals(FrameVerdict.VLAN_TAGGED, reason(REQUEST.replace("0806 0001", "81000005 0806 0001")));
+        assertEquals(FrameVerdict.VLAN_TAGGED, reason(REQUEST.replace("0806 0001", "88a80005 81000006 0806 0001")));
+        assertEquals(FrameVerdict.WRONG_HARDWARE_TYPE, reason(REQUEST.replace("0806 0001", "0806 0006")));
+        assertEquals(FrameVerdict.WRONG_PROTOCOL_TYPE, reason(REQUEST.replace("0001 0800 06", "0001 86dd 06")));
+        assertEquals(FrameVerdict.WRONG_ADDRESS_LENGTH, reason(REQUEST.replace("06 04 0001", "08 04 0001")));
+        assertEquals(FrameVerdict.WRONG_ADDRESS_LENGTH, reason(REQUEST.replace("06 04 0001", "06 10 0001")));
     }
 
     @Test
@@ -87,11 +87,12 @@ final class ArpPacketTest {
         byte[] frame = bytes(REQUEST);
         int shortest = EthernetFrame.HEADER_LENGTH + 28;
         for (int length = 0; length < shortest; length++) {
-            assertEquals(Verdict.TRUNCATED, ArpView.validate(frame, length), "captured " + length);
-            assertEquals(Verdict.TRUNCATED, ArpView.validate(Arrays.copyOf(frame, length), 60), "array of " + length);
+            assertEquals(FrameVerdict.TRUNCATED, ArpView.validate(frame, length), "captured " + length);
+            assertEquals(
+                    FrameVerdict.TRUNCATED, ArpView.validate(Arrays.copyOf(frame, length), 60), "array of " + length);
         }
-        assertEquals(Verdict.VALID, ArpView.validate(frame, shortest));
-        assertEquals(Verdict.TRUNCATED, ArpView.validate(frame, -1));
+        assertEquals(FrameVerdict.VALID, ArpView.validate(frame, shortest));
+        assertEquals(FrameVerdict.TRUNCATED, ArpView.validate(frame, -1));
     }
 
     @Test
@@ -135,10 +136,10 @@ final class ArpPacketTest {
         assertArrayEquals(bytes(hex + PADDING), out);
     }
 
-    private static Verdict reason(String hex) {
+    private static FrameVerdict reason(String hex) {
         byte[] frame = bytes(hex);
         return switch (ArpPacket.decode(frame, frame.length)) {
-            case ArpPacket.Decoded.Invalid(Verdict reason) -> reason;
+            case ArpPacket.Decoded.Invalid(FrameVerdict reason) -> reason;
             case ArpPacket.Decoded.Valid(ArpPacket packet) -> throw new AssertionError("readable: " + packet);
         };
     }
@@ -146,7 +147,7 @@ final class ArpPacketTest {
     private static ArpPacket valid(byte[] frame) {
         return switch (ArpPacket.decode(frame, frame.length)) {
             case ArpPacket.Decoded.Valid(ArpPacket packet) -> packet;
-            case ArpPacket.Decoded.Invalid(Verdict reason) -> throw new AssertionError("not readable: " + reason);
+            case ArpPacket.Decoded.Invalid(FrameVerdict reason) -> throw new AssertionError("not readable: " + reason);
         };
     }
 

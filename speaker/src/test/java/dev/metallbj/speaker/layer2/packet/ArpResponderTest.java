@@ -25,10 +25,10 @@ final class ArpResponderTest {
 
     @Test
     void repliesToBroadcastAndUnicastRequestsForAnnouncedIps() {
-        Announced announced = Announced.on(OURS, "eth0", "eth2");
+        FakeAnnouncedAddresses announced = FakeAnnouncedAddresses.on(OURS, "eth0", "eth2");
         for (MacAddress destination : new MacAddress[] {MacAddress.BROADCAST, NODE}) {
             byte[] frame = request(destination, HOST_IP, OURS);
-            assertEquals(Verdict.ANSWER, responder.respond(frame, LENGTH, announced, reply));
+            assertEquals(FrameVerdict.REPLY, responder.respond(frame, LENGTH, announced, reply));
             ArpPacket expected = new ArpPacket(HOST, NODE, ArpView.REPLY, NODE, IpAddress.parse(OURS), HOST, HOST_IP);
             assertArrayEquals(expected.encode(), reply);
         }
@@ -37,37 +37,38 @@ final class ArpResponderTest {
     @Test
     void repliesToAProbe() {
         byte[] frame = request(MacAddress.BROADCAST, IpAddress.ofV4(0), OURS);
-        assertEquals(Verdict.ANSWER, responder.respond(frame, LENGTH, Announced.on(OURS), reply));
+        assertEquals(FrameVerdict.REPLY, responder.respond(frame, LENGTH, FakeAnnouncedAddresses.on(OURS), reply));
         assertEquals(0, ArpView.targetIp(reply));
         assertEquals(Optional.empty(), Claim.read(frame, LENGTH, "eth0"));
     }
 
     @Test
     void aDroppedFrameHasAReasonAndLeavesTheBufferUnchanged() {
-        Announced here = Announced.on(OURS);
+        FakeAnnouncedAddresses here = FakeAnnouncedAddresses.on(OURS);
         byte[] requestFrame = request(MacAddress.BROADCAST, HOST_IP, OURS);
-        assertSilent(Verdict.NOT_ANNOUNCED, requestFrame, Announced.on("192.0.2.11"));
-        assertSilent(Verdict.OTHER_INTERFACE, requestFrame, Announced.on(OURS, "eth1"));
-        assertSilent(Verdict.OTHER_DESTINATION, request(HOST, HOST_IP, OURS), here);
-        assertSilent(Verdict.OTHER_DESTINATION, request(MacAddress.parse("01:00:5e:00:00:01"), HOST_IP, OURS), here);
-        assertSilent(Verdict.NOT_A_REQUEST, frame(NODE, HOST, ArpView.REPLY, HOST_IP, OURS), here);
-        assertSilent(Verdict.NOT_A_REQUEST, frame(MacAddress.BROADCAST, HOST, 3, HOST_IP, OURS), here);
-        assertSilent(Verdict.GRATUITOUS, request(MacAddress.BROADCAST, IpAddress.parse(OURS), OURS), here);
-        assertSilent(Verdict.OWN_FRAME, frame(MacAddress.BROADCAST, NODE, ArpView.REQUEST, HOST_IP, OURS), here);
-        assertSilent(Verdict.TRUNCATED, Arrays.copyOf(requestFrame, 41), here);
-        assertSilent(Verdict.VLAN_TAGGED, withType(requestFrame, EthernetFrame.TYPE_VLAN), here);
-        assertSilent(Verdict.NOT_ARP, withType(requestFrame, 0x0800), here);
+        assertSilent(FrameVerdict.NOT_ANNOUNCED, requestFrame, FakeAnnouncedAddresses.on("192.0.2.11"));
+        assertSilent(FrameVerdict.OTHER_INTERFACE, requestFrame, FakeAnnouncedAddresses.on(OURS, "eth1"));
+        assertSilent(FrameVerdict.OTHER_DESTINATION, request(HOST, HOST_IP, OURS), here);
+        assertSilent(
+                FrameVerdict.OTHER_DESTINATION, request(MacAddress.parse("01:00:5e:00:00:01"), HOST_IP, OURS), here);
+        assertSilent(FrameVerdict.NOT_A_REQUEST, frame(NODE, HOST, ArpView.REPLY, HOST_IP, OURS), here);
+        assertSilent(FrameVerdict.NOT_A_REQUEST, frame(MacAddress.BROADCAST, HOST, 3, HOST_IP, OURS), here);
+        assertSilent(FrameVerdict.GRATUITOUS, request(MacAddress.BROADCAST, IpAddress.parse(OURS), OURS), here);
+        assertSilent(FrameVerdict.OWN_FRAME, frame(MacAddress.BROADCAST, NODE, ArpView.REQUEST, HOST_IP, OURS), here);
+        assertSilent(FrameVerdict.TRUNCATED, Arrays.copyOf(requestFrame, 41), here);
+        assertSilent(FrameVerdict.VLAN_TAGGED, withType(requestFrame, EthernetFrame.TYPE_VLAN), here);
+        assertSilent(FrameVerdict.NOT_ARP, withType(requestFrame, 0x0800), here);
     }
 
     @Test
     void ignoresItsOwnGratuitousFramesFromANetworkLoop() {
-        Announced announced = Announced.on(OURS);
+        FakeAnnouncedAddresses announced = FakeAnnouncedAddresses.on(OURS);
         byte[] frame = new byte[LENGTH];
         ArpWriter.gratuitousRequest(frame, NODE.bits(), IpAddress.parse(OURS).v4Bits());
-        assertSilent(Verdict.OWN_FRAME, frame, announced);
+        assertSilent(FrameVerdict.OWN_FRAME, frame, announced);
         assertFalse(responder.isForeignClaim(frame, LENGTH, announced));
         ArpWriter.gratuitousReply(frame, NODE.bits(), IpAddress.parse(OURS).v4Bits());
-        assertSilent(Verdict.OWN_FRAME, frame, announced);
+        assertSilent(FrameVerdict.OWN_FRAME, frame, announced);
         assertFalse(responder.isForeignClaim(frame, LENGTH, announced));
     }
 
@@ -82,25 +83,25 @@ final class ArpResponderTest {
 
     @Test
     void aRequestFromAnAnnouncedIpGetsAReplyAndIsAClaim() {
-        Announced announced = Announced.on(OURS).and("192.0.2.11");
+        FakeAnnouncedAddresses announced = FakeAnnouncedAddresses.on(OURS).and("192.0.2.11");
         byte[] frame = request(MacAddress.BROADCAST, IpAddress.parse(OURS), "192.0.2.11");
-        assertEquals(Verdict.ANSWER, responder.respond(frame, LENGTH, announced, reply));
+        assertEquals(FrameVerdict.REPLY, responder.respond(frame, LENGTH, announced, reply));
         assertTrue(responder.isForeignClaim(frame, LENGTH, announced));
     }
 
     @Test
     void unwatchedAndInvalidFramesAreNotClaims() {
         byte[] frame = request(MacAddress.BROADCAST, HOST_IP, OURS);
-        assertFalse(responder.isForeignClaim(frame, LENGTH, Announced.on(OURS)));
-        assertFalse(responder.isForeignClaim(Arrays.copyOf(frame, 30), 30, Announced.on(OURS)));
+        assertFalse(responder.isForeignClaim(frame, LENGTH, FakeAnnouncedAddresses.on(OURS)));
+        assertFalse(responder.isForeignClaim(Arrays.copyOf(frame, 30), 30, FakeAnnouncedAddresses.on(OURS)));
         byte[] rarp = frame(MacAddress.BROADCAST, HOST, 3, IpAddress.parse(OURS), OURS);
-        assertFalse(responder.isForeignClaim(rarp, LENGTH, Announced.on(OURS)));
+        assertFalse(responder.isForeignClaim(rarp, LENGTH, FakeAnnouncedAddresses.on(OURS)));
         assertEquals(Optional.empty(), Claim.read(rarp, LENGTH, "eth0"));
     }
 
     @Test
     void handlingAFrameDoesNotAllocate() {
-        Announced announced = Announced.on(OURS).and("192.0.2.12", "eth1");
+        FakeAnnouncedAddresses announced = FakeAnnouncedAddresses.on(OURS).and("192.0.2.12", "eth1");
         byte[][] frames = {
             request(MacAddress.BROADCAST, HOST_IP, OURS),
             request(MacAddress.BROADCAST, HOST_IP, "192.0.2.12"),
@@ -118,11 +119,11 @@ final class ArpResponderTest {
         assertTrue(allocated < 4096, allocated + " bytes");
     }
 
-    private int handle(byte[][] frames, Announced announced, int times) {
+    private int handle(byte[][] frames, FakeAnnouncedAddresses announced, int times) {
         int replies = 0;
         for (int i = 0; i < times; i++) {
             for (byte[] frame : frames) {
-                if (responder.respond(frame, frame.length, announced, reply) == Verdict.ANSWER) {
+                if (responder.respond(frame, frame.length, announced, reply) == FrameVerdict.REPLY) {
                     replies++;
                 }
                 if (responder.isForeignClaim(frame, frame.length, announced)) {
@@ -133,7 +134,7 @@ final class ArpResponderTest {
         return replies;
     }
 
-    private void assertSilent(Verdict expected, byte[] frame, Announced announced) {
+    private void assertSilent(FrameVerdict expected, byte[] frame, FakeAnnouncedAddresses announced) {
         Arrays.fill(reply, (byte) 0x55);
         byte[] untouched = reply.clone();
         assertEquals(expected, responder.respond(frame, frame.length, announced, reply));
@@ -141,7 +142,7 @@ final class ArpResponderTest {
     }
 
     private void assertClaim(Form form, byte[] frame) {
-        assertTrue(responder.isForeignClaim(frame, LENGTH, Announced.on(OURS)));
+        assertTrue(responder.isForeignClaim(frame, LENGTH, FakeAnnouncedAddresses.on(OURS)));
         assertEquals(
                 Optional.of(new Claim(IpAddress.parse(OURS), HOST, form, "eth0")), Claim.read(frame, LENGTH, "eth0"));
     }

@@ -39,47 +39,48 @@ final class ArpVectorsTest {
         MacAddress mac = MacAddress.parse(c.get("interfaceMac").textValue());
         Responder responder = new ArpResponder(c.get("interface").textValue(), mac);
         byte[] reply = new byte[EthernetFrame.MIN_LENGTH];
-        Announced announced = Announced.of(c.get("announced"));
-        Verdict verdict = responder.respond(frame, frame.length, announced, reply);
+        FakeAnnouncedAddresses announced = FakeAnnouncedAddresses.of(c.get("announced"));
+        FrameVerdict verdict = responder.respond(frame, frame.length, announced, reply);
         String decision = c.get("decision").textValue();
         assertEquals(expected(decision, frame, mac), verdict, id);
-        if (verdict == Verdict.ANSWER) {
+        if (verdict == FrameVerdict.REPLY) {
             assertArrayEquals(hex(c.get("reply")), reply, id);
         }
-        if (verdict == Verdict.GRATUITOUS) {
+        if (verdict == FrameVerdict.GRATUITOUS) {
             assertTrue(responder.isForeignClaim(frame, frame.length, announced), id);
         }
     }
 
-    private Verdict expected(String decision, byte[] frame, MacAddress mac) {
+    private FrameVerdict expected(String decision, byte[] frame, MacAddress mac) {
         return switch (decision) {
-            case "arpReply" -> Verdict.NOT_A_REQUEST;
-            case "ethernetDestination" -> Verdict.OTHER_DESTINATION;
+            case "arpReply" -> FrameVerdict.NOT_A_REQUEST;
+            case "ethernetDestination" -> FrameVerdict.OTHER_DESTINATION;
             // MetalLB accepts a hardware address of another length, and then reads the IP at the wrong offset.
-            case "notAnnounced" -> frame[18] == 6 ? Verdict.NOT_ANNOUNCED : Verdict.WRONG_ADDRESS_LENGTH;
-            case "notThisInterface" -> Verdict.OTHER_INTERFACE;
-            case "error" -> frame.length > 19 && frame[19] != 4 ? Verdict.WRONG_ADDRESS_LENGTH : Verdict.TRUNCATED;
-            case "nothing readable (malformed frame skipped)" -> Verdict.NOT_ARP;
+            case "notAnnounced" -> frame[18] == 6 ? FrameVerdict.NOT_ANNOUNCED : FrameVerdict.WRONG_ADDRESS_LENGTH;
+            case "notThisInterface" -> FrameVerdict.OTHER_INTERFACE;
+            case "error" ->
+                frame.length > 19 && frame[19] != 4 ? FrameVerdict.WRONG_ADDRESS_LENGTH : FrameVerdict.TRUNCATED;
+            case "nothing readable (malformed frame skipped)" -> FrameVerdict.NOT_ARP;
             case "answer" -> byRuleOfSection12(frame, mac);
             default -> throw new AssertionError("unknown decision " + decision);
         };
     }
 
-    private Verdict byRuleOfSection12(byte[] frame, MacAddress mac) {
+    private FrameVerdict byRuleOfSection12(byte[] frame, MacAddress mac) {
         if (EthernetFrame.etherType(frame) == EthernetFrame.TYPE_VLAN) {
-            return rule("VLAN tag dropped", Verdict.VLAN_TAGGED);
+            return rule("VLAN tag dropped", FrameVerdict.VLAN_TAGGED);
         }
         if (NetworkOrder.readU16(frame, 14) != 1) {
-            return rule("hardware and protocol type checked", Verdict.WRONG_HARDWARE_TYPE);
+            return rule("hardware and protocol type checked", FrameVerdict.WRONG_HARDWARE_TYPE);
         }
         if (NetworkOrder.readU16(frame, 16) != 0x0800) {
-            return rule("hardware and protocol type checked", Verdict.WRONG_PROTOCOL_TYPE);
+            return rule("hardware and protocol type checked", FrameVerdict.WRONG_PROTOCOL_TYPE);
         }
         if (NetworkOrder.readU32(frame, 28) == NetworkOrder.readU32(frame, 38)) {
             boolean own = EthernetFrame.source(frame) == mac.bits();
-            return rule("gratuitous request gets no reply", own ? Verdict.OWN_FRAME : Verdict.GRATUITOUS);
+            return rule("gratuitous request gets no reply", own ? FrameVerdict.OWN_FRAME : FrameVerdict.GRATUITOUS);
         }
-        return Verdict.ANSWER;
+        return FrameVerdict.REPLY;
     }
 
     private void checkGratuitous(String id, JsonNode c) {
@@ -92,12 +93,12 @@ final class ArpVectorsTest {
         } else {
             ArpWriter.gratuitousReply(sent, mac.bits(), ip);
             mac.writeTo(expected, 32);
-            rule("target hardware address in reply form", Verdict.ANSWER);
+            rule("target hardware address in reply form", FrameVerdict.REPLY);
         }
         assertArrayEquals(expected, sent, id);
     }
 
-    private Verdict rule(String name, Verdict ours) {
+    private FrameVerdict rule(String name, FrameVerdict ours) {
         casesByRule.merge(name, 1, Integer::sum);
         return ours;
     }

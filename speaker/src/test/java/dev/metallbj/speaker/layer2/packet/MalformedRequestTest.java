@@ -12,7 +12,8 @@ final class MalformedRequestTest {
     private static final MacAddress CLIENT = MacAddress.parse("02:00:5e:00:53:22");
     private static final IpAddress IPV4 = IpAddress.parse("203.0.113.21");
     private static final IpAddress IPV6 = IpAddress.parse("2001:db8::21");
-    private static final Announced ANNOUNCED = Announced.on(IPV4.toString()).and(IPV6.toString());
+    private static final FakeAnnouncedAddresses ANNOUNCED =
+            FakeAnnouncedAddresses.on(IPV4.toString()).and(IPV6.toString());
 
     /** Offsets count from the start of the Ethernet frame (RFC 826). */
     @ParameterizedTest
@@ -22,12 +23,12 @@ final class MalformedRequestTest {
         "18, WRONG_ADDRESS_LENGTH",
         "19, WRONG_ADDRESS_LENGTH"
     })
-    void arp(int offset, Verdict verdict) {
+    void arp(int offset, FrameVerdict verdict) {
         ArpResponder responder = new ArpResponder("eth0", NODE);
         byte[] frame = new byte[EthernetFrame.MIN_LENGTH];
         byte[] reply = new byte[EthernetFrame.MIN_LENGTH];
         ArpWriter.probe(frame, NODE.bits(), CLIENT.bits(), IPV4.v4Bits());
-        assertEquals(Verdict.ANSWER, responder.respond(frame, frame.length, ANNOUNCED, reply));
+        assertEquals(FrameVerdict.REPLY, responder.respond(frame, frame.length, ANNOUNCED, reply));
         frame[offset]++;
         assertEquals(verdict, responder.respond(frame, frame.length, ANNOUNCED, reply));
     }
@@ -35,13 +36,13 @@ final class MalformedRequestTest {
     /** The validity checks are those of RFC 4861 section 7.1.1. */
     @ParameterizedTest
     @CsvSource({"20, NOT_NDP", "21, WRONG_HOP_LIMIT", "55, WRONG_CODE", "57, WRONG_CHECKSUM", "79, BROKEN_OPTION"})
-    void ndp(int offset, Verdict verdict) {
+    void ndp(int offset, FrameVerdict verdict) {
         NdpResponder responder = new NdpResponder("eth0", NODE, IpAddress.parse("fe80::21"));
         byte[] frame = solicitation(IPV6);
         byte[] reply = new byte[NdpWriter.LENGTH];
-        assertEquals(Verdict.ANSWER, responder.respond(frame, frame.length, ANNOUNCED, reply));
+        assertEquals(FrameVerdict.REPLY, responder.respond(frame, frame.length, ANNOUNCED, reply));
         frame[offset]++;
-        if (offset > 54 && verdict != Verdict.WRONG_CHECKSUM) {
+        if (offset > 54 && verdict != FrameVerdict.WRONG_CHECKSUM) {
             frame[57]--; // Keeps the checksum valid: both bytes are the low half of a 16-bit word.
         }
         assertEquals(verdict, responder.respond(frame, frame.length, ANNOUNCED, reply));

@@ -26,7 +26,7 @@ final class NdpFuzzTest {
     private static final MacAddress ALL_NODES = MacAddress.parse("33:33:00:00:00:01");
 
     private final NdpResponder responder = new NdpResponder("eth0", NODE, NODE_LOCAL);
-    private final Announced announced = Announced.on(OURS.toString());
+    private final FakeAnnouncedAddresses announced = FakeAnnouncedAddresses.on(OURS.toString());
     private final byte[] reply = new byte[NdpWriter.LENGTH];
 
     @Test
@@ -39,11 +39,11 @@ final class NdpFuzzTest {
             int length = random.nextInt(8) == 0 ? random.nextInt(130) - 5 : frame.length;
             byte[] before = frame.clone();
             Arrays.fill(reply, (byte) 0x55);
-            Verdict verdict = responder.respond(frame, length, announced, reply);
+            FrameVerdict verdict = responder.respond(frame, length, announced, reply);
             boolean claimed = responder.isForeignClaim(frame, length, announced);
             assertArrayEquals(before, frame, "a captured frame is never written to");
             check(verdict, claimed, frame, length);
-            replies += verdict == Verdict.ANSWER ? 1 : 0;
+            replies += verdict == FrameVerdict.REPLY ? 1 : 0;
             claims += claimed ? 1 : 0;
         }
         assertTrue(replies > INPUTS / 100, "too few mutated frames got a reply: " + replies);
@@ -52,17 +52,17 @@ final class NdpFuzzTest {
     }
 
     /** Compares a verdict with the one that follows from the decoded packet. */
-    private void check(Verdict verdict, boolean claimed, byte[] frame, int length) {
+    private void check(FrameVerdict verdict, boolean claimed, byte[] frame, int length) {
         Optional<Claim> claim = Claim.read(frame, length, "eth0");
         switch (NdpPacket.decode(frame, length)) {
-            case NdpPacket.Decoded.Invalid(Verdict reason) -> {
+            case NdpPacket.Decoded.Invalid(FrameVerdict reason) -> {
                 assertEquals(reason, verdict);
-                assertTrue(EnumSet.range(Verdict.TRUNCATED, Verdict.SOLICITED_BUT_MULTICAST)
+                assertTrue(EnumSet.range(FrameVerdict.TRUNCATED, FrameVerdict.SOLICITED_BUT_MULTICAST)
                         .contains(verdict));
                 assertTrue(claim.isEmpty());
             }
             case NdpPacket.Decoded.Valid(NdpPacket packet) -> {
-                assertEquals(mustReply(packet), verdict == Verdict.ANSWER, packet::toString);
+                assertEquals(mustReply(packet), verdict == FrameVerdict.REPLY, packet::toString);
                 assertEquals(isClaim(packet), claim.isPresent(), packet::toString);
                 assertEquals(
                         isClaim(packet)
@@ -71,7 +71,7 @@ final class NdpFuzzTest {
                         claimed,
                         packet::toString);
                 claim.ifPresent(one -> assertEquals(packet.target(), one.ip()));
-                if (verdict == Verdict.ANSWER) {
+                if (verdict == FrameVerdict.REPLY) {
                     assertArrayEquals(replyTo(packet).encode(), reply);
                 }
             }
@@ -79,10 +79,10 @@ final class NdpFuzzTest {
     }
 
     private static boolean isClaim(NdpPacket packet) {
-        return packet.message() instanceof Message.Advertisement || isFromNobody(packet);
+        return packet.message() instanceof Message.Advertisement || hasUnspecifiedSource(packet);
     }
 
-    private static boolean isFromNobody(NdpPacket packet) {
+    private static boolean hasUnspecifiedSource(NdpPacket packet) {
         return packet.ipSource().equals(new IpAddress(0, 0));
     }
 
@@ -99,11 +99,13 @@ final class NdpFuzzTest {
                 && !isOwn(packet)
                 && (unicast || group)
                 && packet.target().equals(OURS)
-                && (unicast || isFromNobody(packet) || packet.sourceLinkLayer().isPresent());
+                && (unicast
+                        || hasUnspecifiedSource(packet)
+                        || packet.sourceLinkLayer().isPresent());
     }
 
     private static NdpPacket replyTo(NdpPacket request) {
-        boolean unspecified = isFromNobody(request);
+        boolean unspecified = hasUnspecifiedSource(request);
         return new NdpPacket(
                 unspecified ? ALL_NODES : request.sourceLinkLayer().orElse(request.source()),
                 NODE,

@@ -42,8 +42,8 @@ public record NdpPacket(
         /** The frame could be read. */
         record Valid(NdpPacket packet) implements Decoded {}
 
-        /** The frame could not be read; {@code reason} is never {@link Verdict#VALID}. */
-        record Invalid(Verdict reason) implements Decoded {}
+        /** The frame could not be read; {@code reason} is never {@link FrameVerdict#VALID}. */
+        record Invalid(FrameVerdict reason) implements Decoded {}
     }
 
     /**
@@ -53,8 +53,8 @@ public record NdpPacket(
      * @param length how many bytes of {@code frame} were captured
      */
     public static Decoded decode(byte[] frame, int length) {
-        Verdict format = NdpValidator.validate(frame, length);
-        if (format != Verdict.VALID) {
+        FrameVerdict format = NdpValidator.validate(frame, length);
+        if (format != FrameVerdict.VALID) {
             return new Decoded.Invalid(format);
         }
         return new Decoded.Valid(new NdpPacket(
@@ -72,19 +72,19 @@ public record NdpPacket(
     public byte[] encode() {
         int end = NdpView.OPTIONS + (sourceLinkLayer.isPresent() ? 8 : 0) + (targetLinkLayer.isPresent() ? 8 : 0);
         byte[] frame = new byte[end];
-        NdpWriter.addresses(frame, destination.bits(), source.bits(), ipSource.high(), ipSource.low());
-        NdpWriter.destination(frame, ipDestination.high(), ipDestination.low());
+        NdpWriter.writeAddresses(frame, destination.bits(), source.bits(), ipSource.high(), ipSource.low());
+        NdpWriter.writeDestination(frame, ipDestination.high(), ipDestination.low());
         switch (message) {
             case Message.Solicitation _ ->
-                NdpWriter.message(frame, NdpView.SOLICITATION, 0, target.high(), target.low());
+                NdpWriter.writeMessage(frame, NdpView.SOLICITATION, 0, target.high(), target.low());
             case Message.Advertisement flags ->
-                NdpWriter.message(frame, NdpView.ADVERTISEMENT, bits(flags), target.high(), target.low());
+                NdpWriter.writeMessage(frame, NdpView.ADVERTISEMENT, bits(flags), target.high(), target.low());
         }
         sourceLinkLayer.ifPresent(
-                mac -> NdpWriter.option(frame, NdpView.OPTIONS, NdpView.SOURCE_LINK_LAYER, mac.bits()));
+                mac -> NdpWriter.writeOption(frame, NdpView.OPTIONS, NdpView.SOURCE_LINK_LAYER, mac.bits()));
         targetLinkLayer.ifPresent(
-                mac -> NdpWriter.option(frame, end - NdpView.OPTION_UNIT, NdpView.TARGET_LINK_LAYER, mac.bits()));
-        NdpWriter.seal(frame, end);
+                mac -> NdpWriter.writeOption(frame, end - NdpView.OPTION_UNIT, NdpView.TARGET_LINK_LAYER, mac.bits()));
+        NdpWriter.writeHeaderAndChecksum(frame, end);
         return frame;
     }
 

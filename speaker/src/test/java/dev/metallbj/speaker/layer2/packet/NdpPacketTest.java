@@ -57,7 +57,7 @@ final class NdpPacketTest {
     @Test
     void theReplyGoesToTheSenderWithoutOverride() {
         Arrays.fill(out, (byte) 0x55);
-        NdpWriter.answer(out, withChecksum(REQUEST), HOST.bits(), NODE_LOCAL.high(), NODE_LOCAL.low(), NODE.bits());
+        NdpWriter.reply(out, withChecksum(REQUEST), HOST.bits(), NODE_LOCAL.high(), NODE_LOCAL.low(), NODE.bits());
         assertFrame("02005e005301 02005e005302 86dd 60000000 0020 3a ff" + FROM_NODE + FROM_HOST + "8800 CSUM 40000000"
                 + TARGET_HEX + "0201 02005e005302");
     }
@@ -66,7 +66,7 @@ final class NdpPacketTest {
     void theReplyToDuplicateAddressDetectionGoesToAllNodesWithOverride() {
         byte[] detection = new byte[NdpWriter.SHORT_LENGTH];
         NdpWriter.duplicateAddressDetection(detection, HOST.bits(), TARGET.high(), TARGET.low());
-        NdpWriter.answer(out, detection, HOST.bits(), NODE_LOCAL.high(), NODE_LOCAL.low(), NODE.bits());
+        NdpWriter.reply(out, detection, HOST.bits(), NODE_LOCAL.high(), NODE_LOCAL.low(), NODE.bits());
         String expected = "333300000001 02005e005302 86dd 60000000 0020 3a ff" + FROM_NODE
                 + "ff020000000000000000000000000001" + "8800 CSUM 20000000" + TARGET_HEX + "0201 02005e005302";
         assertFrame(expected);
@@ -96,38 +96,40 @@ final class NdpPacketTest {
 
     @Test
     void validationNamesTheInvalidField() {
-        assertEquals(Verdict.NOT_NDP, reason(REQUEST.replace("86dd", "0800")));
-        assertEquals(Verdict.VLAN_TAGGED, reason(REQUEST.replace("86dd", "81000005 86dd")));
-        assertEquals(Verdict.VLAN_TAGGED, reason(REQUEST.replace("86dd", "88a80005 86dd")));
-        assertEquals(Verdict.NOT_NDP, reason(REQUEST.replace("60000000", "40000000")));
-        assertEquals(Verdict.NOT_NDP, reason(REQUEST.replace("3a ff", "11 ff")), "UDP");
-        assertEquals(Verdict.NOT_NDP, reason(REQUEST.replace("3a ff", "00 ff")), "a hop-by-hop header");
-        assertEquals(Verdict.NOT_NDP, reason(REQUEST.replace("8700 CSUM", "8500 CSUM")), "a router solicitation");
-        assertEquals(Verdict.WRONG_HOP_LIMIT, reason(REQUEST.replace("3a ff", "3a fe")));
-        assertEquals(Verdict.WRONG_CODE, reason(REQUEST.replace("8700 CSUM", "8701 CSUM")));
-        assertEquals(Verdict.MULTICAST_TARGET, reason(REQUEST.replace(TARGET_HEX, GROUP)));
-        assertEquals(Verdict.BROKEN_OPTION, reason(REQUEST.replace("0101 ", "0100 ")), "length 0");
-        assertEquals(Verdict.BROKEN_OPTION, reason(REQUEST.replace("0101 ", "0102 ")), "beyond the end");
+        assertEquals(FrameVerdict.NOT_NDP, reason(REQUEST.replace("86dd", "0800")));
+        assertEquals(FrameVerdict.VLAN_TAGGED, reason(REQUEST.replace("86dd", "81000005 86dd")));
+        assertEquals(FrameVerdict.VLAN_TAGGED, reason(REQUEST.replace("86dd", "88a80005 86dd")));
+        assertEquals(FrameVerdict.NOT_NDP, reason(REQUEST.replace("60000000", "40000000")));
+        assertEquals(FrameVerdict.NOT_NDP, reason(REQUEST.replace("3a ff", "11 ff")), "UDP");
+        assertEquals(FrameVerdict.NOT_NDP, reason(REQUEST.replace("3a ff", "00 ff")), "a hop-by-hop header");
+        assertEquals(FrameVerdict.NOT_NDP, reason(REQUEST.replace("8700 CSUM", "8500 CSUM")), "a router solicitation");
+        assertEquals(FrameVerdict.WRONG_HOP_LIMIT, reason(REQUEST.replace("3a ff", "3a fe")));
+        assertEquals(FrameVerdict.WRONG_CODE, reason(REQUEST.replace("8700 CSUM", "8701 CSUM")));
+        assertEquals(FrameVerdict.MULTICAST_TARGET, reason(REQUEST.replace(TARGET_HEX, GROUP)));
+        assertEquals(FrameVerdict.BROKEN_OPTION, reason(REQUEST.replace("0101 ", "0100 ")), "length 0");
+        assertEquals(FrameVerdict.BROKEN_OPTION, reason(REQUEST.replace("0101 ", "0102 ")), "beyond the end");
         assertEquals(
-                Verdict.BROKEN_OPTION, reason(REQUEST.replace("0020 3a", "0024 3a") + "0e010000"), "half an option");
+                FrameVerdict.BROKEN_OPTION,
+                reason(REQUEST.replace("0020 3a", "0024 3a") + "0e010000"),
+                "half an option");
         assertEquals(
-                Verdict.BROKEN_OPTION,
+                FrameVerdict.BROKEN_OPTION,
                 reason(REQUEST.replace("0020 3a", "0028 3a").replace("0101 ", "0102 ") + "00".repeat(8)),
                 "an InfiniBand address");
-        assertEquals(Verdict.WRONG_SOURCE, reason(REQUEST.replace(FROM_HOST, "00".repeat(16))), "with an option");
-        assertEquals(Verdict.WRONG_SOURCE, reason(REQUEST.replace(FROM_HOST, GROUP)));
+        assertEquals(FrameVerdict.WRONG_SOURCE, reason(REQUEST.replace(FROM_HOST, "00".repeat(16))), "with an option");
+        assertEquals(FrameVerdict.WRONG_SOURCE, reason(REQUEST.replace(FROM_HOST, GROUP)));
         String detection = "3333ffabcd01 02005e005301 86dd 60000000 0018 3a ff" + "00".repeat(16) + GROUP
                 + "8700 CSUM 00000000" + TARGET_HEX;
         valid(withChecksum(detection));
         assertEquals(
-                Verdict.WRONG_SOURCE,
+                FrameVerdict.WRONG_SOURCE,
                 reason(detection.replace(GROUP, "ff02000000000000000000 0000000001")),
                 "to all nodes");
         String answer = "333300000001 02005e005301 86dd 60000000 0018 3a ff" + FROM_HOST
                 + "ff020000000000000000000000000001" + "8800 CSUM 20000000" + TARGET_HEX;
         valid(withChecksum(answer));
-        assertEquals(Verdict.SOLICITED_BUT_MULTICAST, reason(answer.replace("20000000", "60000000")));
-        assertEquals(Verdict.WRONG_SOURCE, reason(answer.replace(FROM_HOST, "00".repeat(16))));
+        assertEquals(FrameVerdict.SOLICITED_BUT_MULTICAST, reason(answer.replace("20000000", "60000000")));
+        assertEquals(FrameVerdict.WRONG_SOURCE, reason(answer.replace(FROM_HOST, "00".repeat(16))));
     }
 
     @Test
@@ -136,7 +138,7 @@ final class NdpPacketTest {
         for (int bit = 0; bit < 16; bit++) {
             byte[] bad = frame.clone();
             bad[NdpView.CHECKSUM + bit / 8] ^= (byte) (1 << bit % 8);
-            assertEquals(Verdict.WRONG_CHECKSUM, NdpValidator.validate(bad, bad.length));
+            assertEquals(FrameVerdict.WRONG_CHECKSUM, NdpValidator.validate(bad, bad.length));
         }
     }
 
@@ -144,15 +146,16 @@ final class NdpPacketTest {
     void everyShorterFrameIsTruncated() {
         byte[] frame = withChecksum(REQUEST);
         for (int length = -1; length < frame.length; length++) {
-            assertEquals(Verdict.TRUNCATED, NdpValidator.validate(frame, length), "captured " + length);
+            assertEquals(FrameVerdict.TRUNCATED, NdpValidator.validate(frame, length), "captured " + length);
             assertEquals(
-                    Verdict.TRUNCATED,
+                    FrameVerdict.TRUNCATED,
                     NdpValidator.validate(Arrays.copyOf(frame, Math.max(0, length)), 128),
                     "array of " + length);
         }
-        assertEquals(Verdict.VALID, NdpValidator.validate(frame, frame.length));
-        assertEquals(Verdict.TRUNCATED, reason(REQUEST.replace("0020 3a", "0017 3a")), "no room for the target");
-        assertEquals(Verdict.TRUNCATED, reason(REQUEST.replace("0020 3a", "ffff 3a")), "the maximum payload length");
+        assertEquals(FrameVerdict.VALID, NdpValidator.validate(frame, frame.length));
+        assertEquals(FrameVerdict.TRUNCATED, reason(REQUEST.replace("0020 3a", "0017 3a")), "no room for the target");
+        assertEquals(
+                FrameVerdict.TRUNCATED, reason(REQUEST.replace("0020 3a", "ffff 3a")), "the maximum payload length");
     }
 
     @Test
@@ -201,10 +204,10 @@ final class NdpPacketTest {
         assertArrayEquals(withChecksum(hex), out);
     }
 
-    private static Verdict reason(String hex) {
+    private static FrameVerdict reason(String hex) {
         byte[] frame = withChecksum(hex);
         return switch (NdpPacket.decode(frame, frame.length)) {
-            case NdpPacket.Decoded.Invalid(Verdict reason) -> reason;
+            case NdpPacket.Decoded.Invalid(FrameVerdict reason) -> reason;
             case NdpPacket.Decoded.Valid(NdpPacket packet) -> throw new AssertionError("readable: " + packet);
         };
     }
@@ -212,7 +215,7 @@ final class NdpPacketTest {
     private static NdpPacket valid(byte[] frame) {
         return switch (NdpPacket.decode(frame, frame.length)) {
             case NdpPacket.Decoded.Valid(NdpPacket packet) -> packet;
-            case NdpPacket.Decoded.Invalid(Verdict reason) -> throw new AssertionError("not readable: " + reason);
+            case NdpPacket.Decoded.Invalid(FrameVerdict reason) -> throw new AssertionError("not readable: " + reason);
         };
     }
 

@@ -32,7 +32,7 @@ final class NdpResponderTest {
 
     @Test
     void repliesToMulticastAndUnicastSolicitationsForAnnouncedIps() {
-        Announced announced = Announced.on(OURS, "eth0", "eth2");
+        FakeAnnouncedAddresses announced = FakeAnnouncedAddresses.on(OURS, "eth0", "eth2");
         NdpPacket expected = new NdpPacket(
                 HOST,
                 NODE,
@@ -47,7 +47,7 @@ final class NdpResponderTest {
         byte[] toTheNode = solicitation(NODE, HOST_LOCAL, NODE_LOCAL, Optional.of(HOST));
         byte[] withoutOption = solicitation(NODE, HOST_LOCAL, IpAddress.parse(OURS), Optional.empty());
         for (byte[] frame : new byte[][] {toGroup, toTheAddress, toTheNode, withoutOption}) {
-            assertEquals(Verdict.ANSWER, responder.respond(frame, frame.length, announced, reply));
+            assertEquals(FrameVerdict.REPLY, responder.respond(frame, frame.length, announced, reply));
             assertArrayEquals(expected.encode(), reply);
             assertFalse(responder.isForeignClaim(frame, frame.length, announced));
             assertEquals(Optional.empty(), Claim.read(frame, frame.length, "eth0"));
@@ -56,9 +56,9 @@ final class NdpResponderTest {
 
     @Test
     void repliesToDuplicateAddressDetection() {
-        Announced announced = Announced.on(OURS);
+        FakeAnnouncedAddresses announced = FakeAnnouncedAddresses.on(OURS);
         byte[] frame = solicitation(GROUP, UNSPECIFIED, IP_GROUP, Optional.empty());
-        assertEquals(Verdict.ANSWER, responder.respond(frame, frame.length, announced, reply));
+        assertEquals(FrameVerdict.REPLY, responder.respond(frame, frame.length, announced, reply));
         NdpPacket expected = new NdpPacket(
                 ALL_NODES,
                 NODE,
@@ -76,41 +76,42 @@ final class NdpResponderTest {
 
     @Test
     void aDroppedFrameHasAReasonAndLeavesTheBufferUnchanged() {
-        Announced here = Announced.on(OURS);
+        FakeAnnouncedAddresses here = FakeAnnouncedAddresses.on(OURS);
         byte[] request = solicitation(GROUP, HOST_LOCAL, IP_GROUP, Optional.of(HOST));
-        assertSilent(Verdict.NOT_ANNOUNCED, request, Announced.on("2001:db8:1::ab:cd01"));
-        assertSilent(Verdict.NOT_ANNOUNCED, request, Announced.on("192.0.2.1"));
-        assertSilent(Verdict.OTHER_INTERFACE, request, Announced.on(OURS, "eth1"));
-        assertSilent(Verdict.OTHER_DESTINATION, solicitation(HOST, HOST_LOCAL, IP_GROUP, Optional.of(HOST)), here);
-        assertSilent(Verdict.NO_LINK_LAYER_ADDRESS, solicitation(GROUP, HOST_LOCAL, IP_GROUP, Optional.empty()), here);
-        assertSilent(Verdict.OWN_FRAME, solicitation(GROUP, HOST_LOCAL, IP_GROUP, Optional.of(NODE)), here);
+        assertSilent(FrameVerdict.NOT_ANNOUNCED, request, FakeAnnouncedAddresses.on("2001:db8:1::ab:cd01"));
+        assertSilent(FrameVerdict.NOT_ANNOUNCED, request, FakeAnnouncedAddresses.on("192.0.2.1"));
+        assertSilent(FrameVerdict.OTHER_INTERFACE, request, FakeAnnouncedAddresses.on(OURS, "eth1"));
+        assertSilent(FrameVerdict.OTHER_DESTINATION, solicitation(HOST, HOST_LOCAL, IP_GROUP, Optional.of(HOST)), here);
+        assertSilent(
+                FrameVerdict.NO_LINK_LAYER_ADDRESS, solicitation(GROUP, HOST_LOCAL, IP_GROUP, Optional.empty()), here);
+        assertSilent(FrameVerdict.OWN_FRAME, solicitation(GROUP, HOST_LOCAL, IP_GROUP, Optional.of(NODE)), here);
         byte[] looped = request.clone();
         NODE.writeTo(looped, MacAddress.LENGTH);
-        assertSilent(Verdict.OWN_FRAME, looped, here);
-        assertSilent(Verdict.NOT_A_REQUEST, advertisement(false, Optional.of(HOST)), here);
-        assertSilent(Verdict.TRUNCATED, Arrays.copyOf(request, 80), here);
+        assertSilent(FrameVerdict.OWN_FRAME, looped, here);
+        assertSilent(FrameVerdict.NOT_A_REQUEST, advertisement(false, Optional.of(HOST)), here);
+        assertSilent(FrameVerdict.TRUNCATED, Arrays.copyOf(request, 80), here);
     }
 
     @Test
     void doesNotReplyForTheMappedFormOfAnIpv4Address() {
-        Announced announced = Announced.on("192.0.2.10");
+        FakeAnnouncedAddresses announced = FakeAnnouncedAddresses.on("192.0.2.10");
         IpAddress mapped = IpAddress.parse("192.0.2.10");
         byte[] frame = new byte[NdpWriter.SHORT_LENGTH];
         NdpWriter.duplicateAddressDetection(frame, HOST.bits(), mapped.high(), mapped.low());
 
-        assertSilent(Verdict.NOT_ANNOUNCED, frame, announced);
+        assertSilent(FrameVerdict.NOT_ANNOUNCED, frame, announced);
         assertFalse(responder.isForeignClaim(frame, frame.length, announced));
     }
 
     @Test
     void readsClaims() {
-        Announced announced = Announced.on(OURS);
+        FakeAnnouncedAddresses announced = FakeAnnouncedAddresses.on(OURS);
         byte[] unsolicited = advertisement(false, Optional.of(HOST));
         byte[] solicited = advertisement(true, Optional.empty());
         assertTrue(responder.isForeignClaim(unsolicited, unsolicited.length, announced));
         assertTrue(responder.isForeignClaim(solicited, solicited.length, announced));
         assertTrue(
-                responder.isForeignClaim(unsolicited, unsolicited.length, Announced.on("2001:db8::1")),
+                responder.isForeignClaim(unsolicited, unsolicited.length, FakeAnnouncedAddresses.on("2001:db8::1")),
                 "shows which node has an IP that this one does not announce");
         assertEquals(
                 Optional.of(claim(HOST, Form.UNSOLICITED_ADVERTISEMENT)),
@@ -138,7 +139,9 @@ final class NdpResponderTest {
     void aUnicastProxiedAdvertisementIsASpoofCheck() {
         byte[] test = advertisement(false, Optional.of(MacAddress.parse("02:00:5e:00:53:99")));
         EthernetFrame.writeDestination(test, NODE.bits());
-        assertTrue(responder.isForeignClaim(test, test.length, Announced.on("2001:db8::1")), "for any address");
+        assertTrue(
+                responder.isForeignClaim(test, test.length, FakeAnnouncedAddresses.on("2001:db8::1")),
+                "for any address");
         assertEquals(
                 Form.PASSAGE_TEST,
                 Claim.read(test, test.length, "eth0").orElseThrow().form());
@@ -147,7 +150,7 @@ final class NdpResponderTest {
     @Test
     void replyingDoesNotAllocate() {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        Announced announced = Announced.on(OURS, "eth0");
+        FakeAnnouncedAddresses announced = FakeAnnouncedAddresses.on(OURS, "eth0");
         byte[] request = solicitation(GROUP, HOST_LOCAL, IP_GROUP, Optional.of(HOST));
         byte[] claim = advertisement(false, Optional.of(HOST));
         long allocated = Long.MAX_VALUE;
@@ -162,7 +165,7 @@ final class NdpResponderTest {
         assertTrue(allocated < 1_000, allocated + " bytes for 20,000 frames");
     }
 
-    private void assertSilent(Verdict expected, byte[] frame, Announced announced) {
+    private void assertSilent(FrameVerdict expected, byte[] frame, FakeAnnouncedAddresses announced) {
         Arrays.fill(reply, (byte) 0x55);
         byte[] before = reply.clone();
         assertEquals(expected, responder.respond(frame, frame.length, announced, reply));

@@ -52,7 +52,8 @@ class ProxyArpTest {
     void theReplyNamesTheOwnerAndComesFromTheStandIn() {
         byte[] reply = new byte[EthernetFrame.MIN_LENGTH];
         byte[] request = frame(MacAddress.BROADCAST, CLIENT, CLIENT, ArpView.REQUEST, IP);
-        assertEquals(Verdict.ANSWER, new ArpResponder("eth0", OWN).respond(request, request.length, PROXIED, reply));
+        assertEquals(
+                FrameVerdict.REPLY, new ArpResponder("eth0", OWN).respond(request, request.length, PROXIED, reply));
         assertEquals(
                 new ArpPacket.Decoded.Valid(new ArpPacket(CLIENT, OWN, ArpView.REPLY, OWNER, IP, CLIENT, CLIENT_IP)),
                 ArpPacket.decode(reply, reply.length));
@@ -64,14 +65,14 @@ class ProxyArpTest {
         assertTrue(new ArpResponder("eth0", OWNER).isForeignClaim(claim, claim.length, PROXIED));
         Claim read = Claim.read(claim, claim.length, "eth0").orElseThrow();
         assertEquals(new Claim(IP, OWNER, OWN, Claim.Form.GRATUITOUS_REPLY, "eth0"), read);
-        assertTrue(read.isInAnotherName());
-        assertEquals(OWN, read.station());
+        assertTrue(read.isProxied());
+        assertEquals(OWN, read.source());
     }
 
     @Test
     void aUnicastProxiedClaimIsASpoofCheck() {
         byte[] test = frame(CLIENT, OWN, OWNER, ArpView.REPLY, IP);
-        assertTrue(new ArpResponder("eth0", CLIENT).isForeignClaim(test, test.length, Announced.NOTHING));
+        assertTrue(new ArpResponder("eth0", CLIENT).isForeignClaim(test, test.length, FakeAnnouncedAddresses.NOTHING));
         assertEquals(
                 Optional.of(new Claim(IP, OWNER, OWN, Claim.Form.PASSAGE_TEST, "eth0")),
                 Claim.read(test, test.length, "eth0"));

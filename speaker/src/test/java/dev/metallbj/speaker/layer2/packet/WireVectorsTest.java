@@ -25,7 +25,7 @@ final class WireVectorsTest {
     private final MacAddress mac = MacAddress.parse(announcing.get("mac").textValue());
     private final IpAddress linkLocal =
             IpAddress.parse(announcing.get("linkLocal").textValue());
-    private final Announced announced = Announced.of(announcing.get("announced"));
+    private final FakeAnnouncedAddresses announced = FakeAnnouncedAddresses.of(announcing.get("announced"));
 
     @Test
     void framesMatchMetalLb() {
@@ -53,18 +53,18 @@ final class WireVectorsTest {
     private void checkArp(JsonNode c, byte[] frame) {
         String id = c.get("id").textValue();
         byte[] reply = new byte[EthernetFrame.MIN_LENGTH];
-        Verdict verdict = new ArpResponder(name, mac).respond(frame, frame.length, announced, reply);
+        FrameVerdict verdict = new ArpResponder(name, mac).respond(frame, frame.length, announced, reply);
         if (ArpView.isGratuitous(frame)) {
             assertTrue(c.get("answered").booleanValue(), id);
-            assertEquals(Verdict.GRATUITOUS, verdict, id);
+            assertEquals(FrameVerdict.GRATUITOUS, verdict, id);
             rule("gratuitous request gets no reply");
             return;
         }
-        assertEquals(c.get("answered").booleanValue(), verdict == Verdict.ANSWER, id);
+        assertEquals(c.get("answered").booleanValue(), verdict == FrameVerdict.REPLY, id);
         switch (c.get("reason").asText()) {
             case "null" -> assertArrayEquals(hex(c.get("reply")), reply, id);
-            case "notAnnounced" -> assertEquals(Verdict.NOT_ANNOUNCED, verdict, id);
-            case "arpReply" -> assertEquals(Verdict.NOT_A_REQUEST, verdict, id);
+            case "notAnnounced" -> assertEquals(FrameVerdict.NOT_ANNOUNCED, verdict, id);
+            case "arpReply" -> assertEquals(FrameVerdict.NOT_A_REQUEST, verdict, id);
             default -> throw new AssertionError(id + ": unknown reason");
         }
     }
@@ -72,49 +72,50 @@ final class WireVectorsTest {
     private void checkNdp(JsonNode c, byte[] frame) {
         String id = c.get("id").textValue();
         byte[] reply = new byte[NdpWriter.LENGTH];
-        Verdict verdict = new NdpResponder(name, mac, linkLocal).respond(frame, frame.length, announced, reply);
+        FrameVerdict verdict = new NdpResponder(name, mac, linkLocal).respond(frame, frame.length, announced, reply);
         assertEquals(expected(c, frame), verdict, id);
-        if (verdict == Verdict.ANSWER && c.get("answered").booleanValue()) {
+        if (verdict == FrameVerdict.REPLY && c.get("answered").booleanValue()) {
             assertArrayEquals(withoutFlowLabel(hex(c.get("reply"))), reply, id);
-        } else if (verdict == Verdict.ANSWER) {
+        } else if (verdict == FrameVerdict.REPLY) {
             IpAddress asked = IpAddress.parse(c.at("/frameDecoded/target").textValue());
             assertEquals(asked, answer(reply).target(), id);
         }
     }
 
-    private Verdict expected(JsonNode c, byte[] frame) {
+    private FrameVerdict expected(JsonNode c, byte[] frame) {
         return switch (c.get("reason").asText()) {
             case "null" -> byRuleOfSection12(frame);
-            case "notAnnounced" -> Verdict.NOT_ANNOUNCED;
-            case "notThisInterface" -> Verdict.OTHER_INTERFACE;
-            case "checksum" -> Verdict.WRONG_CHECKSUM;
-            case "malformed" -> Verdict.BROKEN_OPTION;
-            case "messageType" -> c.get("kind").textValue().equals("na") ? Verdict.NOT_A_REQUEST : Verdict.NOT_NDP;
+            case "notAnnounced" -> FrameVerdict.NOT_ANNOUNCED;
+            case "notThisInterface" -> FrameVerdict.OTHER_INTERFACE;
+            case "checksum" -> FrameVerdict.WRONG_CHECKSUM;
+            case "malformed" -> FrameVerdict.BROKEN_OPTION;
+            case "messageType" ->
+                c.get("kind").textValue().equals("na") ? FrameVerdict.NOT_A_REQUEST : FrameVerdict.NOT_NDP;
             case "noSourceLinkLayerAddress" -> {
-                if (!NdpView.isFromNobody(frame)) {
-                    yield Verdict.NO_LINK_LAYER_ADDRESS;
+                if (!NdpView.hasUnspecifiedSource(frame)) {
+                    yield FrameVerdict.NO_LINK_LAYER_ADDRESS;
                 }
                 rule("duplicate address detection is answered");
-                yield Verdict.ANSWER;
+                yield FrameVerdict.REPLY;
             }
             case "the raw socket of the original never sees it (the address is not local)" -> {
                 rule("unicast solicitation to the address is answered");
-                yield Verdict.ANSWER;
+                yield FrameVerdict.REPLY;
             }
             default -> throw new AssertionError(c.get("id") + ": unknown reason");
         };
     }
 
-    private Verdict byRuleOfSection12(byte[] frame) {
+    private FrameVerdict byRuleOfSection12(byte[] frame) {
         if (frame[NdpView.HOP_LIMIT] != -1) {
             rule("hop limit checked");
-            return Verdict.WRONG_HOP_LIMIT;
+            return FrameVerdict.WRONG_HOP_LIMIT;
         }
         if (frame[NdpView.CODE] != 0) {
             rule("code checked");
-            return Verdict.WRONG_CODE;
+            return FrameVerdict.WRONG_CODE;
         }
-        return Verdict.ANSWER;
+        return FrameVerdict.REPLY;
     }
 
     private void checkArpBurst(byte[] frame) {
@@ -150,7 +151,7 @@ final class WireVectorsTest {
     private static NdpPacket answer(byte[] reply) {
         return switch (NdpPacket.decode(reply, reply.length)) {
             case NdpPacket.Decoded.Valid(NdpPacket packet) -> packet;
-            case NdpPacket.Decoded.Invalid(Verdict reason) -> throw new AssertionError("not readable: " + reason);
+            case NdpPacket.Decoded.Invalid(FrameVerdict reason) -> throw new AssertionError("not readable: " + reason);
         };
     }
 

@@ -23,7 +23,7 @@ class AddressConflictTrackerTest {
     void doesNotProbeAnIpWithdrawnWithinTwoSeconds() {
         conflicts.announced(TARGET, 0);
         conflicts.withdrawn(TARGET);
-        assertEquals(List.of(), conflicts.collect(rateLimiter, AddressConflictTracker.FIRST_PROBE));
+        assertEquals(List.of(), conflicts.collect(rateLimiter, AddressConflictTracker.FIRST_PROBE_DELAY));
         assertEquals(Prober.NEVER, conflicts.nextDue(0));
     }
 
@@ -32,25 +32,25 @@ class AddressConflictTrackerTest {
         assertTrue(conflicts.claimed(TARGET, MAC, 0));
         long now = 0;
         for (int i = 0; i < 10; i++) {
-            now += AddressConflictTracker.AGAIN;
+            now += AddressConflictTracker.PROBE_INTERVAL;
             assertEquals(
                     List.of(new ProbeRequest(TARGET, List.of(), ProbeRateLimiter.Purpose.BACKGROUND)),
                     conflicts.collect(rateLimiter, now));
             assertFalse(conflicts.claimed(TARGET, MAC, now), "already reported");
             assertEquals(Set.of(), conflicts.conclude(now));
         }
-        assertEquals(Set.of(), conflicts.conclude(now + AddressConflictTracker.OVER - 1));
-        assertEquals(Set.of(IP), conflicts.conclude(now + AddressConflictTracker.OVER));
-        assertTrue(conflicts.claimed(TARGET, MAC, now + AddressConflictTracker.OVER), "another conflict");
+        assertEquals(Set.of(), conflicts.conclude(now + AddressConflictTracker.EXPIRY_TIMEOUT - 1));
+        assertEquals(Set.of(IP), conflicts.conclude(now + AddressConflictTracker.EXPIRY_TIMEOUT));
+        assertTrue(conflicts.claimed(TARGET, MAC, now + AddressConflictTracker.EXPIRY_TIMEOUT), "another conflict");
     }
 
     @Test
     void defendsOnceEveryTenSeconds() {
-        assertFalse(conflicts.takeDefence(IP, 0), "nothing to defend");
+        assertFalse(conflicts.takeDefense(IP, 0), "nothing to defend");
         conflicts.claimed(TARGET, MAC, 0);
-        assertTrue(conflicts.takeDefence(IP, 0));
-        assertFalse(conflicts.takeDefence(IP, AddressConflictTracker.DEFEND_PAUSE - 1));
-        assertTrue(conflicts.takeDefence(IP, AddressConflictTracker.DEFEND_PAUSE));
+        assertTrue(conflicts.takeDefense(IP, 0));
+        assertFalse(conflicts.takeDefense(IP, AddressConflictTracker.DEFEND_INTERVAL - 1));
+        assertTrue(conflicts.takeDefense(IP, AddressConflictTracker.DEFEND_INTERVAL));
     }
 
     @Test

@@ -5,15 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
-import dev.metallbj.speaker.layer2.AnnouncerBench;
+import dev.metallbj.speaker.layer2.AnnouncerFixture;
 import dev.metallbj.speaker.layer2.packet.ArpPacket;
 import dev.metallbj.speaker.layer2.packet.ArpView;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.NdpPacket;
 import dev.metallbj.speaker.layer2.probe.Target;
 import dev.metallbj.speaker.layer2.table.Announcement;
-import dev.metallbj.speaker.link.Link;
-import dev.metallbj.speaker.link.Links;
+import dev.metallbj.speaker.netlink.Link;
+import dev.metallbj.speaker.netlink.Links;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 
 /** Checks the probe frames. The tests of the announcer cover claims. */
 class FrameSenderTest implements OpenLinks {
-    private static final Link ETH0 = AnnouncerBench.dualStack(2, "eth0", "02:00:5e:10:00:02");
-    private static final Link ETH1 = AnnouncerBench.link(3, "eth1", "02:00:5e:10:00:03");
+    private static final Link ETH0 = AnnouncerFixture.dualStack(2, "eth0", "02:00:5e:10:00:02");
+    private static final Link ETH1 = AnnouncerFixture.link(3, "eth1", "02:00:5e:10:00:03");
     private static final MacAddress OTHER = MacAddress.parse("02:00:5e:10:00:07");
     private static final IpAddress V4 = IpAddress.parse("198.51.100.1");
     private static final IpAddress V6 = IpAddress.parse("2001:db8::ab:cd01");

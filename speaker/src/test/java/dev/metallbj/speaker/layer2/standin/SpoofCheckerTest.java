@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
-import dev.metallbj.speaker.link.Link;
+import dev.metallbj.speaker.netlink.Link;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,14 +22,14 @@ class SpoofCheckerTest {
         checker.follow(
                 List.of(new Link(1, "eth0", OWN, 3, true, false, true, Optional.empty(), Set.of())),
                 Set.of(LEAVING, THIRD));
-        checker.test("eth0", IP, LEAVING, List.of(LEAVING), false, 0);
+        checker.startCheck("eth0", IP, LEAVING, List.of(LEAVING), false, 0);
 
-        checker.test("eth0", IP, LEAVING, List.of(LEAVING, THIRD), true, 1);
+        checker.startCheck("eth0", IP, LEAVING, List.of(LEAVING, THIRD), true, 1);
 
         assertEquals(
                 List.of(LEAVING, THIRD),
                 checker.collect(1).stream().map(SpoofCheckFrame::witness).toList());
-        checker.conclude(1 + SpoofChecker.LIMIT);
-        assertEquals(SpoofChecker.Passage.CLOSED, checker.of("eth0"));
+        checker.conclude(1 + SpoofChecker.URGENT_TIMEOUT);
+        assertEquals(SpoofChecker.Result.CLOSED, checker.resultOf("eth0"));
     }
 }

@@ -16,17 +16,17 @@ class AwayFromHomeTrackerTest {
 
     @Test
     void reportsOnceAfterTenSecondsAndAgainWhenItEnds() {
-        away.look("a/web", true, 0);
-        away.look("a/web", true, 5 * SECOND);
-        away.look("a/dns", true, 5 * SECOND);
+        away.update("a/web", true, 0);
+        away.update("a/web", true, 5 * SECOND);
+        away.update("a/dns", true, 5 * SECOND);
         assertEquals(10 * SECOND, away.nextDue());
         away.tick(10 * SECOND - 1);
         assertEquals(List.of(), reports);
         away.tick(10 * SECOND);
-        away.look("a/web", true, 11 * SECOND);
+        away.update("a/web", true, 11 * SECOND);
         assertEquals(List.of("a/web true"), reports);
         assertEquals(15 * SECOND, away.nextDue());
-        away.look("a/dns", false, 14 * SECOND);
+        away.update("a/dns", false, 14 * SECOND);
         assertEquals(AwayFromHomeTracker.NEVER, away.nextDue(), "nothing to wait for");
         away.tick(20 * SECOND);
         away.end("a/web");
@@ -37,9 +37,9 @@ class AwayFromHomeTrackerTest {
     @Test
     void doesNotReportShortAbsences() {
         for (int i = 0; i < 10; i++) {
-            away.look("a/web", true, 9L * i * SECOND);
+            away.update("a/web", true, 9L * i * SECOND);
             away.tick((9 * i + 8) * SECOND);
-            away.look("a/web", false, (9 * i + 8) * SECOND);
+            away.update("a/web", false, (9 * i + 8) * SECOND);
         }
         assertEquals(List.of(), reports);
     }

@@ -1,0 +1,92 @@
+package dev.metallbj.controller;
+
+import dev.metallbj.controller.bootstrap.conflict.ConflictGuard;
+import dev.metallbj.controller.status.OnDemandStatus;
+import dev.metallbj.controller.status.StatusHandler;
+import dev.metallbj.controller.status.collect.InstallationPoller;
+import dev.metallbj.controller.status.collect.OnDemandWatches;
+import dev.metallbj.controller.status.collect.SnapshotCollector;
+import dev.metallbj.controller.webhook.certificate.CaBundleCheck;
+import dev.metallbj.controller.webhook.certificate.ServiceHost;
+import dev.metallbj.runtime.cli.Arguments;
+import dev.metallbj.runtime.cli.StartupException;
+import dev.metallbj.runtime.http.HttpPort;
+import dev.metallbj.runtime.kubernetes.informer.WatchPermissions;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Opens the loopback port of the status page and the plugin. */
+final class StatusPageServer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(StatusPageServer.class);
+
+    private final OnDemandStatus status;
+    private final HttpPort port;
+
+    /**
+     * If the port cannot be opened, the controller runs without the page.
+     *
+     * @param linger how long the page's watches stay open after its last request
+     */
+    StatusPageServer(
+            Arguments arguments,
+            KubernetesClient client,
+            SnapshotCollector collector,
+            WatchPermissions rights,
+            ConflictGuard.ControllerIdentity own,
+            Duration linger) {
+        int number = arguments.get(ControllerFlags.STATUS_PAGE_PORT);
+        Optional<CaBundleCheck> webhookCa = managesCertificate(arguments)
+                ? Optional.of(new CaBundleCheck(
+                        client,
+                        new ServiceHost(own.namespace(), arguments.get(ControllerFlags.CERT_SERVICE_NAME)),
+                        arguments.get(ControllerFlags.WEBHOOK_SECRET)))
+                : Optional.empty();
+        status = new OnDemandStatus(
+                client,
+                collector,
+                () -> new OnDemandWatches(
+                        client, own.namespace(), rights, new InstallationPoller(client, own, webhookCa)),
+                portForwardCommand(own, number),
+                linger);
+        port = open(number, new StatusHandler(status));
+    }
+
+    private static boolean managesCertificate(Arguments arguments) {
+        return arguments.get(ControllerFlags.WEBHOOK_MODE) == ControllerFlags.WebhookMode.ENABLED
+                && !arguments.get(ControllerFlags.DISABLE_CERT_ROTATION);
+    }
+
+    private static HttpPort open(int number, StatusHandler handler) {
+        try {
+            return HttpPort.openOnLoopback(ControllerFlags.STATUS_PAGE_PORT, number, handler::at);
+        } catch (StartupException e) {
+            LOG.atWarn().addKeyValue("event", "noStatusPage").log("the status page is unavailable: " + e.getMessage());
+            return HttpPort.off();
+        }
+    }
+
+    private static String portForwardCommand(ConflictGuard.ControllerIdentity own, int number) {
+        // A Pod's name is that of its Deployment plus two suffixes.
+        String deployment = own.deployment().isEmpty() ? own.pod().replaceFirst("-[^-]*-[^-]*$", "") : own.deployment();
+        return "kubectl -n " + own.namespace() + " port-forward deployment/" + deployment + " " + number;
+    }
+
+    /** Returns the TCP port, or 0 if it is not open. */
+    int port() {
+        return port.port();
+    }
+
+    /** Returns whether the on-demand watches are open. */
+    boolean isWatching() {
+        return status.isWatching();
+    }
+
+    @Override
+    public void close() {
+        port.close();
+        status.close();
+    }
+}

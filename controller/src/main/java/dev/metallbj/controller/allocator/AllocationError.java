@@ -1,0 +1,172 @@
+package dev.metallbj.controller.allocator;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.text.Truncation;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The reason why a Service got no IP. The allocator is unchanged.
+ *
+ * <p>Each reason carries what a user needs to fix it, such as the conflicting Service and the field that differs.
+ */
+public sealed interface AllocationError extends Allocation {
+    /**
+     * Returns the message for conditions, Events and logs, of at most about 1,000 characters. It starts with MetalLB's
+     * wording, which users search for, and then adds details.
+     */
+    String message();
+
+    /**
+     * No single pool may assign all the IPs.
+     *
+     * @param locations the pool of each IP
+     */
+    record NotInAnyPool(List<AddressLocation> locations) implements AllocationError {
+        @Override
+        public String message() {
+            return FailureMessages.notInAnyPool(locations);
+        }
+    }
+
+    /**
+     * An IP and the pool that contains it.
+     *
+     * @param pool the pool's name; empty if the IP is in no pool
+     * @param avoided whether the pool excludes the IP because of {@code avoidBuggyIPs}
+     */
+    record AddressLocation(IpAddress address, Optional<String> pool, boolean avoided) {}
+
+    /** The pool's {@code serviceAllocation} names other namespaces or other Services. */
+    record PoolNotForThisService(String pool, PoolObstacle obstacle, ServiceKey service) implements AllocationError {
+        @Override
+        public String message() {
+            return "pool " + pool + " not compatible for ip assignment: "
+                    + FailureMessages.describeExclusion(obstacle, service.namespace());
+        }
+    }
+
+    /** Both IPs have the same family, but a Service can have only one of each. */
+    record SameFamily(IpAddress first, IpAddress second) implements AllocationError {
+        @Override
+        public String message() {
+            return "\"" + first + "\" \"" + second + "\" has the same family";
+        }
+    }
+
+    /** The request has more than two IPs. */
+    record MoreThanTwo(List<IpAddress> addresses) implements AllocationError {
+        @Override
+        public String message() {
+            return "more than two addresses " + Truncation.quoteAll(addresses);
+        }
+    }
+
+    /**
+     * Other Services use the IP and do not share it with this Service.
+     *
+     * @param users those Services, sorted; never empty
+     * @param theirs their sharing key
+     * @param own this Service's sharing key
+     */
+    record AddressInUse(
+            ServiceKey service, IpAddress address, List<ServiceKey> users, SharingKey theirs, SharingKey own)
+            implements AllocationError {
+        @Override
+        public String message() {
+            return "can't change sharing key for \"" + service + "\", address also in use by "
+                    + FailureMessages.formatServices(users) + ": "
+                    + FailureMessages.describeSharingConflict(address, theirs, own);
+        }
+    }
+
+    /**
+     * The IP could be shared, but {@code user} already uses one of the Service's ports on it.
+     *
+     * @param port the first conflicting port
+     * @param more the number of further conflicting ports
+     */
+    record PortInUse(IpAddress address, ServicePort port, ServiceKey user, int more) implements AllocationError {
+        @Override
+        public String message() {
+            return "port " + port + " is already in use on \"" + address + "\": by " + user
+                    + FailureMessages.describeMorePorts(more);
+        }
+    }
+
+    /**
+     * The requested pool does not exist.
+     *
+     * @param known the sorted names of the existing pools
+     */
+    record UnknownPool(String pool, List<String> known) implements AllocationError {
+        @Override
+        public String message() {
+            return "unknown pool " + Truncation.quote(pool) + FailureMessages.describeNonAscii(pool) + ": "
+                    + FailureMessages.listPools(known);
+        }
+    }
+
+    /** The Service already has IPs, but now needs other families. */
+    record WrongFamily(Families assigned, Families wanted) implements AllocationError {
+        @Override
+        public String message() {
+            return "IP for wrong family assigned alloc " + FailureMessages.family(assigned) + " service family "
+                    + FailureMessages.family(wanted);
+        }
+    }
+
+    /**
+     * No pool that the Service may use has a free IP.
+     *
+     * @param service the Service that needs an IP
+     * @param pools the pools that were tried, in order, and then those that the Service may not use
+     */
+    record Exhausted(ServiceKey service, List<PoolReason> pools) implements AllocationError {
+        @Override
+        public String message() {
+            return FailureMessages.exhausted(service, pools);
+        }
+
+        /** Returns whether the Service was allowed to use any pool. */
+        public boolean anyTried() {
+            return pools.stream().anyMatch(reason -> reason.obstacle().tried());
+        }
+    }
+
+    /**
+     * The reason why one pool has no IP for a Service.
+     *
+     * @param lacking the missing family, if the Service needs two
+     * @param conflict what prevents the Service from sharing an IP of the pool under its key
+     */
+    record PoolReason(
+            String pool, PoolObstacle obstacle, Optional<IpFamily> lacking, Optional<AllocationError> conflict) {
+        /** Creates a reason without details. */
+        public PoolReason(String pool, PoolObstacle why) {
+            this(pool, why, Optional.empty(), Optional.empty());
+        }
+    }
+
+    /** The reasons for which a pool is unsuitable. */
+    enum PoolObstacle {
+        /** Every IP is in use, and the Service can share none of them. */
+        FULL,
+        /** The pool has no addresses of a family that the Service needs. */
+        NO_SUCH_FAMILY,
+        /** The pool's {@code serviceAllocation} does not allow the Service's namespace. */
+        NOT_FOR_NAMESPACE,
+        /** None of the {@code serviceSelectors} of its {@code serviceAllocation} matches the Service. */
+        NOT_SELECTED,
+        /** The pool has {@code autoAssign: false}, and the Service does not request it. */
+        ONLY_ON_REQUEST,
+        /** The Service has two cluster IPs but {@code ipFamilyPolicy: SingleStack}. */
+        CONTRADICTION;
+
+        /** Returns whether the Service was allowed to use the pool. */
+        public boolean tried() {
+            return this == FULL || this == NO_SUCH_FAMILY;
+        }
+    }
+}

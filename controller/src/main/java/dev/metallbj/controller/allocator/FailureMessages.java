@@ -1,0 +1,192 @@
+package dev.metallbj.controller.allocator;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.controller.allocator.AllocationError.AddressLocation;
+import dev.metallbj.controller.allocator.AllocationError.PoolObstacle;
+import dev.metallbj.controller.allocator.AllocationError.PoolReason;
+import dev.metallbj.text.NonAsciiCharacter;
+import dev.metallbj.text.Truncation;
+import dev.metallbj.text.Whitespace;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Formats allocation failures. Each message starts with MetalLB's wording, which users search for, and continues with
+ * the cause and a suggested fix.
+ */
+final class FailureMessages {
+    // An Event has room for 1,024 characters. A name can take 253, and more text surrounds the list.
+    private static final int MAX_LIST_LENGTH = 600;
+
+    private static final int MAX_LISTED_POOLS = 5;
+
+    private FailureMessages() {}
+
+    static String formatServices(List<ServiceKey> services) {
+        List<String> first = new ArrayList<>();
+        int length = -1;
+        for (ServiceKey service : services) {
+            String name = service.toString();
+            if (length + name.length() > MAX_LIST_LENGTH / 2) {
+                break;
+            }
+            first.add(name);
+            length += name.length() + 1;
+        }
+        return Truncation.list(first, services.size(), ",");
+    }
+
+    static String family(Families families) {
+        return switch (families) {
+            case IPV4 -> "ipv4";
+            case IPV6 -> "ipv6";
+            case DUAL, DUAL_BUT_SINGLE_STACK, PREFER_DUAL_IPV4_FIRST, PREFER_DUAL_IPV6_FIRST -> "dual";
+        };
+    }
+
+    static String notInAnyPool(List<AddressLocation> places) {
+        List<IpAddress> addresses = new ArrayList<>();
+        List<String> where = new ArrayList<>();
+        boolean allInPools = true;
+        for (AddressLocation place : places) {
+            addresses.add(place.address());
+            where.add(describeLocation(place));
+            allInPools &= place.pool().isPresent() && !place.avoided();
+        }
+        return Truncation.quoteAll(addresses) + " is not allowed in config: " + String.join(", ", where)
+                + (allInPools ? "; all addresses of a service must be from one pool" : "");
+    }
+
+    private static String describeLocation(AddressLocation place) {
+        return place.pool()
+                .map(pool -> place.address() + " is in the pool \"" + pool + "\""
+                        + (place.avoided() ? ", which excludes it because avoidBuggyIPs is set" : ""))
+                .orElse(place.address() + " is not in any pool");
+    }
+
+    /** Explains why a pool's {@code serviceAllocation} excludes a Service of this namespace. */
+    static String describeExclusion(PoolObstacle obstacle, String namespace) {
+        return obstacle == PoolObstacle.NOT_FOR_NAMESPACE
+                ? "its serviceAllocation does not allow the namespace \"" + namespace + "\""
+                : "none of the serviceSelectors in its serviceAllocation match the service's labels";
+    }
+
+    /** Describes what prevents two Services from sharing an IP. */
+    static String describeSharingConflict(IpAddress address, SharingKey theirs, SharingKey own) {
+        if (theirs.key().isEmpty()) {
+            return address
+                    + " is not shared: the service that uses it has no metallb.io/allow-shared-ip annotation"
+                    + (own.key().isEmpty() ? ", and neither does this service" : "");
+        }
+        String shared = address + " is shared with the sharing key " + Truncation.quote(theirs.key());
+        if (own.key().isEmpty()) {
+            return shared + ", but this service has no metallb.io/allow-shared-ip annotation";
+        }
+        if (!own.key().equals(theirs.key())) {
+            return shared
+                    + ", but this service has the key "
+                    + Truncation.quote(own.key())
+                    + (normalize(own.key()).equals(normalize(theirs.key()))
+                            ? ", which looks the same but contains different characters"
+                            : "");
+        }
+        return shared + " by services with " + describePolicy(theirs) + ", but this service has " + describePolicy(own);
+    }
+
+    private static String normalize(String key) {
+        return NonAsciiCharacter.replaceAll(Whitespace.trim(key));
+    }
+
+    private static String describePolicy(SharingKey key) {
+        return key.backend().isEmpty()
+                ? "externalTrafficPolicy Cluster"
+                : "externalTrafficPolicy Local and the selector " + Truncation.quote(key.backend());
+    }
+
+    static String describeMorePorts(int more) {
+        return switch (more) {
+            case 0 -> "";
+            case 1 -> "; 1 more port of this service is also in use";
+            default -> "; " + more + " more ports of this service are also in use";
+        };
+    }
+
+    /** Points out a character that is invalid in a name, because the name can appear correct without this hint. */
+    static String describeNonAscii(String name) {
+        return NonAsciiCharacter.findFirst(name)
+                .map(found -> ", which has " + found)
+                .orElse("");
+    }
+
+    static String listPools(List<String> pools) {
+        List<String> first =
+                pools.stream().limit(MAX_LISTED_POOLS).map(Truncation::quote).toList();
+        return (pools.size() == 1 ? "the only pool is " : "the pools are ")
+                + Truncation.list(first, pools.size(), ", ");
+    }
+
+    static String exhausted(ServiceKey service, List<PoolReason> pools) {
+        if (pools.isEmpty()) {
+            return "no available IPs: there is no IPAddressPool";
+        }
+        StringBuilder text = new StringBuilder("no available IPs");
+        for (int i = 0; i < pools.size(); i++) {
+            String reason = describeReason(service, pools.get(i));
+            if (i > 0 && text.length() + reason.length() > MAX_LIST_LENGTH) {
+                text.append("; and ").append(pools.size() - i).append(" more pools");
+                break;
+            }
+            text.append(i == 0 ? ": " : "; ").append(reason);
+        }
+        return help(pools).appendTo(text.toString());
+    }
+
+    private static String describeReason(ServiceKey service, PoolReason reason) {
+        String pool = "\"" + reason.pool() + "\"";
+        return switch (reason.obstacle()) {
+            case FULL ->
+                "no IP left in the pool " + pool
+                        + reason.lacking()
+                                .map(family -> ", where no " + family + " address is free")
+                                .orElse("")
+                        + reason.conflict()
+                                .map(conflict -> " (" + describeConflict(conflict) + ")")
+                                .orElse("");
+            case NO_SUCH_FAMILY ->
+                "no IP left in the pool " + pool
+                        + reason.lacking()
+                                .map(family -> ", which has no " + family + " addresses")
+                                .orElse(" of the family that the service needs");
+            case NOT_FOR_NAMESPACE ->
+                "the pool " + pool + " does not allow the namespace \"" + service.namespace() + "\"";
+            case NOT_SELECTED -> "the serviceSelectors of the pool " + pool + " do not match the service";
+            case CONTRADICTION ->
+                "the pool " + pool
+                        + " was not tried, because the service has ipFamilyPolicy SingleStack and two cluster IPs";
+            case ONLY_ON_REQUEST -> "the pool " + pool + " has autoAssign false";
+        };
+    }
+
+    private static String describeConflict(AllocationError conflict) {
+        return conflict instanceof AllocationError.AddressInUse other
+                ? describeSharingConflict(other.address(), other.theirs(), other.own())
+                : conflict.message();
+    }
+
+    private static SuggestedFix help(List<PoolReason> pools) {
+        if (any(pools, PoolObstacle.FULL)) {
+            return SuggestedFix.ADD_ADDRESSES;
+        }
+        if (any(pools, PoolObstacle.NO_SUCH_FAMILY)) {
+            return SuggestedFix.ADD_FAMILY;
+        }
+        if (any(pools, PoolObstacle.ONLY_ON_REQUEST)) {
+            return SuggestedFix.REQUEST_POOL;
+        }
+        return any(pools, PoolObstacle.CONTRADICTION) ? SuggestedFix.SET_FAMILY_POLICY : SuggestedFix.ADD_POOL;
+    }
+
+    private static boolean any(List<PoolReason> pools, PoolObstacle obstacle) {
+        return pools.stream().anyMatch(reason -> reason.obstacle() == obstacle);
+    }
+}

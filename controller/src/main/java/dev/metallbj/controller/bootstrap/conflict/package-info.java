@@ -1,0 +1,11 @@
+/**
+ * Detection of conflicting MetalLB controllers, which do not use the Lease (behaviour 2 and 11).
+ *
+ * <p>This package withholds the leadership term from the Service reconciler while such a controller runs in the same
+ * namespace. The polls are background tasks. {@code ControllerMatcher}, {@code ContainerSpec} and {@code
+ * ConflictingController} are pure. The package does not depend on Services or pools.
+ */
+@NullMarked
+package dev.metallbj.controller.bootstrap.conflict;
+
+import org.jspecify.annotations.NullMarked;

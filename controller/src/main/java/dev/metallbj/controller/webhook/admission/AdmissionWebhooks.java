@@ -1,0 +1,101 @@
+package dev.metallbj.controller.webhook.admission;
+
+import com.sun.net.httpserver.HttpHandler;
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.controller.webhook.BadRequestException;
+import dev.metallbj.controller.webhook.ReviewBody;
+import dev.metallbj.controller.webhook.ReviewHandler;
+import dev.metallbj.controller.webhook.UnavailableException;
+import dev.metallbj.runtime.kubernetes.model.Service;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Provides the validating webhooks: one handler for each path in this project's or MetalLB's
+ * ValidatingWebhookConfiguration. Thread-safe, and active on every replica.
+ */
+public final class AdmissionWebhooks {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AdmissionWebhooks.class);
+
+    private static final String PREFIX = "/validate-metallb-io-";
+
+    private final Map<String, HttpHandler> handlers = new HashMap<>();
+
+    /**
+     * Creates the handlers without sending a request. The suppliers are used for warnings and are called on the webhook
+     * server's threads.
+     *
+     * @param operatorNamespace the only namespace in which resources take effect
+     * @param lbClass the value of {@code --lb-class}
+     * @param services the cached Services, or none before the cache is synced
+     * @param nodes maps each node address to the name of a node that has it
+     */
+    public AdmissionWebhooks(
+            KubernetesClient client,
+            String operatorNamespace,
+            String lbClass,
+            Supplier<? extends Collection<Service>> services,
+            Supplier<Map<IpAddress, String>> nodes) {
+        this(new ApiStoredObjects(client, operatorNamespace), operatorNamespace, lbClass, services, nodes);
+    }
+
+    AdmissionWebhooks(
+            StoredObjects stored,
+            String operatorNamespace,
+            String lbClass,
+            Supplier<? extends Collection<Service>> services,
+            Supplier<Map<IpAddress, String>> nodes) {
+        put(
+                "v1beta1-ipaddresspool",
+                ReviewedKind.POOL,
+                new PoolValidator(operatorNamespace, lbClass, stored, services, nodes));
+        put(
+                "v1beta1-l2advertisement",
+                ReviewedKind.ADVERTISEMENT,
+                new AdvertisementValidator(operatorNamespace, stored));
+        putBgp("BGPAdvertisement", stored, operatorNamespace, "v1beta1");
+        putBgp("Community", stored, operatorNamespace, "v1beta1");
+        putBgp("BFDProfile", stored, operatorNamespace, "v1beta1");
+        putBgp("BGPPeer", stored, operatorNamespace, "v1beta1", "v1beta2");
+    }
+
+    /** Returns the handlers by URL path. */
+    public Map<String, HttpHandler> handlers() {
+        return Map.copyOf(handlers);
+    }
+
+    /** Creates the validator per request, so that BGP classes are loaded only if BGP is used. */
+    private void putBgp(String kind, StoredObjects stored, String namespace, String... versions) {
+        for (String version : versions) {
+            put(
+                    version + "-" + kind.toLowerCase(Locale.ROOT),
+                    ReviewedKind.untyped(kind, versions),
+                    request -> new BgpValidator(kind, namespace, stored).validate(request));
+        }
+    }
+
+    private <S> void put(String path, ReviewedKind<S> kind, Validator<S> validator) {
+        handlers.put(
+                PREFIX + path,
+                new ReviewHandler(PREFIX + path, kind.name() + " is validated", body -> review(kind, validator, body)));
+    }
+
+    private static <S> byte[] review(ReviewedKind<S> kind, Validator<S> validator, InputStream body)
+            throws IOException, BadRequestException, UnavailableException {
+        AdmissionRequest<S> request = kind.check(ReviewBody.read(body, kind.type(), "an AdmissionReview"));
+        Decision decision = validator.validate(request);
+        if (decision instanceof Decision.Denied(String message)) {
+            LOG.atInfo().addKeyValue("event", "admissionRefused").log(message);
+        }
+        return ReviewResponse.of(request.uid(), decision);
+    }
+}

@@ -1,0 +1,89 @@
+package dev.metallbj.lab.bench.reply;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.bench.fixture.AddressWatch;
+import dev.metallbj.lab.bench.fixture.BenchLab;
+import dev.metallbj.lab.bench.measure.Progress;
+import dev.metallbj.lab.component.ComponentProcess;
+import dev.metallbj.lab.node.LabNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** An otherwise idle lab with one node that announces one IP, for measurements on the wire. */
+final class SingleIpLab implements AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final String SERVICE =
+            "{apiVersion: v1, kind: Service, metadata: {name: one}, spec: {type: LoadBalancer, ipFamilies: [FAMILY], ports: [{port: 80}]}}";
+
+    private final Lab lab;
+    private final ComponentProcess speaker;
+    private final IpAddress ip;
+
+    private SingleIpLab(Lab lab, ComponentProcess speaker, IpAddress ip) {
+        this.lab = lab;
+        this.speaker = speaker;
+        this.ip = ip;
+    }
+
+    /** Starts the lab with an IPv4 Service, and returns once it is announced. */
+    static SingleIpLab start(Progress progress) {
+        return start(BenchLab.SMALL_POOL, "IPv4", progress);
+    }
+
+    /** Like {@link #start}, with an IPv6 Service. */
+    static SingleIpLab startIpv6(Progress progress) {
+        return start(BenchLab.IPV6_POOL, "IPv6", progress);
+    }
+
+    private static SingleIpLab start(String pool, String family, Progress progress) {
+        Lab lab = BenchLab.start(1, pool, progress);
+        try {
+            LabNode node = lab.nodes().getFirst();
+            progress.step("starting controller and speaker");
+            ComponentProcess controller = lab.startController();
+            ComponentProcess speaker = lab.startSpeaker(node);
+            lab.apiServer().manifests().applyText(SERVICE, "default", Map.of("FAMILY", family));
+            lab.endpoints().setReady("default", "one", List.of(node));
+            speaker.awaitLog(line -> line.event().equals("serviceAnnounced"), TIMEOUT);
+            IpAddress ip = address(lab);
+            // The controller is no longer needed, and would compete for the CPU.
+            controller.stop();
+            return new SingleIpLab(lab, speaker, ip);
+        } catch (RuntimeException | Error e) {
+            lab.close();
+            throw e;
+        }
+    }
+
+    private static IpAddress address(Lab lab) {
+        try (AddressWatch watch = new AddressWatch(lab.kubernetes(), "default")) {
+            return IpAddress.parse(watch.awaitAddress("one", TIMEOUT).ip());
+        }
+    }
+
+    Lab lab() {
+        return lab;
+    }
+
+    ComponentProcess speaker() {
+        return speaker;
+    }
+
+    /** Returns the announced IP. */
+    IpAddress ip() {
+        return ip;
+    }
+
+    /** Returns the node's own IP, for which its kernel replies. */
+    IpAddress nodeIp() {
+        var addresses = lab.nodes().getFirst().host().addresses();
+        return IpAddress.parse(ip.isV4() ? addresses.v4() : addresses.v6());
+    }
+
+    @Override
+    public void close() {
+        lab.close();
+    }
+}

@@ -1,0 +1,181 @@
+package dev.metallbj.lab.bench.resources;
+
+import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.apiserver.RequestCounts;
+import dev.metallbj.lab.bench.fixture.BenchLab;
+import dev.metallbj.lab.bench.fixture.ManyServices;
+import dev.metallbj.lab.bench.measure.Effort;
+import dev.metallbj.lab.bench.measure.Measure;
+import dev.metallbj.lab.bench.measure.Measurement;
+import dev.metallbj.lab.bench.measure.Progress;
+import dev.metallbj.lab.bench.measure.Row;
+import dev.metallbj.lab.component.ComponentProcess;
+import dev.metallbj.lab.linux.Commands;
+import dev.metallbj.lab.node.LabNode;
+import dev.metallbj.lab.process.Cgroup;
+import dev.metallbj.lab.process.ProcessUsage;
+import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.run.Await;
+import dev.metallbj.lab.webhook.LoopbackWebhook;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Measures the CPU and memory usage of an idle controller and three idle speakers, which only renew the Lease, gossip
+ * and keep their watches open.
+ */
+public final class IdleBenchmark implements Measurement {
+    /** The memory targets apply up to this many Services. */
+    private static final int TYPICAL_SERVICES = 1_300;
+
+    private static final int MAX_SERVICES = 10_000;
+    private static final int NODES = 3;
+    private static final Duration TIMEOUT = Duration.ofMinutes(20);
+
+    /** The measurement starts this long after the last write. */
+    private static final Duration QUIET_PERIOD = Duration.ofSeconds(60);
+
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+
+    /** What the components write in response to Services and at startup, as opposed to the periodic Lease renewals. */
+    private static final List<String> WRITTEN_RESOURCES =
+            List.of("services", "events", "servicel2statuses", "ipaddresspools", "configurationstates");
+
+    /** High enough never to throttle a component. */
+    private static final int MILLI_CPU = 2_000;
+
+    private static final long MEMORY = 100L << 20;
+    private static final double MIB = 1 << 20;
+    private static final Targets CONTROLLER = new Targets(0.2, 52);
+    private static final Targets SPEAKER = new Targets(0.3, 58);
+    private static final double THREADS_LIMIT = 33;
+
+    /** The targets for CPU time, in seconds per minute, and anonymous memory, in MiB. */
+    private record Targets(double cpu, double anonymous) {}
+
+    @Override
+    public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
+        Duration period = Duration.ofSeconds(effort.of(60, 30));
+        // Evict the files from the page cache, as on a node with a new image. A page is charged to the cgroup that
+        // reads it first.
+        Commands.run(
+                "find",
+                "-L",
+                ProjectFiles.dist().toString(),
+                "-type",
+                "f",
+                "-exec",
+                "dd",
+                "if={}",
+                "iflag=nocache",
+                "count=0",
+                "status=none",
+                ";");
+        try (Lab lab = BenchLab.startGossiping(Lab.builder().nodes(NODES), progress)) {
+            LoopbackWebhook.withCertificate(lab);
+            ManyServices services = ManyServices.empty(lab);
+            List<MeasuredComponent> components = new ArrayList<>();
+            Cgroup group = Cgroup.create(lab.run(), "controller", MILLI_CPU, MEMORY);
+            components.add(new MeasuredComponent(
+                    "controller",
+                    lab.startController(LoopbackWebhook.FLAGS, Map.of(), Optional.of(group)),
+                    group,
+                    CONTROLLER));
+            for (LabNode node : lab.nodes()) {
+                group = Cgroup.create(lab.run(), node.name(), MILLI_CPU, MEMORY);
+                components.add(new MeasuredComponent(
+                        "speaker " + components.size(),
+                        lab.startSpeaker(node, List.of(), Map.of(), Optional.of(group)),
+                        group,
+                        SPEAKER));
+            }
+            components.forEach(one -> one.component.awaitReady(TIMEOUT));
+            for (int count : List.of(0, TYPICAL_SERVICES, MAX_SERVICES).subList(0, effort.of(3, 2))) {
+                progress.step(count + " Services; waiting until nothing has been written for a minute");
+                services.grow(count);
+                awaitQuiet(lab);
+                progress.step("measuring for " + period.toSeconds() + " s");
+                components.forEach(MeasuredComponent::begin);
+                Await.pause(period);
+                components.forEach(one -> rows.accept(one.row(count, period)));
+            }
+        }
+    }
+
+    /** Homes, statuses and Events are rate limited, so their writes continue after the last IP is assigned. */
+    private static void awaitQuiet(Lab lab) {
+        long begin = System.nanoTime();
+        long lastWrite = begin;
+        long writes = writes(lab);
+        while (System.nanoTime() - lastWrite < QUIET_PERIOD.toNanos()) {
+            if (lastWrite - begin > TIMEOUT.toNanos()) {
+                throw new IllegalStateException("the components still write after " + TIMEOUT.toMinutes() + " min");
+            }
+            Await.pause(POLL_INTERVAL);
+            long current = writes(lab);
+            if (current != writes) {
+                writes = current;
+                lastWrite = System.nanoTime();
+            }
+        }
+    }
+
+    private static long writes(Lab lab) {
+        RequestCounts counts = lab.apiServer().requests();
+        return WRITTEN_RESOURCES.stream()
+                .mapToLong(resource -> counts.writes(resource, "") + counts.writes(resource, "status"))
+                .sum();
+    }
+
+    /** A component and its resource usage at the start of the measurement. */
+    private static final class MeasuredComponent {
+        private final String subject;
+        private final ComponentProcess component;
+        private final Cgroup group;
+        private final Targets targets;
+        private Duration cpu = Duration.ZERO;
+        private Map<Path, Long> waits = Map.of();
+
+        MeasuredComponent(String subject, ComponentProcess component, Cgroup group, Targets targets) {
+            this.subject = subject;
+            this.component = component;
+            this.group = group;
+            this.targets = targets;
+        }
+
+        private long pid() {
+            return component.process().pid();
+        }
+
+        void begin() {
+            cpu = ProcessUsage.cpu(pid());
+            waits = ProcessUsage.waits(pid());
+        }
+
+        Row row(int services, Duration period) {
+            ProcessUsage usage = ProcessUsage.of(pid());
+            double seconds = period.toNanos() / 1e9;
+            return Row.of(
+                    String.format(Locale.ROOT, "%s, %,d Services", subject, services),
+                    Measure.of("CPU", usage.cpu().minus(cpu).toNanos() / 1e9 * 60 / seconds, "s/min")
+                            .below(targets.cpu + 0.001),
+                    Measure.of("wakeups", newWaits() / seconds, "1/s"),
+                    Measure.of("working set", group.workingSet() / MIB, "MiB"),
+                    Measure.of("anonymous", usage.anonymousBytes() / MIB, "MiB")
+                            .below(services <= TYPICAL_SERVICES ? targets.anonymous + 0.1 : Measure.NO_LIMIT),
+                    Measure.of("threads", usage.threads(), "").below(THREADS_LIMIT));
+        }
+
+        private long newWaits() {
+            return ProcessUsage.waits(pid()).entrySet().stream()
+                    .mapToLong(one -> one.getValue() - waits.getOrDefault(one.getKey(), 0L))
+                    .sum();
+        }
+    }
+}

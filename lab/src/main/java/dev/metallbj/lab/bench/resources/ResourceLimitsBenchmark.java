@@ -1,0 +1,100 @@
+package dev.metallbj.lab.bench.resources;
+
+import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.bench.fixture.BenchLab;
+import dev.metallbj.lab.bench.measure.Effort;
+import dev.metallbj.lab.bench.measure.Measure;
+import dev.metallbj.lab.bench.measure.Measurement;
+import dev.metallbj.lab.bench.measure.Progress;
+import dev.metallbj.lab.bench.measure.Row;
+import dev.metallbj.lab.bench.measure.Samples;
+import dev.metallbj.lab.component.ComponentProcess;
+import dev.metallbj.lab.process.Cgroup;
+import dev.metallbj.lab.run.Await;
+import dev.metallbj.lab.webhook.LoopbackWebhook;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/**
+ * Starts both components, limited to 100m and 100Mi, in three clusters: a large typical one, one with ten times the
+ * Services, endpoints and pools, and one that also has ten times the nodes. CPU time must grow at most linearly.
+ */
+public final class ResourceLimitsBenchmark implements Measurement {
+    static final ClusterSize TYPICAL_SIZE = new ClusterSize(1_000, 10, 100, 100);
+    private static final int SCALE_FACTOR = 10;
+    private static final String CPU = "CPU time";
+    private static final Set<String> COLUMNS = Set.of("ready", "settled", "anonymous", "cgroup peak", "OOM kills");
+
+    /** The API server's webhook timeout. */
+    private static final int WEBHOOK_SECONDS = 10;
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+    /** The pause after startup and after each new pool, during which the controller writes pool statuses. */
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(5);
+
+    @Override
+    public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
+        Cgroup.unavailable().ifPresent(reason -> {
+            throw new IllegalStateException("cannot apply resource limits: " + reason);
+        });
+        try (Lab lab = BenchLab.startWithoutPools(1, progress)) {
+            LoopbackWebhook.withCertificate(lab);
+            SizedCluster cluster = new SizedCluster(lab, progress);
+            Map<String, Double> typicalCpu = new HashMap<>();
+            ClusterSize many = TYPICAL_SIZE.times(SCALE_FACTOR);
+            for (ClusterSize size : List.of(TYPICAL_SIZE, many, many.timesNodes(SCALE_FACTOR))) {
+                cluster.grow(size);
+                // QUICK is enough, because the "rest" benchmark measures idle CPU usage.
+                FootprintRuns runs = new FootprintRuns(lab, cluster.nodes(), Effort.QUICK, progress);
+                Row controller = runs.controller(size.toString(), true, size.services(), UnaryOperator.identity());
+                rows.accept(compared("controller", controller, typicalCpu));
+                Row speaker = runs.speaker(size.toString(), true, UnaryOperator.identity());
+                rows.accept(compared("speaker", speaker, typicalCpu));
+                if (size.equals(TYPICAL_SIZE)) {
+                    progress.step("applying one more pool");
+                    rows.accept(measureAdmission(lab, cluster, size, effort));
+                }
+            }
+        }
+    }
+
+    /** Selects the columns to show, and limits CPU time to a multiple of that in the typical cluster. */
+    private static Row compared(String component, Row row, Map<String, Double> typicalCpu) {
+        List<Measure> measures = new ArrayList<>();
+        for (Measure measure : row.measures()) {
+            if (measure.name().equals(CPU)) {
+                Double before = typicalCpu.putIfAbsent(component, measure.value());
+                measures.add(before == null ? measure : measure.below(SCALE_FACTOR * before));
+            } else if (COLUMNS.contains(measure.name())) {
+                measures.add(measure);
+            }
+        }
+        return new Row(row.subject(), measures);
+    }
+
+    /** Measures the admission of a new pool, which the webhook must compare with all other pools within its timeout. */
+    private static Row measureAdmission(Lab lab, SizedCluster cluster, ClusterSize size, Effort effort) {
+        Cgroup limits = BenchLab.typicalLimits(lab, "webhook-" + size.pools());
+        ComponentProcess controller = lab.startController(LoopbackWebhook.FLAGS, Map.of(), Optional.of(limits));
+        controller.awaitReady(TIMEOUT);
+        List<Duration> times = new ArrayList<>();
+        for (int i = effort.of(10, 3); i > 0; i--) {
+            Await.pause(SETTLE_TIME);
+            times.add(cluster.applyOneMore());
+        }
+        controller.stop();
+        Samples samples = new Samples(times);
+        return Row.of(
+                "new pool, " + size + ", 100m + 100Mi",
+                Measure.of("admission, median", samples.median() / 1_000, "s"),
+                Measure.of("admission, longest", samples.max() / 1_000, "s").below(WEBHOOK_SECONDS));
+    }
+}

@@ -1,0 +1,205 @@
+package dev.metallbj.lab.node;
+
+import dev.metallbj.lab.network.AddressPlan;
+import dev.metallbj.lab.network.Host;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.NodeCondition;
+import io.fabric8.kubernetes.api.model.NodeConditionBuilder;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodIP;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * A lab node: a host on the segment and its API objects, which this class writes in place of a kubelet. Thread-safe.
+ */
+public final class LabNode {
+    private final String name;
+    private final AddressPlan.Addresses addresses;
+    private final Optional<Host> host;
+    private final KubernetesClient client;
+
+    /** Creates a node on a host. The client must be allowed to write Nodes and Pods. */
+    public LabNode(Host host, KubernetesClient client) {
+        this(host.name(), host.addresses(), Optional.of(host), client);
+    }
+
+    /** Creates a node without its own host, for which {@link #host} throws. */
+    public LabNode(String name, AddressPlan.Addresses addresses, KubernetesClient client) {
+        this(name, addresses, Optional.empty(), client);
+    }
+
+    private LabNode(String name, AddressPlan.Addresses addresses, Optional<Host> host, KubernetesClient client) {
+        this.name = name;
+        this.addresses = addresses;
+        this.host = host;
+        this.client = client;
+    }
+
+    /** Returns the name of both the host and the Node object. */
+    public String name() {
+        return name;
+    }
+
+    /** Returns the addresses of the first interface. */
+    public AddressPlan.Addresses addresses() {
+        return addresses;
+    }
+
+    /** Returns the node's host on the segment. */
+    public Host host() {
+        return host.orElseThrow(() -> new IllegalStateException(name + " does not have its own host"));
+    }
+
+    /** Creates a Ready Node object with the labels and addresses that a kubelet sets. */
+    public void register(Map<String, String> labels) {
+        client.nodes()
+                .resource(new NodeBuilder()
+                        .withNewMetadata()
+                        .withName(name())
+                        .addToLabels("kubernetes.io/hostname", name())
+                        .addToLabels("kubernetes.io/os", "linux")
+                        .addToLabels(labels)
+                        .endMetadata()
+                        .build())
+                .create();
+        // The API server taints a new node, and the lab has no controller that removes the taint.
+        edit(node -> node.editOrNewSpec().withTaints().endSpec());
+        editStatus(node -> {
+            var status = node.editOrNewStatus();
+            addresses.ips().forEach(ip -> status.addNewAddress(ip, "InternalIP"));
+            return status.addNewAddress(name(), "Hostname").endStatus();
+        });
+        setCondition("Ready", "True");
+    }
+
+    /** Sets a label. */
+    public void label(String key, String value) {
+        edit(node -> node.editMetadata().addToLabels(key, value).endMetadata());
+    }
+
+    /** Removes a label. */
+    public void unlabel(String key) {
+        edit(node -> node.editMetadata().removeFromLabels(key).endMetadata());
+    }
+
+    /** Cordons or uncordons the node. */
+    public void setUnschedulable(boolean unschedulable) {
+        edit(node -> node.editOrNewSpec().withUnschedulable(unschedulable).endSpec());
+    }
+
+    /**
+     * Sets a condition such as {@code Ready} or {@code NetworkUnavailable}.
+     *
+     * @param status {@code True}, {@code False} or {@code Unknown}
+     */
+    public void setCondition(String type, String status) {
+        NodeCondition condition = new NodeConditionBuilder()
+                .withType(type)
+                .withStatus(status)
+                .withReason("Lab")
+                .withLastTransitionTime(
+                        Instant.now().truncatedTo(ChronoUnit.SECONDS).toString())
+                .build();
+        editStatus(node -> {
+            List<NodeCondition> conditions = new ArrayList<>(node.buildStatus().getConditions());
+            conditions.removeIf(other -> other.getType().equals(type));
+            conditions.add(condition);
+            return node.editOrNewStatus().withConditions(conditions).endStatus();
+        });
+    }
+
+    /** Returns the name of this node's speaker Pod. */
+    public String speakerPod() {
+        return "speaker-" + name();
+    }
+
+    /** Creates a running speaker Pod object, as the DaemonSet controller and the kubelet would. */
+    public void addSpeakerPod(String namespace) {
+        addSpeakerPod(namespace, SpeakerImage.OURS);
+    }
+
+    /** Like {@link #addSpeakerPod(String)}, with another image, such as MetalLB's or another version's. */
+    public void addSpeakerPod(String namespace, SpeakerImage image) {
+        client.pods()
+                .inNamespace(namespace)
+                .resource(new PodBuilder()
+                        .withNewMetadata()
+                        .withName(speakerPod())
+                        .addToLabels("app", "metallb")
+                        .addToLabels("app.kubernetes.io/name", "metallb")
+                        .addToLabels("component", "speaker")
+                        .addToLabels("app.kubernetes.io/component", "speaker")
+                        .endMetadata()
+                        .withNewSpec()
+                        .withNodeName(name())
+                        .withHostNetwork(true)
+                        .addNewContainer()
+                        .withName("speaker")
+                        .withImage(image.image())
+                        .endContainer()
+                        .endSpec()
+                        .build())
+                .create();
+        client.pods()
+                .inNamespace(namespace)
+                .withName(speakerPod())
+                .editStatus(pod -> new PodBuilder(pod)
+                        .editOrNewStatus()
+                        .withPhase("Running")
+                        .withHostIP(addresses.ip())
+                        .withPodIP(addresses.ip())
+                        .withPodIPs(addresses.ips().stream().map(PodIP::new).toList())
+                        .addNewCondition()
+                        .withType("Ready")
+                        .withStatus("True")
+                        .endCondition()
+                        .endStatus()
+                        .build());
+    }
+
+    /** Deletes the speaker Pod immediately, without a grace period. */
+    public void deleteSpeakerPod(String namespace) {
+        client.pods()
+                .inNamespace(namespace)
+                .withName(speakerPod())
+                .withGracePeriod(0)
+                .delete();
+    }
+
+    /**
+     * Starts terminating the speaker Pod, as in a rolling update. It keeps its {@code deletionTimestamp} until
+     * {@link #deleteSpeakerPod}, because no kubelet confirms the termination.
+     */
+    public void terminateSpeakerPod(String namespace) {
+        client.pods().inNamespace(namespace).withName(speakerPod()).delete();
+    }
+
+    /** Deletes the Node object. */
+    public void unregister() {
+        client.nodes().withName(name()).delete();
+    }
+
+    private void edit(UnaryOperator<NodeBuilder> change) {
+        client.nodes()
+                .withName(name())
+                .edit(node -> change.apply(new NodeBuilder(node)).build());
+    }
+
+    private void editStatus(UnaryOperator<NodeBuilder> change) {
+        client.nodes()
+                .withName(name())
+                .editStatus(node -> change.apply(new NodeBuilder(node)).build());
+    }
+
+    @Override
+    public String toString() {
+        return "node " + name();
+    }
+}

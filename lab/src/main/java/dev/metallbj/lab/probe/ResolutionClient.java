@@ -1,0 +1,135 @@
+package dev.metallbj.lab.probe;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.lab.linux.PacketSocket;
+import dev.metallbj.speaker.layer2.packet.ArpView;
+import dev.metallbj.speaker.layer2.packet.EthernetFrame;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Sends ARP requests or neighbor solicitations from a packet socket, as fast as one thread can. It measures throughput,
+ * and latency as a process sees it, including two system calls and the wakeup. Use from one thread.
+ */
+public final class ResolutionClient implements AutoCloseable {
+    private static final Duration REPLY_TIMEOUT = Duration.ofMillis(100);
+    /** The offsets of the ICMPv6 type and of the target in an advertisement. */
+    private static final int ICMP = EthernetFrame.HEADER_LENGTH + 40;
+
+    private final ClientHost client;
+    private final PacketSocket socket;
+    private final boolean arp;
+    private final byte[] buffer = new byte[128];
+
+    private ResolutionClient(ClientHost client, PacketSocket socket, boolean arp) {
+        this.client = client;
+        this.socket = socket;
+        this.arp = arp;
+    }
+
+    /** Opens an instance for IPv4 addresses. */
+    public static ResolutionClient arp(ClientHost client) {
+        return open(client, EthernetFrame.TYPE_ARP, true);
+    }
+
+    /** Opens an instance for IPv6 addresses. */
+    public static ResolutionClient ndp(ClientHost client) {
+        return open(client, 0x86dd, false);
+    }
+
+    private static ResolutionClient open(ClientHost client, int etherType, boolean arp) {
+        String interfaceName = client.host().port().interfaceName();
+        try {
+            return new ResolutionClient(
+                    client,
+                    client.host().namespace().call(() -> PacketSocket.open(interfaceName, etherType, REPLY_TIMEOUT)),
+                    arp);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot open a packet socket on " + client, e);
+        }
+    }
+
+    /** Builds a request for an IP, which can be sent many times. */
+    public byte[] buildRequest(IpAddress ip) {
+        return arp
+                ? client.arpRequest(ip)
+                : Ndp.solicitation(
+                                client.mac(),
+                                IpAddress.parse(client.host().addresses().v6()),
+                                ip)
+                        .encode();
+    }
+
+    /**
+     * Sends one request.
+     *
+     * @return the time from sending until the reply was read; empty if none arrived within 100 ms
+     */
+    public Optional<Duration> measureLatency(byte[] question, IpAddress ip) {
+        try {
+            long begin = System.nanoTime();
+            socket.send(question);
+            while (System.nanoTime() - begin < REPLY_TIMEOUT.toNanos()) {
+                if (socket.receive(buffer) > 0 && isReply() && replyIp().equals(ip)) {
+                    return Optional.of(Duration.ofNanos(System.nanoTime() - begin));
+                }
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot send a request from " + client, e);
+        }
+    }
+
+    /**
+     * Requests the IPs in rotation, with several requests in flight.
+     *
+     * @param inFlight the number of requests in flight
+     * @return replies per second
+     */
+    public double repliesPerSecond(List<IpAddress> addresses, int inFlight, Duration time) {
+        List<byte[]> requests = new ArrayList<>();
+        addresses.forEach(ip -> requests.add(buildRequest(ip)));
+        try {
+            int next = 0;
+            int waiting = 0;
+            long answers = 0;
+            long begin = System.nanoTime();
+            long end = begin + time.toNanos();
+            while (System.nanoTime() - end < 0) {
+                while (waiting < inFlight) {
+                    socket.send(requests.get(next));
+                    next = (next + 1) % requests.size();
+                    waiting++;
+                }
+                if (socket.receive(buffer) == 0) {
+                    waiting = 0; // The requests in flight were lost.
+                } else if (isReply()) {
+                    answers++;
+                    waiting = Math.max(0, waiting - 1);
+                }
+            }
+            return answers * 1e9 / (System.nanoTime() - begin);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot send a request from " + client, e);
+        }
+    }
+
+    private boolean isReply() {
+        return MacAddress.ofBytes(buffer, 0).equals(client.mac())
+                && (arp ? ArpView.operation(buffer) == ArpView.REPLY : buffer[ICMP] == (byte) Ndp.ADVERTISEMENT);
+    }
+
+    private IpAddress replyIp() {
+        return arp ? IpAddress.ofV4(ArpView.senderIp(buffer)) : IpAddress.ofBytes(buffer, ICMP + 8, 16);
+    }
+
+    @Override
+    public void close() {
+        socket.close();
+    }
+}

@@ -1,0 +1,131 @@
+package dev.metallbj.runtime.kubernetes.informer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.metallbj.runtime.kubernetes.Backoff;
+import dev.metallbj.runtime.kubernetes.BoundedRequests;
+import dev.metallbj.runtime.kubernetes.Clients;
+import dev.metallbj.runtime.thread.WorkThreads;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts optional watches only if RBAC allows them. A role from an earlier version may lack the permission, and a
+ * denied watch would be retried and logged forever. Each missing permission is logged once.
+ *
+ * <p>Permissions are checked with a SelfSubjectAccessReview, which every user may create. Thread-safe.
+ */
+public final class WatchPermissions implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(WatchPermissions.class);
+
+    private static final String REVIEWS = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews";
+
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
+
+    /** Roles rarely change, so a long interval is acceptable. */
+    private static final Duration RECHECK_INTERVAL = Duration.ofMinutes(10);
+
+    private static final Backoff RETRY_BACKOFF = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(8));
+
+    private final ObjectMapper json = new ObjectMapper();
+    private final BoundedRequests requests;
+    private final ScheduledThreadPoolExecutor thread = WorkThreads.scheduledOnDemand("watch-rights");
+
+    /** @param client created by {@link Clients}; this class does not close it */
+    public WatchPermissions(KubernetesClient client) {
+        requests = new BoundedRequests(client, REQUEST_TIMEOUT);
+    }
+
+    /**
+     * Runs {@code watch} once, as soon as the component may watch the objects. Does not block.
+     *
+     * @param consequence the effect of the missing permission, which follows "so" in the warning
+     */
+    public void whenGranted(Selection<?> selection, String consequence, Runnable watch) {
+        schedule(Duration.ZERO, () -> check(selection, consequence, watch, 0));
+    }
+
+    /** @param failures the number of consecutive failed checks, or -1 if the missing permission has been logged */
+    private void check(Selection<?> selection, String consequence, Runnable watch, int failures) {
+        boolean granted;
+        try {
+            granted = isAllowed("watch", selection);
+        } catch (IOException | RuntimeException e) { // Other code already logs that the API server is unreachable.
+            int count = Math.max(failures, 0) + 1;
+            schedule(
+                    RETRY_BACKOFF.delay(count, 0.5),
+                    () -> check(selection, consequence, watch, failures < 0 ? failures : count));
+            return;
+        }
+        if (granted) {
+            watch.run();
+            return;
+        }
+        if (failures >= 0) {
+            LOG.atWarn()
+                    .addKeyValue("event", "notAllowed")
+                    .addKeyValue("missing", "watch " + describe(selection))
+                    .log("RBAC: this component's service account is not allowed to watch "
+                            + describe(selection)
+                            + ", so "
+                            + consequence
+                            + ". Bind it to a role that allows this (the chart creates all roles with"
+                            + " rbac.create=true)");
+        }
+        schedule(RECHECK_INTERVAL, () -> check(selection, consequence, watch, -1));
+    }
+
+    /**
+     * Checks a permission, and waits for the result.
+     *
+     * @param verb an RBAC verb such as {@code watch}
+     * @throws IOException if the response cannot be parsed
+     * @throws io.fabric8.kubernetes.client.KubernetesClientException if the request fails or times out
+     */
+    public boolean isAllowed(String verb, Selection<?> selection) throws IOException {
+        ObjectNode review = json.createObjectNode()
+                .put("apiVersion", "authorization.k8s.io/v1")
+                .put("kind", "SelfSubjectAccessReview");
+        review.putObject("spec")
+                .putObject("resourceAttributes")
+                .put("verb", verb)
+                .put("group", HasMetadata.getGroup(selection.type()))
+                .put("resource", HasMetadata.getPlural(selection.type()))
+                .put("namespace", selection.namespace());
+        String response = requests.send(client -> client.raw(REVIEWS, "POST", review.toString()));
+        JsonNode status = json.readTree(response).path("status");
+        return status.path("allowed").asBoolean();
+    }
+
+    /** Describes the resource and scope of a permission, for example {@code nodes at the cluster scope}. */
+    public static String describe(Selection<?> selection) {
+        String group = HasMetadata.getGroup(selection.type());
+        return HasMetadata.getPlural(selection.type())
+                + (group.isEmpty() ? "" : "." + group)
+                + (selection.namespace().isEmpty()
+                        ? " at the cluster scope"
+                        : " in the namespace \"" + selection.namespace() + "\"");
+    }
+
+    private void schedule(Duration delay, Runnable task) {
+        try {
+            var _ = thread.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (RejectedExecutionException e) {
+            LOG.atDebug().log("skipped a permission check during shutdown");
+        }
+    }
+
+    /** Stops checking. Watches that have already started keep running. */
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+}

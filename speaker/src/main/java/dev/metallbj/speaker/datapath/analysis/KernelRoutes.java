@@ -1,0 +1,119 @@
+package dev.metallbj.speaker.datapath.analysis;
+
+import dev.metallbj.config.Cidr;
+import dev.metallbj.config.IpAddress;
+import java.nio.ByteOrder;
+import java.util.HexFormat;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The parts of the kernel's routing tables that the speaker needs.
+ *
+ * @param defaultInterface the interface of the IPv4 default route with the lowest metric, or empty if there is none
+ * @param onLink the directly connected subnets and gateways
+ */
+public record KernelRoutes(String defaultInterface, List<OnLink> onLink) {
+    /** An empty routing table. */
+    public static final KernelRoutes NONE = new KernelRoutes("", List.of());
+
+    private static final int DESTINATION = 1;
+    private static final int GATEWAY = 2;
+    private static final int FLAGS = 3;
+    private static final int METRIC = 6;
+    private static final int MASK = 7;
+    private static final int RTF_UP = 0x1;
+    private static final int RTF_GATEWAY = 0x2;
+    private static final int RTF_REJECT = 0x200;
+    private static final int RTF_LOCAL = 0x8000_0000;
+    private static final int IPV6_COLUMNS = 10;
+
+    /** A subnet or gateway that is directly connected to an interface. */
+    public record OnLink(String interfaceName, Cidr network) {}
+
+    public KernelRoutes {
+        onLink = List.copyOf(onLink);
+    }
+
+    /**
+     * Parses the lines of {@code /proc/net/route} (proc(5)), skipping malformed ones.
+     *
+     * @param order the machine's byte order, because the kernel prints network-order addresses as host-order numbers
+     */
+    public static KernelRoutes parse(List<String> lines, ByteOrder order) {
+        String defaultInterface = "";
+        long lowest = Long.MAX_VALUE;
+        Set<OnLink> onLink = new LinkedHashSet<>();
+        for (String line : lines) {
+            String[] words = line.trim().split("\\s+");
+            try {
+                int flags = words.length > MASK ? Integer.parseInt(words[FLAGS], 16) : 0;
+                if ((flags & RTF_UP) == 0 || (flags & RTF_REJECT) != 0) {
+                    continue;
+                }
+                int mask = bits(words[MASK], order);
+                long metric = Long.parseLong(words[METRIC]);
+                if (mask == 0 && metric < lowest) {
+                    lowest = metric;
+                    defaultInterface = words[0];
+                } else if (mask != 0 && (flags & RTF_GATEWAY) == 0) {
+                    IpAddress network = IpAddress.ofV4(bits(words[DESTINATION], order));
+                    onLink.add(new OnLink(words[0], Cidr.containing(network, Integer.bitCount(mask))));
+                }
+                if ((flags & RTF_GATEWAY) != 0) {
+                    onLink.add(new OnLink(words[0], new Cidr(IpAddress.ofV4(bits(words[GATEWAY], order)), 32)));
+                }
+            } catch (NumberFormatException _) {
+                // This is the header line.
+            }
+        }
+        return new KernelRoutes(defaultInterface, List.copyOf(onLink));
+    }
+
+    /** Returns these routes and those in the lines of {@code /proc/net/ipv6_route}. Skips malformed lines. */
+    public KernelRoutes withIpv6(List<String> lines) {
+        Set<OnLink> all = new LinkedHashSet<>(onLink);
+        for (String line : lines) {
+            // The columns are destination, prefix length, source, prefix length, gateway, metric, two counters, flags
+            // and interface.
+            String[] words = line.trim().split("\\s+");
+            try {
+                int flags = words.length == IPV6_COLUMNS ? Integer.parseUnsignedInt(words[8], 16) : 0;
+                if ((flags & (RTF_UP | RTF_REJECT | RTF_LOCAL)) != RTF_UP) {
+                    continue;
+                }
+                int length = Integer.parseInt(words[1], 16);
+                if ((flags & RTF_GATEWAY) != 0) {
+                    all.add(new OnLink(words[9], new Cidr(ipv6(words[4]), 128)));
+                } else if (length > 0) {
+                    all.add(new OnLink(words[9], Cidr.containing(ipv6(words[0]), length)));
+                }
+            } catch (IllegalArgumentException _) {
+                // A malformed line does not invalidate the others.
+            }
+        }
+        return new KernelRoutes(defaultInterface, List.copyOf(all));
+    }
+
+    /** Returns the names of the interfaces through which the address is reachable without a router. */
+    public Set<String> interfacesOnLinkWith(IpAddress ip) {
+        return onLink.stream()
+                .filter(route -> route.network().base().family() == ip.family()
+                        && route.network()
+                                .equals(Cidr.containing(ip, route.network().prefixLength())))
+                .map(OnLink::interfaceName)
+                .collect(Collectors.toSet());
+    }
+
+    private static IpAddress ipv6(String hexadecimal) {
+        byte[] bytes = HexFormat.of().parseHex(hexadecimal);
+        return IpAddress.ofBytes(bytes, 0, bytes.length);
+    }
+
+    private static int bits(String hexadecimal, ByteOrder order) {
+        int bits = Integer.parseUnsignedInt(hexadecimal, 16);
+        return order == ByteOrder.LITTLE_ENDIAN ? Integer.reverseBytes(bits) : bits;
+    }
+}

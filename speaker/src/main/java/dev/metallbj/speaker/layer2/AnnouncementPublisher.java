@@ -1,0 +1,135 @@
+package dev.metallbj.speaker.layer2;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.layer2.listen.CaptureFilter;
+import dev.metallbj.speaker.layer2.table.AddressTable.Change;
+import dev.metallbj.speaker.layer2.table.Announcement;
+import dev.metallbj.speaker.layer2.table.Announcements;
+import dev.metallbj.speaker.layer2.table.Announcements.Validity;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Applies the result of an iteration: publishes it to the capture threads, and sends claims and probes. */
+final class AnnouncementPublisher {
+    /** After a pause of this length, other speakers have probably taken over. */
+    private static final long LONG_PAUSE = Duration.ofSeconds(1).toNanos();
+
+    /**
+     * The time needed to drain the frames captured during a pause. Frame timestamps are ignored after that, because
+     * they come from the wall clock, which may be set back by hours.
+     */
+    private static final long BUFFER_DRAIN_TIME = Duration.ofSeconds(1).toNanos();
+
+    private final AnnouncerDependencies dependencies;
+    private final AnnouncerComponents components;
+    private final CaptureFilter filter;
+    private final AtomicReference<Announcements> published;
+
+    /** The length of a pause after which all IPs still have to be claimed again, or 0. */
+    private long pauseNanos;
+
+    /** The end of the pause, in epoch ms. Older frames get no reply. Reset after {@link #BUFFER_DRAIN_TIME}. */
+    private long notBefore = Long.MIN_VALUE;
+
+    /** The same moment in monotonic nanoseconds. */
+    private long resumedAt;
+
+    AnnouncementPublisher(
+            AnnouncerDependencies around,
+            AnnouncerComponents stages,
+            CaptureFilter filter,
+            AtomicReference<Announcements> published) {
+        this.dependencies = around;
+        this.components = stages;
+        this.filter = filter;
+        this.published = published;
+    }
+
+    /** Records a pause of the given length, during which other speakers may have replied. */
+    void resumeAfter(long pause) {
+        pauseNanos = pause;
+        notBefore = dependencies.wallMillis().getAsLong();
+        resumedAt = dependencies.nanoTime().getAsLong();
+    }
+
+    /** @param now the timestamp of the published snapshot, in monotonic nanoseconds */
+    void apply(IterationResult result, IterationInputs before, IterationInputs inputs, long now) {
+        Announcements next = nextSnapshot(!result.changes().isEmpty() || pauseNanos > 0, inputs, now);
+        if (pauseNanos > 0) {
+            // IPs that other nodes may have taken are claimed before the first reply.
+            claimAgain(inputs.now());
+            claim(result.changes(), next, before, inputs);
+            publish(next);
+        } else {
+            publish(next);
+            claim(result.changes(), next, before, inputs);
+        }
+        components.probes().send(inputs.now());
+    }
+
+    /** Publishes the final state when the speaker exits. */
+    void stop(IterationInputs inputs, long now) {
+        published.set(nextSnapshot(true, inputs, now));
+    }
+
+    private Announcements nextSnapshot(boolean changed, IterationInputs inputs, long now) {
+        if (now - resumedAt >= BUFFER_DRAIN_TIME) {
+            notBefore = Long.MIN_VALUE;
+        }
+        Validity validity = new Validity(now, notBefore, inputs.closedInterface());
+        Set<IpAddress> watched = components.listener().watched();
+        if (!changed && filter.watches(watched)) {
+            return published.get().with(validity);
+        }
+        List<Announcement> announced = components.table().announcements();
+        // The filter must pass replies before the first probe is sent.
+        filter.watch(announced, watched);
+        dependencies.open().joinGroups(announced);
+        return Announcements.of(announced, validity);
+    }
+
+    private void publish(Announcements next) {
+        components
+                .table()
+                .publishing(
+                        dependencies.nanoTime().getAsLong(),
+                        dependencies.wallMillis().getAsLong());
+        published.set(next);
+    }
+
+    // After a short pause a takeover is unlikely, so a full burst for every IP would only be noise.
+    private void claimAgain(long now) {
+        if (pauseNanos >= LONG_PAUSE) {
+            components.sender().burst(now);
+        } else {
+            components.sender().refresh(now);
+        }
+        pauseNanos = 0;
+    }
+
+    private void claim(List<Change> changes, Announcements current, IterationInputs before, IterationInputs inputs) {
+        long now = inputs.now();
+        // This order gives a new IP on a new interface one burst instead of two.
+        for (Change change : changes) {
+            components.sender().addressChanged(change, now);
+            components.foreign().changed(change.ip(), change.before(), change.after(), inputs.open(), now);
+        }
+        components
+                .planner()
+                .ownerships()
+                .takeDefenses()
+                .forEach(ip -> components.sender().scheduleDefense(ip, now));
+        if (inputs.closedInterface().isEmpty() && !before.closedInterface().isEmpty()) {
+            components.sender().refresh(now);
+        }
+        components.sender().followLinks(now);
+        components.foreign().follow(inputs.open(), components.table()::ownedOn, now);
+        for (IpAddress ip : components.foreign().takeDefenses()) {
+            components.sender().defend(ip, current);
+        }
+        components.sender().sendDue(current, now);
+        components.planner().takeSuccessions().ifPresent(dependencies.gossip()::setWatchedNodes);
+    }
+}

@@ -1,0 +1,92 @@
+package dev.metallbj.speaker.membership;
+
+import dev.metallbj.speaker.membership.meta.MemberMeta;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * An immutable snapshot of the gossip membership. Times are monotonic nanoseconds.
+ *
+ * @param phase this speaker's progress in joining
+ * @param joinedAt when {@code phase} last changed
+ * @param peers the other speakers by node name: those that are live, have left, or died in the last hour
+ * @param confirmedAt when this snapshot was last confirmed, because a previously live member responded to
+ *     {@link Gossip#confirm} or the request timed out
+ * @param fenceNanos the length of a pause after which other members may have declared this speaker dead
+ */
+public record GroupSnapshot(Phase phase, long joinedAt, Map<String, Peer> peers, long confirmedAt, long fenceNanos) {
+    /** Gossip is off. Membership comes from the API, and no speaker is ever declared dead. */
+    public static final GroupSnapshot OFF = new GroupSnapshot(Phase.OFF, 0, Map.of(), Long.MIN_VALUE, Long.MAX_VALUE);
+
+    /** This speaker's progress in joining the group. */
+    public enum Phase {
+        /** Gossip is turned off. */
+        OFF,
+        /** It has not joined since it started or lost carrier, and must not take over IPs (behaviour 6.5 and 6.6). */
+        STARTING,
+        /** A push/pull sync with a peer has succeeded. */
+        JOINED,
+        /** Every peer refused the connection or timed out, or there are no peers. */
+        ALONE
+    }
+
+    /** A speaker's gossip status. */
+    public enum Status {
+        ALIVE,
+        /** It has not responded recently, but still counts as live. */
+        SUSPECT,
+        DEAD,
+        /** It has announced that it is leaving. */
+        LEFT
+    }
+
+    /**
+     * Another speaker.
+     *
+     * @param meta its metadata; empty for a MetalLB speaker
+     * @param since when its status last changed, in monotonic nanoseconds
+     * @param heardAt when it was last heard, in monotonic nanoseconds
+     */
+    public record Peer(Status status, Optional<MemberMeta> meta, long since, long heardAt) {
+        public boolean isLive() {
+            return status == Status.ALIVE || status == Status.SUSPECT;
+        }
+
+        /** Returns whether it is a MetalLB speaker, which supports none of this project's extensions. */
+        public boolean isMetalLb() {
+            return meta.isEmpty();
+        }
+
+        /** Returns whether the speaker has reported that it is exiting and that another will start on its node. */
+        public boolean isReplaced() {
+            return meta.filter(reported -> reported.absence().isReplaced()).isPresent();
+        }
+    }
+
+    public GroupSnapshot {
+        peers = Map.copyOf(peers);
+    }
+
+    /** Returns whether any peer is live. */
+    public boolean hasLive() {
+        for (Peer peer : peers.values()) {
+            if (peer.isLive()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the node names of all live peers. */
+    public Set<String> live() {
+        Set<String> live = HashSet.newHashSet(peers.size());
+        peers.forEach((node, peer) -> {
+            if (peer.isLive()) {
+                live.add(node);
+            }
+        });
+        return live;
+    }
+}

@@ -1,0 +1,66 @@
+package dev.metallbj.speaker.membership.config;
+
+import dev.metallbj.memberlist.state.Parameters;
+import dev.metallbj.memberlist.wire.Encryption;
+import dev.metallbj.memberlist.wire.GossipKey;
+import dev.metallbj.runtime.cli.StartupException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The gossip settings.
+ *
+ * @param profile {@code fast}, {@code lan} or {@code wan}: the source of the default values, for logging
+ * @param parameters the state machine's parameters and the maximum UDP payload
+ * @param encryption derived from the secret, GossipVerifyIncoming and GossipVerifyOutgoing
+ * @param enableCompression whether to compress messages if that makes them smaller; compressed messages are always
+ *     accepted
+ * @param handoffQueueDepth the maximum number of packets queued for the event loop; more are dropped and counted
+ * @param queueCheckInterval how often to check whether the broadcast queue is long enough to log a warning
+ */
+public record GossipSettings(
+        String profile,
+        Parameters parameters,
+        Encryption encryption,
+        boolean enableCompression,
+        int handoffQueueDepth,
+        Duration queueCheckInterval) {
+    /** The same path that MetalLB uses. */
+    public static final Path DEFAULT_FILE = Path.of("/etc/metallb/memberlist/config.json");
+
+    /**
+     * Reads the parameter file and the secret.
+     *
+     * @param file usually {@link #DEFAULT_FILE}; it need not exist
+     * @param wan {@code --ml-wan-config}: the profile is {@code wan} unless the file sets one
+     * @param secretDirectory {@code --ml-secret-key-path}; if empty, gossip is not encrypted
+     * @param problems receives one message for each error, with the file, field, value and expected value. The field
+     *     keeps its default. If the file is not a JSON object, all fields do.
+     * @throws StartupException if the configured secret cannot be read, because unencrypted gossip would be worse
+     */
+    public static GossipSettings read(Path file, boolean wan, String secretDirectory, Consumer<String> problems)
+            throws StartupException {
+        Optional<GossipKey> key = SecretDirectory.key(secretDirectory);
+        return ParameterFile.read(file, wan ? Profile.WAN : Profile.FAST, key, problems);
+    }
+
+    /**
+     * Like {@link #read(Path, boolean, String, Consumer)}, but takes the secret as bytes.
+     *
+     * @param secret if empty, gossip is not encrypted
+     */
+    public static GossipSettings read(Path file, boolean wan, byte[] secret, Consumer<String> problems) {
+        return ParameterFile.read(file, wan ? Profile.WAN : Profile.FAST, GossipKeyDerivation.of(secret), problems);
+    }
+
+    public boolean isEncrypted() {
+        return encryption.key().isPresent();
+    }
+
+    /** Returns the path of the secret file in its directory. */
+    public static Path secretFile(String secretDirectory) {
+        return Path.of(secretDirectory, SecretDirectory.FILE);
+    }
+}

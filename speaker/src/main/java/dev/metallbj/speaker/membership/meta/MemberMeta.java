@@ -1,0 +1,173 @@
+package dev.metallbj.speaker.membership.meta;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.config.NetworkDigest;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.zip.CRC32;
+
+/**
+ * The metadata that a speaker gossips about itself. A MetalLB speaker is recognized by having none.
+ *
+ * @param newestRules the highest rule set that it supports, 1 to 255
+ * @param rulesInUse the rule set that it uses, from 0 (classic) to {@code newestRules}
+ * @param announcedAlone whether it started to announce without contact with any peer, so that clients may cache its MAC
+ *     address for other nodes' IPs
+ * @param interfaces the interfaces on which it can announce, as many as fit
+ * @param truncated whether interfaces were omitted, in which case a missing interface means nothing
+ * @param starting whether its Node has not been Ready since it started
+ * @param servicesFirst the Node addresses that a Service had first, as digests from {@link NetworkDigest#of}
+ * @param homes what it knows about home nodes
+ * @param absence whether it is being replaced, and the nodes for which it stands in
+ * @param takeovers what it reports about the IPs that it has taken over
+ */
+public record MemberMeta(
+        int newestRules,
+        int rulesInUse,
+        boolean announcedAlone,
+        List<Interface> interfaces,
+        boolean truncated,
+        boolean starting,
+        Set<Integer> servicesFirst,
+        Homes homes,
+        StandInState absence,
+        Takeovers takeovers) {
+    /**
+     * What a speaker of rule set 4 reports about the IPs that it has taken over (behaviour 5.9 and 7.3).
+     *
+     * @param holdsIps whether it announces IPs that it took over from a failed node, and whose home it is not yet
+     * @param contestRevision the newest resourceVersion that it had read when another speaker last claimed one of its
+     *     IPs
+     */
+    public record Takeovers(boolean holdsIps, long contestRevision) {
+        public static final Takeovers NONE = new Takeovers(false, 0);
+    }
+
+    /**
+     * What a speaker knows about home nodes (behaviour 5.9). Both numbers are resourceVersions.
+     *
+     * @param since the seniority by which speakers of rule set 3 rank it. Newer speakers repeat the lowest value in the
+     *     group, so that they rank equal to the most senior member
+     * @param isOpen set only by speakers of rule set 3, after a power failure
+     * @param seen the newest home decision that it has read; 0 if there is none
+     */
+    public record Homes(long since, boolean isOpen, long seen) {
+        /**
+         * The value of {@link #since} for a speaker that has just started and does not know yet how long it was missed.
+         */
+        public static final long UNDECIDED = -1;
+
+        /** The value for a speaker that has always been a member and has read no home decision. */
+        public static final Homes NONE = new Homes(0, false, 0);
+    }
+
+    /**
+     * The stand-in state of a speaker (behaviour 6.9).
+     *
+     * @param isReplaced whether it is exiting and another speaker will follow on its node
+     * @param standsInFor the nodes for which it replies, by {@link #digest}, with the seconds since their speakers went
+     *     down; at most {@link #MAX_NODES}
+     */
+    public record StandInState(boolean isReplaced, Map<Integer, Integer> standsInFor) {
+        /** The speaker is not being replaced, and stands in for no node. */
+        public static final StandInState NONE = new StandInState(false, Map.of());
+
+        /** The maximum number of nodes in {@link #standsInFor}. */
+        public static final int MAX_NODES = 8;
+
+        public StandInState {
+            standsInFor = Map.copyOf(standsInFor);
+        }
+
+        /** Returns a node's identifier in the metadata: the CRC-32 of its name. */
+        public static int digest(String node) {
+            CRC32 sum = new CRC32();
+            sum.update(node.getBytes(StandardCharsets.UTF_8));
+            return (int) sum.getValue();
+        }
+    }
+
+    /**
+     * One interface.
+     *
+     * @param name at most 15 bytes of UTF-8, as in Linux
+     * @param reach which IPs it can announce; empty if that is not reported
+     * @param address one of its own addresses, which a stand-in probes; empty if it is not reported
+     */
+    public record Interface(String name, MacAddress mac, Optional<Reach> reach, Optional<IpAddress> address) {
+        /** Creates one as a speaker of rule set 2 or 3 reports it. */
+        public Interface(String name, MacAddress mac, Optional<Reach> reach) {
+            this(name, mac, reach, Optional.empty());
+        }
+
+        /** Creates one as a speaker of rule set 1 reports it. */
+        public Interface(String name, MacAddress mac) {
+            this(name, mac, Optional.empty());
+        }
+    }
+
+    /**
+     * The IPs that an interface can announce.
+     *
+     * @param families the IP families for which it replies
+     * @param networks the subnets of its own addresses
+     */
+    public record Reach(Set<IpFamily> families, List<NetworkDigest> networks) {
+        /** @throws IllegalArgumentException if a network is a single IPv6 address, which cannot be encoded */
+        public Reach {
+            for (NetworkDigest network : networks) {
+                if (network.prefixLength() == 128) {
+                    throw new IllegalArgumentException(
+                            "a prefix length of 128 is that of an address, not of a network");
+                }
+            }
+            families = Set.copyOf(families);
+            networks = List.copyOf(networks);
+        }
+    }
+
+    /**
+     * @throws IllegalArgumentException if a rule set number is out of range, because other speakers would misread it
+     */
+    public MemberMeta {
+        if (newestRules < 1 || newestRules > 255 || rulesInUse < 0 || rulesInUse > newestRules) {
+            throw new IllegalArgumentException("rule sets " + rulesInUse + " in use and " + newestRules
+                    + " as the newest; want 1 to 255 for the newest, and not more than that in use");
+        }
+        interfaces = List.copyOf(interfaces);
+        servicesFirst = Set.copyOf(servicesFirst);
+    }
+
+    /** Creates the metadata of a speaker of rule set 2. */
+    public MemberMeta(
+            int newestRules,
+            int rulesInUse,
+            boolean announcedAlone,
+            List<Interface> interfaces,
+            boolean truncated,
+            boolean starting,
+            Set<Integer> servicesFirst) {
+        this(
+                newestRules,
+                rulesInUse,
+                announcedAlone,
+                interfaces,
+                truncated,
+                starting,
+                servicesFirst,
+                Homes.NONE,
+                StandInState.NONE,
+                Takeovers.NONE);
+    }
+
+    /** Creates the metadata of a speaker of rule set 1. */
+    public MemberMeta(
+            int newestRules, int rulesInUse, boolean announcedAlone, List<Interface> interfaces, boolean truncated) {
+        this(newestRules, rulesInUse, announcedAlone, interfaces, truncated, false, Set.of());
+    }
+}

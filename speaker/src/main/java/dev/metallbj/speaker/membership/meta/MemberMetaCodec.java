@@ -1,0 +1,390 @@
+package dev.metallbj.speaker.membership.meta;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.config.NetworkDigest;
+import dev.metallbj.memberlist.wire.Bytes;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.membership.meta.MemberMeta.Homes;
+import dev.metallbj.speaker.membership.meta.MemberMeta.Interface;
+import dev.metallbj.speaker.membership.meta.MemberMeta.Reach;
+import dev.metallbj.speaker.membership.meta.MemberMeta.StandInState;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Encodes {@link MemberMeta} as a fixed header followed by {@code tag, length, value} fields. The table is in
+ * docs/development/gossip.md, "Member metadata".
+ *
+ * <p>The header never changes, so any two versions can read each other's rule set numbers.
+ */
+public final class MemberMetaCodec {
+    /** The memberlist limit for a member's metadata, in bytes. */
+    public static final int MAX_LENGTH = 512;
+
+    /** The format version that is written. In a newer format, the known fields are still read. */
+    static final int FORMAT = 1;
+
+    private static final byte[] MAGIC = {'m', 'l', 'j'};
+    private static final int FORMAT_OFFSET = 3;
+    private static final int NEWEST_RULES_OFFSET = 4;
+    private static final int RULES_IN_USE_OFFSET = 5;
+    private static final int HEADER_LENGTH = 6;
+
+    private static final int TAG_FLAGS = 1;
+    private static final int TAG_INTERFACE = 2;
+    private static final int TAG_REACH = 3;
+    private static final int TAG_SERVICES_FIRST = 4;
+    private static final int TAG_HOMES = 5;
+    private static final int TAG_STANDS_IN = 6;
+    private static final int TAG_CONTEST_REVISION = 7;
+    private static final int TAG_ADDRESS = 8;
+
+    private static final int FLAG_ANNOUNCED_ALONE = 1;
+    private static final int FLAG_TRUNCATED = 2;
+    private static final int FLAG_STARTING = 4;
+    private static final int FLAG_REPLACED = 8;
+    private static final int FLAG_OPEN = 16;
+    private static final int FLAG_HOLDS_IPS = 32;
+
+    private static final int HOMES_LENGTH = 2 * Long.BYTES;
+    private static final int DIGEST_LENGTH = 4;
+
+    /** A digest, and the time in units of {@link #AGE_SECONDS}. */
+    private static final int STAND_IN_LENGTH = DIGEST_LENGTH + 1;
+
+    private static final int AGE_SECONDS = 2;
+    private static final int NETWORK_LENGTH = 1 + DIGEST_LENGTH;
+    /** Added to the prefix length of an IPv6 network. */
+    private static final int IPV6 = 0x80;
+
+    private static final int MAX_FIELD_LENGTH = 255;
+
+    private static final int FIELD_HEADER_LENGTH = 2;
+    private static final int FLAGS_FIELD_LENGTH = FIELD_HEADER_LENGTH + 1;
+    private static final int MAX_NAME_LENGTH = 15;
+
+    private MemberMetaCodec() {}
+
+    /**
+     * Encodes the metadata in at most {@link #MAX_LENGTH} bytes. Interfaces that do not fit, or whose name is empty or
+     * longer than 15 bytes, are omitted, which sets {@code truncated}. Their reach follows all interfaces, as space
+     * permits.
+     */
+    public static Bytes encode(MemberMeta meta) {
+        byte[] buffer = new byte[MAX_LENGTH];
+        System.arraycopy(MAGIC, 0, buffer, 0, MAGIC.length);
+        buffer[FORMAT_OFFSET] = FORMAT;
+        buffer[NEWEST_RULES_OFFSET] = (byte) meta.newestRules();
+        buffer[RULES_IN_USE_OFFSET] = (byte) meta.rulesInUse();
+        // The flags are known only at the end, but are placed first, where truncation cannot remove them.
+        int end = writeHomes(buffer, HEADER_LENGTH + FLAGS_FIELD_LENGTH, meta.homes());
+        end = writeStandsIn(buffer, end, meta.absence().standsInFor());
+        end = writeContestRevision(buffer, end, meta.takeovers().contestRevision());
+        boolean truncated = meta.truncated();
+        List<Interface> listed = new ArrayList<>(meta.interfaces().size());
+        for (Interface entry : meta.interfaces()) {
+            byte[] name = entry.name().getBytes(UTF_8);
+            if (isValidName(name) && end + FIELD_HEADER_LENGTH + MacAddress.LENGTH + name.length <= MAX_LENGTH) {
+                end = writeInterface(buffer, end, name, entry.mac());
+                listed.add(entry);
+            } else {
+                truncated = true;
+            }
+        }
+        end = writeServicesFirst(buffer, end, meta.servicesFirst());
+        end = writeReach(buffer, end, listed);
+        end = writeAddresses(buffer, end, listed);
+        buffer[HEADER_LENGTH] = TAG_FLAGS;
+        buffer[HEADER_LENGTH + 1] = 1;
+        buffer[HEADER_LENGTH + 2] = (byte) ((meta.announcedAlone() ? FLAG_ANNOUNCED_ALONE : 0)
+                | (truncated ? FLAG_TRUNCATED : 0)
+                | (meta.starting() ? FLAG_STARTING : 0)
+                | (meta.absence().isReplaced() ? FLAG_REPLACED : 0)
+                | (meta.homes().isOpen() ? FLAG_OPEN : 0)
+                | (meta.takeovers().holdsIps() ? FLAG_HOLDS_IPS : 0));
+        return Bytes.of(buffer, 0, end);
+    }
+
+    /**
+     * Decodes the metadata. Returns empty if it is missing, in a foreign format or too short to hold the rule sets.
+     * Never throws, for any input. An unreadable field counts as omitted, which sets {@code truncated}.
+     */
+    public static Optional<MemberMeta> decode(Bytes bytes) {
+        return isOurs(bytes) ? Optional.of(new Decoder(bytes.toArray()).meta()) : Optional.empty();
+    }
+
+    /** Returns whether {@link #decode} would succeed. Reads six bytes and does not allocate. */
+    public static boolean isOurs(Bytes bytes) {
+        return bytes.length() >= HEADER_LENGTH
+                && bytes.at(0) == MAGIC[0]
+                && bytes.at(1) == MAGIC[1]
+                && bytes.at(2) == MAGIC[2]
+                && bytes.at(FORMAT_OFFSET) != 0
+                && bytes.at(NEWEST_RULES_OFFSET) != 0;
+    }
+
+    private static int writeInterface(byte[] target, int at, byte[] name, MacAddress mac) {
+        target[at] = TAG_INTERFACE;
+        target[at + 1] = (byte) (MacAddress.LENGTH + name.length);
+        mac.writeTo(target, at + FIELD_HEADER_LENGTH);
+        int nameAt = at + FIELD_HEADER_LENGTH + MacAddress.LENGTH;
+        System.arraycopy(name, 0, target, nameAt, name.length);
+        return nameAt + name.length;
+    }
+
+    private static int writeHomes(byte[] target, int at, Homes homes) {
+        if (homes.since() == 0 && homes.seen() == 0) {
+            return at;
+        }
+        target[at] = TAG_HOMES;
+        target[at + 1] = HOMES_LENGTH;
+        ByteBuffer.wrap(target)
+                .position(at + FIELD_HEADER_LENGTH)
+                .putLong(homes.since())
+                .putLong(homes.seen());
+        return at + FIELD_HEADER_LENGTH + HOMES_LENGTH;
+    }
+
+    private static int writeContestRevision(byte[] target, int at, long revision) {
+        return revision == 0
+                ? at
+                : ByteBuffer.wrap(target)
+                        .position(at)
+                        .put((byte) TAG_CONTEST_REVISION)
+                        .put((byte) Long.BYTES)
+                        .putLong(revision)
+                        .position();
+    }
+
+    private static int writeAddresses(byte[] target, int from, List<Interface> interfaces) {
+        ByteBuffer buffer = ByteBuffer.wrap(target).position(from);
+        for (int i = 0; i < interfaces.size(); i++) {
+            Optional<IpAddress> address = interfaces.get(i).address();
+            int length = 1 + address.map(ip -> ip.family().byteLength()).orElse(0);
+            if (address.isPresent() && buffer.remaining() >= FIELD_HEADER_LENGTH + length) {
+                buffer.put((byte) TAG_ADDRESS).put((byte) length).put((byte) i);
+                if (address.get().isV4()) {
+                    buffer.putInt(address.get().v4Bits());
+                } else {
+                    buffer.putLong(address.get().high()).putLong(address.get().low());
+                }
+            }
+        }
+        return buffer.position();
+    }
+
+    private static int writeStandsIn(byte[] target, int at, Map<Integer, Integer> nodes) {
+        if (nodes.isEmpty()) {
+            return at;
+        }
+        ByteBuffer value = ByteBuffer.wrap(target).position(at + FIELD_HEADER_LENGTH);
+        nodes.entrySet().stream()
+                .sorted(Map.Entry.comparingByKey())
+                .limit(StandInState.MAX_NODES)
+                .forEach(entry -> {
+                    int age = Math.clamp(entry.getValue() / AGE_SECONDS, 0, 0xff);
+                    value.putInt(entry.getKey()).put((byte) age);
+                });
+        target[at] = TAG_STANDS_IN;
+        target[at + 1] = (byte) (value.position() - at - FIELD_HEADER_LENGTH);
+        return value.position();
+    }
+
+    // Writes the lowest digests first, so that all speakers omit the same ones.
+    private static int writeServicesFirst(byte[] target, int at, Set<Integer> digests) {
+        int maxCount = Math.min(MAX_FIELD_LENGTH, MAX_LENGTH - at - FIELD_HEADER_LENGTH) / DIGEST_LENGTH;
+        if (digests.isEmpty() || maxCount <= 0) {
+            return at;
+        }
+        ByteBuffer value = ByteBuffer.wrap(target).position(at + FIELD_HEADER_LENGTH);
+        digests.stream().sorted(Integer::compareUnsigned).limit(maxCount).forEach(value::putInt);
+        target[at] = TAG_SERVICES_FIRST;
+        target[at + 1] = (byte) (value.position() - at - FIELD_HEADER_LENGTH);
+        return value.position();
+    }
+
+    // The n-th field describes the n-th interface, so an interface without data gets a field of length 0.
+    private static int writeReach(byte[] target, int from, List<Interface> interfaces) {
+        int at = from;
+        int end = from;
+        for (Interface entry : interfaces) {
+            int length = entry.reach()
+                    .map(reach -> 1 + NETWORK_LENGTH * reach.networks().size())
+                    .orElse(0);
+            if (length > MAX_FIELD_LENGTH || at + FIELD_HEADER_LENGTH + length > MAX_LENGTH) {
+                return end;
+            }
+            target[at] = TAG_REACH;
+            target[at + 1] = (byte) length;
+            ByteBuffer value = ByteBuffer.wrap(target).position(at + FIELD_HEADER_LENGTH);
+            entry.reach().ifPresent(reach -> writeReach(value, reach));
+            at = value.position();
+            end = entry.reach().isPresent() ? at : end;
+        }
+        return end;
+    }
+
+    private static void writeReach(ByteBuffer value, Reach reach) {
+        int families = 0;
+        for (IpFamily family : reach.families()) {
+            families |= bit(family);
+        }
+        value.put((byte) families);
+        for (NetworkDigest network : reach.networks()) {
+            int mark = network.family() == IpFamily.IPV6 ? IPV6 : 0;
+            value.put((byte) (mark | network.prefixLength())).putInt(network.digest());
+        }
+    }
+
+    private static int bit(IpFamily family) {
+        return switch (family) {
+            case IPV4 -> 1;
+            case IPV6 -> 2;
+        };
+    }
+
+    private static boolean isValidName(byte[] name) {
+        return name.length > 0 && name.length <= MAX_NAME_LENGTH;
+    }
+
+    /** Decodes the fields after the header in one pass. */
+    private static final class Decoder {
+        private final byte[] bytes;
+        private final List<Interface> interfaces = new ArrayList<>();
+        private final List<Optional<Reach>> reaches = new ArrayList<>();
+        private final Set<Integer> servicesFirst = new HashSet<>();
+        private boolean announcedAlone;
+        private boolean truncated;
+        private boolean starting;
+        private boolean replaced;
+        private boolean open;
+        private boolean holdsIps;
+        private long contestRevision;
+        private final Map<Integer, IpAddress> addresses = new HashMap<>();
+        private long homesSince;
+        private long homesSeen;
+        private final Map<Integer, Integer> standsInFor = new HashMap<>();
+
+        Decoder(byte[] bytes) {
+            this.bytes = bytes;
+        }
+
+        MemberMeta meta() {
+            int at = HEADER_LENGTH;
+            while (at + FIELD_HEADER_LENGTH <= bytes.length && at + FIELD_HEADER_LENGTH + length(at) <= bytes.length) {
+                readField(bytes[at], at + FIELD_HEADER_LENGTH, length(at));
+                at += FIELD_HEADER_LENGTH + length(at);
+            }
+            truncated |= at < bytes.length;
+            int newest = Byte.toUnsignedInt(bytes[NEWEST_RULES_OFFSET]);
+            int inUse = Math.min(Byte.toUnsignedInt(bytes[RULES_IN_USE_OFFSET]), newest);
+            for (int i = 0; i < interfaces.size(); i++) {
+                Interface entry = interfaces.get(i);
+                Optional<Reach> reach = i < reaches.size() ? reaches.get(i) : Optional.empty();
+                interfaces.set(
+                        i, new Interface(entry.name(), entry.mac(), reach, Optional.ofNullable(addresses.get(i))));
+            }
+            return new MemberMeta(
+                    newest,
+                    inUse,
+                    announcedAlone,
+                    interfaces,
+                    truncated,
+                    starting,
+                    servicesFirst,
+                    new Homes(homesSince, open, homesSeen),
+                    new StandInState(replaced, standsInFor),
+                    new MemberMeta.Takeovers(holdsIps, contestRevision));
+        }
+
+        private int length(int at) {
+            return Byte.toUnsignedInt(bytes[at + 1]);
+        }
+
+        /** Unknown tags belong to a newer format and are ignored. */
+        private void readField(byte tag, int at, int length) {
+            if (tag == TAG_FLAGS && length > 0) {
+                announcedAlone |= (bytes[at] & FLAG_ANNOUNCED_ALONE) != 0;
+                truncated |= (bytes[at] & FLAG_TRUNCATED) != 0;
+                starting |= (bytes[at] & FLAG_STARTING) != 0;
+                replaced |= (bytes[at] & FLAG_REPLACED) != 0;
+                open |= (bytes[at] & FLAG_OPEN) != 0;
+                holdsIps |= (bytes[at] & FLAG_HOLDS_IPS) != 0;
+            } else if (tag == TAG_CONTEST_REVISION && length >= Long.BYTES) {
+                contestRevision = ByteBuffer.wrap(bytes).getLong(at);
+            } else if (tag == TAG_ADDRESS) {
+                readAddress(at, length);
+            } else if (tag == TAG_REACH) {
+                reaches.add(length == 0 ? Optional.empty() : Optional.of(readReach(at, length)));
+            } else if (tag == TAG_SERVICES_FIRST) {
+                for (int i = at; i + DIGEST_LENGTH <= at + length; i += DIGEST_LENGTH) {
+                    servicesFirst.add(ByteBuffer.wrap(bytes).getInt(i));
+                }
+            } else if (tag == TAG_HOMES && length >= HOMES_LENGTH) {
+                ByteBuffer value = ByteBuffer.wrap(bytes).position(at);
+                homesSince = value.getLong();
+                homesSeen = value.getLong();
+            } else if (tag == TAG_STANDS_IN) {
+                for (int i = at;
+                        i + STAND_IN_LENGTH <= at + length && standsInFor.size() < StandInState.MAX_NODES;
+                        i += STAND_IN_LENGTH) {
+                    int age = Byte.toUnsignedInt(bytes[i + DIGEST_LENGTH]) * AGE_SECONDS;
+                    standsInFor.put(ByteBuffer.wrap(bytes).getInt(i), age);
+                }
+            } else if (tag == TAG_INTERFACE) {
+                readInterface(at, length).ifPresentOrElse(interfaces::add, () -> truncated = true);
+            }
+        }
+
+        private void readAddress(int at, int length) {
+            ByteBuffer value = ByteBuffer.wrap(bytes);
+            if (length == 1 + IpFamily.IPV4.byteLength()) {
+                addresses.put(Byte.toUnsignedInt(bytes[at]), IpAddress.ofV4(value.getInt(at + 1)));
+            } else if (length == 1 + IpFamily.IPV6.byteLength()) {
+                addresses.put(
+                        Byte.toUnsignedInt(bytes[at]),
+                        new IpAddress(value.getLong(at + 1), value.getLong(at + 1 + Long.BYTES)));
+            }
+        }
+
+        private Reach readReach(int at, int length) {
+            Set<IpFamily> families = EnumSet.noneOf(IpFamily.class);
+            for (IpFamily family : IpFamily.values()) {
+                if ((bytes[at] & bit(family)) != 0) {
+                    families.add(family);
+                }
+            }
+            List<NetworkDigest> networks = new ArrayList<>();
+            for (int i = at + 1; i + NETWORK_LENGTH <= at + length; i += NETWORK_LENGTH) {
+                IpFamily family = (bytes[i] & IPV6) != 0 ? IpFamily.IPV6 : IpFamily.IPV4;
+                int prefixLength = bytes[i] & IPV6 - 1;
+                if (prefixLength <= 8 * family.byteLength()) {
+                    networks.add(new NetworkDigest(
+                            family, prefixLength, ByteBuffer.wrap(bytes).getInt(i + 1)));
+                }
+            }
+            return new Reach(families, networks);
+        }
+
+        private Optional<Interface> readInterface(int at, int length) {
+            int end = at + length;
+            byte[] name = Arrays.copyOfRange(bytes, Math.min(at + MacAddress.LENGTH, end), end);
+            String text = new String(name, UTF_8);
+            // Java replaces invalid UTF-8, so only a valid name encodes back to the same bytes.
+            return isValidName(name) && Arrays.equals(name, text.getBytes(UTF_8))
+                    ? Optional.of(new Interface(text, MacAddress.ofBytes(bytes, at)))
+                    : Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,188 @@
+package dev.metallbj.speaker.netlink;
+
+import dev.metallbj.config.Cidr;
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.netlink.wire.RouteMessage.AddressRemoved;
+import dev.metallbj.speaker.netlink.wire.RouteMessage.AddressState;
+import dev.metallbj.speaker.netlink.wire.RouteMessage.LinkState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the node's interfaces and addresses from netlink messages. For excluded interfaces, only the addresses matter.
+ * Does no I/O and is not thread-safe.
+ */
+final class LinkTable {
+    private record Row(LinkState state, boolean excluded, int listing) {}
+
+    private record Address(AddressState state, int listing) {}
+
+    private final InterfaceExcludes excludes;
+    // Both maps are sorted by index, so that an address on two interfaces always resolves to the same one.
+    private final Map<Integer, Row> links = new TreeMap<>();
+    private final Map<Integer, Map<IpAddress, Address>> addresses = new TreeMap<>();
+    private int listing;
+    private boolean changed;
+
+    LinkTable(InterfaceExcludes excludes) {
+        this.excludes = excludes;
+    }
+
+    void put(LinkState state) {
+        Row before = links.get(state.index());
+        // A node has hundreds of excluded interfaces, so match each name against the expressions only once.
+        boolean excluded = before != null && before.state.name().equals(state.name())
+                ? before.excluded
+                : excludes.excludes(state.name());
+        Row now = new Row(state, excluded, listing);
+        links.put(state.index(), now);
+        changed |= isRelevant(before, now);
+    }
+
+    private boolean isRelevant(@Nullable Row before, Row now) {
+        boolean seen = !now.excluded || before != null && !before.excluded || addresses.containsKey(now.state.index());
+        return seen && (before == null || !before.state.equals(now.state));
+    }
+
+    /** Removes an interface and its addresses. */
+    void removeLink(int index) {
+        Row before = links.remove(index);
+        boolean hadAddresses = addresses.remove(index) != null;
+        changed |= hadAddresses || before != null && !before.excluded;
+    }
+
+    void put(AddressState state) {
+        Address before = addresses
+                .computeIfAbsent(state.index(), _ -> new HashMap<>())
+                .put(state.ip(), new Address(state, listing));
+        changed |= (before == null || !before.state.equals(state)) && isRelevant(state);
+    }
+
+    void remove(AddressRemoved removed) {
+        Map<IpAddress, Address> byIp = addresses.getOrDefault(removed.index(), Map.of());
+        Address before = byIp.get(removed.ip());
+        if (before != null) {
+            byIp.remove(removed.ip());
+            if (byIp.isEmpty()) {
+                addresses.remove(removed.index());
+            }
+            changed |= isRelevant(before.state);
+        }
+    }
+
+    // Ignore the link-local addresses of excluded interfaces: a node has hundreds of them, and they are never used.
+    private boolean isRelevant(AddressState state) {
+        Row row = links.get(state.index());
+        return row == null || !row.excluded || !isLinkLocal(state.ip());
+    }
+
+    /** Starts a full listing. */
+    void beginListing() {
+        listing++;
+    }
+
+    /** Ends a full listing, and removes the entries that it did not include. */
+    void endListing() {
+        List<Integer> removed = new ArrayList<>();
+        links.forEach((index, row) -> {
+            if (row.listing != listing) {
+                removed.add(index);
+            }
+        });
+        removed.forEach(this::removeLink);
+        for (Map<IpAddress, Address> byIp : addresses.values()) {
+            changed |= byIp.values().removeIf(address -> address.listing != listing);
+        }
+        addresses.values().removeIf(Map::isEmpty);
+    }
+
+    /** Returns whether anything relevant changed since the last call. */
+    boolean takeChanged() {
+        boolean was = changed;
+        changed = false;
+        return was;
+    }
+
+    NodeNetwork snapshot() {
+        List<Link> all = new ArrayList<>();
+        for (Row row : links.values()) {
+            if (!row.excluded) {
+                link(row.state).ifPresent(all::add);
+            }
+        }
+        Map<IpAddress, String> local = new HashMap<>();
+        List<LocalAddress> list = new ArrayList<>();
+        addresses.forEach((index, byIp) -> {
+            Row row = links.get(index);
+            if (row != null) {
+                collect(row.state, byIp, local, list);
+            }
+        });
+        return new NodeNetwork(new Links(all, local), list);
+    }
+
+    private static void collect(
+            LinkState link, Map<IpAddress, Address> byIp, Map<IpAddress, String> local, List<LocalAddress> list) {
+        for (Address address : byIp.values()) {
+            AddressState state = address.state;
+            if (!isLinkLocal(state.ip()) && !state.isDuplicate()) {
+                local.putIfAbsent(state.ip(), link.name());
+                list.add(new LocalAddress(link.name(), link.flags(), state.ip(), state.prefixLength()));
+            }
+        }
+    }
+
+    // Returns empty unless the hardware address has six bytes.
+    private Optional<Link> link(LinkState state) {
+        return state.mac()
+                .map(mac -> new Link(
+                        state.index(),
+                        state.name(),
+                        mac,
+                        state.flags(),
+                        state.hasCarrier(),
+                        state.master() != 0,
+                        state.isEthernet(),
+                        linkLocal(state.index()),
+                        networks(state.index())));
+    }
+
+    private Set<Cidr> networks(int index) {
+        Set<Cidr> networks = new HashSet<>();
+        for (Address address : addresses.getOrDefault(index, Map.of()).values()) {
+            AddressState state = address.state;
+            boolean isHostAddress =
+                    state.prefixLength() >= 8 * state.ip().family().byteLength();
+            if (!isLinkLocal(state.ip()) && !state.isDuplicate() && !isHostAddress) {
+                networks.add(Cidr.containing(state.ip(), state.prefixLength()));
+            }
+        }
+        return networks;
+    }
+
+    private Optional<IpAddress> linkLocal(int index) {
+        Optional<IpAddress> lowest = Optional.empty();
+        for (Address address : addresses.getOrDefault(index, Map.of()).values()) {
+            AddressState state = address.state;
+            if (isLinkLocal(state.ip())
+                    && !state.isTentative()
+                    && !state.isDuplicate()
+                    && lowest.map(other -> state.ip().compareTo(other) < 0).orElse(true)) {
+                lowest = Optional.of(state.ip());
+            }
+        }
+        return lowest;
+    }
+
+    // fe80::/10, RFC 4291 section 2.4.
+    private static boolean isLinkLocal(IpAddress ip) {
+        return ip.high() >>> 54 == 0xfe80L >>> 6;
+    }
+}

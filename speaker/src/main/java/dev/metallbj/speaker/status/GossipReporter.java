@@ -1,0 +1,153 @@
+package dev.metallbj.speaker.status;
+
+import dev.metallbj.runtime.report.BatchedWrites;
+import dev.metallbj.runtime.report.ElectionReport;
+import dev.metallbj.runtime.report.ElectionReport.UsableInterface;
+import dev.metallbj.runtime.report.NodeReport.Problem;
+import dev.metallbj.runtime.report.NodeReport.Severity;
+import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Reports this speaker's election inputs and the peers that its gossip cannot reach. Public methods may be called on any
+ * thread and return immediately; the work runs on the reporting thread.
+ */
+public final class GossipReporter {
+    /** Batches changes, and keeps the report from competing for CPU with the failover that caused it. */
+    private static final Duration REPORT_DELAY = Duration.ofSeconds(1);
+
+    /** A peer whose inbound gossip is blocked rejoins and dies again every few seconds. The problem spans those gaps. */
+    private static final Duration BLOCKED_HOLD_TIME = Duration.ofSeconds(15);
+
+    /** Only the first live speakers by name report dead peers, so a failure costs few writes in a cluster of any size. */
+    private static final int MAX_REPORTERS = 3;
+
+    private record Inputs(MemberMeta own, GroupSnapshot group) {}
+
+    private final String node;
+    private final boolean ignoreExcludeLabel;
+    private final int port;
+    private final BatchedWrites.Scheduling machine;
+    private final NodeReportAggregator reports;
+    private final AtomicBoolean scheduled = new AtomicBoolean();
+    private volatile Optional<Inputs> inputs = Optional.empty();
+
+    /** Peers that are dead in gossip but reply to ownership probes, with the monotonic time of the last evidence. */
+    private final Map<String, Long> blocked = new ConcurrentHashMap<>();
+
+    private final Map<String, Instant> deadSince = new HashMap<>();
+
+    GossipReporter(
+            String node,
+            boolean ignoreExcludeLabel,
+            int port,
+            BatchedWrites.Scheduling machine,
+            NodeReportAggregator reports) {
+        this.node = node;
+        this.ignoreExcludeLabel = ignoreExcludeLabel;
+        this.port = port;
+        this.machine = machine;
+        this.reports = reports;
+        schedule();
+    }
+
+    /** Records this speaker's gossip metadata and the current members. */
+    public void changed(MemberMeta own, GroupSnapshot group) {
+        inputs = Optional.of(new Inputs(own, group));
+        schedule();
+    }
+
+    /** Records whether a peer that is dead in gossip replied to an ownership probe. */
+    void probed(String peer, boolean replied) {
+        if (replied) {
+            blocked.put(peer, machine.nanos().getAsLong());
+            schedule();
+        } else if (blocked.remove(peer) != null) {
+            schedule();
+        }
+    }
+
+    private void schedule() {
+        if (scheduled.compareAndSet(false, true)) {
+            machine.timer().after(REPORT_DELAY, this::report);
+        }
+    }
+
+    private void report() {
+        scheduled.set(false);
+        Optional<Inputs> current = inputs;
+        if (current.isEmpty()) {
+            reports.election(ElectionReport.withoutGossip(ignoreExcludeLabel), List.of());
+            return;
+        }
+        MemberMeta own = current.get().own();
+        GroupSnapshot group = current.get().group();
+        trackDeadPeers(group);
+        boolean isReporter =
+                group.live().stream().filter(peer -> peer.compareTo(node) < 0).count() < MAX_REPORTERS;
+        reports.election(
+                new ElectionReport(
+                        own.rulesInUse(),
+                        ignoreExcludeLabel,
+                        port,
+                        own.starting(),
+                        !own.truncated(),
+                        interfaces(own),
+                        isReporter ? Map.copyOf(deadSince) : Map.of()),
+                blockedPeers());
+    }
+
+    private void trackDeadPeers(GroupSnapshot group) {
+        Set<String> dead = new HashSet<>();
+        group.peers().forEach((name, peer) -> {
+            if (peer.status() == GroupSnapshot.Status.DEAD) {
+                dead.add(name);
+                deadSince.computeIfAbsent(
+                        name,
+                        _ -> Instant.now()
+                                .minusNanos(machine.nanos().getAsLong() - peer.since())
+                                .truncatedTo(ChronoUnit.SECONDS));
+            }
+        });
+        deadSince.keySet().retainAll(dead);
+    }
+
+    private List<Problem> blockedPeers() {
+        long now = machine.nanos().getAsLong();
+        blocked.replaceAll((peer, time) -> deadSince.containsKey(peer) ? now : time);
+        blocked.values().removeIf(time -> now - time > BLOCKED_HOLD_TIME.toNanos());
+        if (!blocked.isEmpty()) {
+            schedule();
+        }
+        return blocked.keySet().stream()
+                .sorted()
+                .map(peer -> new Problem(
+                        Severity.ERROR,
+                        "GossipBlocked",
+                        peer,
+                        "gossip cannot reach node " + peer + ", which still replies for its IPs",
+                        "Allow TCP and UDP port " + port + " between all nodes"))
+                .toList();
+    }
+
+    private static List<UsableInterface> interfaces(MemberMeta own) {
+        return own.interfaces().stream()
+                .flatMap(
+                        link -> link
+                                .reach()
+                                .map(reach -> new UsableInterface(link.name(), reach.families(), reach.networks()))
+                                .stream())
+                .toList();
+    }
+}

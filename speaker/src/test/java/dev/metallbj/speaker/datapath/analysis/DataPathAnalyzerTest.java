@@ -1,0 +1,230 @@
+package dev.metallbj.speaker.datapath.analysis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.config.Cidr;
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.NetworkDigest;
+import dev.metallbj.config.Pool;
+import dev.metallbj.election.Interfaces;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.netlink.Link;
+import dev.metallbj.speaker.netlink.LocalAddress;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class DataPathAnalyzerTest {
+    private static final int UP_BROADCAST = 0x3;
+    private static final int LOOPBACK = 0x9;
+    private static final int NOARP = 0x83;
+
+    private final List<Link> links = new ArrayList<>(List.of(link(2, "eth0"), link(3, "eth1")));
+    private final List<LocalAddress> addresses = new ArrayList<>(List.of(
+            new LocalAddress("lo", LOOPBACK, IpAddress.parse("127.0.0.1"), 8),
+            new LocalAddress("eth0", UP_BROADCAST, IpAddress.parse("198.51.100.11"), 24)));
+    private final Map<String, KernelSettings> settings =
+            new HashMap<>(Map.of("eth0", new KernelSettings(0, 0), "eth1", new KernelSettings(0, 0)));
+    private KernelRoutes routes = new KernelRoutes("eth0", List.of());
+    private Interfaces advertised = Interfaces.ALL;
+    private Pool pool = pool("198.51.100.192/26");
+
+    @Test
+    void anOrdinaryNodeHasNoFindings() {
+        assertEquals(List.of(), analyze());
+        settings.put("eth0", new KernelSettings(0, 1));
+        assertEquals(List.of(), analyze(), "strict on the interface of the default route");
+    }
+
+    @Test
+    void theKernelRepliesForAPoolIpOnLoopback() {
+        addresses.add(new LocalAddress("lo", LOOPBACK, IpAddress.parse("198.51.100.200"), 32));
+        assertEquals(List.of("kernel_answers lo"), keys());
+        String message = analyze().getFirst().message();
+        assertTrue(
+                message.contains("on eth0, eth1 for 198.51.100.200 of pool one, because the address is assigned to lo"),
+                message);
+        assertTrue(message.contains("arp_ignore=1"), message);
+        for (int harmless : new int[] {1, 2, 3, 8}) {
+            ignoreArp(harmless);
+            assertEquals(List.of(), keys(), "arp_ignore " + harmless);
+        }
+        ignoreArp(5);
+        assertEquals(List.of("kernel_answers lo"), keys(), "a value without meaning");
+    }
+
+    @Test
+    void theKernelRepliesForAPoolIpOnTheSameInterface() {
+        addresses.add(new LocalAddress("eth1", UP_BROADCAST, IpAddress.parse("198.51.100.200"), 32));
+        for (int ignore : new int[] {0, 1, 2, 3}) {
+            ignoreArp(ignore);
+            assertEquals(List.of("kernel_answers eth1"), keys(), "arp_ignore " + ignore);
+        }
+        assertTrue(analyze().getFirst().message().contains("from the pool"));
+        ignoreArp(8);
+        assertEquals(List.of(), keys());
+    }
+
+    @Test
+    void kubeProxyWithoutStrictArpIsOneFindingHoweverManyAddresses() {
+        for (int i = 192; i < 250; i++) {
+            addresses.add(new LocalAddress("kube-ipvs0", NOARP, IpAddress.parse("198.51.100." + i), 32));
+        }
+        assertEquals(List.of("ipvs_without_strict_arp kube-ipvs0"), keys());
+        String message = analyze().getFirst().message();
+        assertTrue(message.contains("198.51.100.194 of pool one and 55 more"), message);
+        assertTrue(message.contains("strictARP"), message);
+        ignoreArp(1);
+        assertEquals(List.of(), keys());
+    }
+
+    @Test
+    void anAddressOutsideAllPoolsIsIgnored() {
+        addresses.add(new LocalAddress("lo", LOOPBACK, IpAddress.parse("203.0.113.1"), 32));
+        assertEquals(List.of(), keys());
+    }
+
+    @Test
+    void forIpv6TheKernelRepliesOnTheSameInterfaceOnly() {
+        pool = pool("2001:db8:100::/64");
+        addresses.add(new LocalAddress("lo", LOOPBACK, IpAddress.parse("2001:db8:100::1"), 128));
+        assertEquals(List.of(), keys());
+        addresses.add(new LocalAddress("eth0", UP_BROADCAST, IpAddress.parse("2001:db8:100::2"), 128));
+        assertEquals(List.of("kernel_answers eth0"), keys());
+    }
+
+    @Test
+    void strictRpFilterIsReportedIfTheDefaultRouteUsesAnotherInterface() {
+        addresses.add(new LocalAddress("eth1", UP_BROADCAST, IpAddress.parse("192.0.2.11"), 24));
+        pool = pool("192.0.2.192/26");
+        settings.put("eth1", new KernelSettings(0, 1));
+        assertEquals(List.of("reverse_path_filter eth1"), keys());
+        routes = new KernelRoutes("eth1", List.of());
+        assertEquals(List.of(), keys());
+        routes = KernelRoutes.NONE;
+        assertEquals(List.of(), keys(), "there is no default route");
+        routes = new KernelRoutes("eth0", List.of());
+        settings.put("eth1", new KernelSettings(0, 2));
+        assertEquals(List.of(), keys(), "loose");
+    }
+
+    @Test
+    void aPoolInAnotherSubnetIsAHint() {
+        pool = pool("203.0.113.0/24");
+        assertEquals(List.of("other_network one"), keys());
+        routes = new KernelRoutes(
+                "eth0", List.of(new KernelRoutes.OnLink("eth0", Cidr.containing(IpAddress.parse("203.0.113.0"), 24))));
+        assertEquals(List.of(), keys(), "an on-link route covers the pool");
+        advertised = Interfaces.named(Set.of("eth1"));
+        assertEquals(List.of("no_address one"), keys());
+    }
+
+    @Test
+    void missingInterfacesAreIgnored() {
+        advertised = Interfaces.named(Set.of("eth7", "nowhere"));
+        assertEquals(List.of(), keys());
+    }
+
+    @Test
+    void theIpv4RoutingTableIsParsed() {
+        List<String> lines = List.of(
+                "Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT",
+                "eth1\t00000000\t016433C6\t0003\t0\t0\t200\t00000000\t0\t0\t0",
+                "eth0\t00000000\t016433C6\t0003\t0\t0\t100\t00000000\t0\t0\t0",
+                "eth0\t006433C6\t00000000\t0001\t0\t0\t0\t00FFFFFF\t0\t0\t0",
+                "eth1\t000200C0\t016433C6\t0003\t0\t0\t0\t00FFFFFF\t0\t0\t0",
+                "*\t007100CB\t00000000\t0201\t0\t0\t0\t00FFFFFF\t0\t0\t0",
+                "broken",
+                "eth0\tzz\t0\t0001\t0\t0\tx\ty\t0\t0\t0");
+        assertEquals(
+                new KernelRoutes(
+                        "eth0",
+                        List.of(
+                                new KernelRoutes.OnLink("eth1", new Cidr(IpAddress.parse("198.51.100.1"), 32)),
+                                new KernelRoutes.OnLink("eth0", new Cidr(IpAddress.parse("198.51.100.1"), 32)),
+                                new KernelRoutes.OnLink("eth0", Cidr.containing(IpAddress.parse("198.51.100.0"), 24)))),
+                KernelRoutes.parse(lines, ByteOrder.LITTLE_ENDIAN));
+        assertEquals(
+                "eth0",
+                KernelRoutes.parse(List.of("eth0 00000000 C6336401 0003 0 0 0 00000000 0 0 0"), ByteOrder.BIG_ENDIAN)
+                        .defaultInterface());
+    }
+
+    @Test
+    void ipv6PrefixesAndGatewaysAreOnTheLink() {
+        String line = "%s %s " + "0".repeat(32) + " 00 %s 00000400 00000001 00000000 %s %s";
+        String none = "0".repeat(32);
+        KernelRoutes parsed = KernelRoutes.NONE.withIpv6(List.of(
+                line.formatted("20010db8000100000000000000000000", "40", none, "00000001", "eth0"),
+                line.formatted(none, "00", "20010db8000200000000000000000001", "00000003", "eth1"),
+                line.formatted("20010db8000300000000000000000000", "40", none, "00200200", "lo"),
+                line.formatted(none, "00", none, "00000001", "tun0"),
+                line.formatted("zz", "40", none, "00000001", "eth0"),
+                "broken"));
+        assertEquals(
+                List.of(Set.of("eth0"), Set.of("eth1"), Set.of(), Set.of()),
+                Stream.of("2001:db8:1::9", "2001:db8:2::1", "2001:db8:2::2", "2001:db8:3::1")
+                        .map(ip -> parsed.interfacesOnLinkWith(IpAddress.parse(ip)))
+                        .toList());
+    }
+
+    @Test
+    void anIpIsOutsideItsSubnetIfOnlyOtherNodesAreInThatSubnet() {
+        Map<String, List<IpAddress>> announced = Map.of(
+                "shop/web", List.of(IpAddress.parse("198.51.100.200"), IpAddress.parse("2001:db8:7::77")),
+                "shop/routed", List.of(IpAddress.parse("203.0.113.1")));
+        Cidr subnet = new Cidr(IpAddress.parse("2001:db8:7::"), 64);
+        Map<NetworkDigest, String> others = Map.of(NetworkDigest.containing(subnet.base(), 64), "node-b");
+        List<Finding> findings = SubnetCheck.check("node-a", announced, others, KernelRoutes.NONE);
+        assertEquals(
+                List.of("outside_subnet shop/web"),
+                findings.stream().map(Finding::key).toList());
+        assertTrue(findings.getFirst().message().contains("2001:db8:7::77 but is not in its subnet 2001:db8:7::/64"));
+        assertEquals(
+                List.of(),
+                SubnetCheck.check(
+                        "node-a",
+                        announced,
+                        others,
+                        new KernelRoutes("", List.of(new KernelRoutes.OnLink("eth0", subnet)))));
+    }
+
+    private void ignoreArp(int value) {
+        settings.replaceAll((_, before) -> new KernelSettings(value, before.rpFilter()));
+    }
+
+    private List<String> keys() {
+        return analyze().stream().map(Finding::key).toList();
+    }
+
+    private List<Finding> analyze() {
+        return DataPathAnalyzer.analyze(new NetworkSnapshot(
+                links, addresses, settings, routes, List.of(new AdvertisedPool(pool, Optional.of(advertised)))));
+    }
+
+    private static Pool pool(String cidr) {
+        String[] parts = cidr.split("/");
+        Cidr block = Cidr.containing(IpAddress.parse(parts[0]), Integer.parseInt(parts[1]));
+        return new Pool("one", Map.of(), List.of(block.range()), true, false, Optional.empty());
+    }
+
+    private static Link link(int index, String name) {
+        return new Link(
+                index,
+                name,
+                new MacAddress(0x0200_5e10_0000L + index),
+                UP_BROADCAST,
+                true,
+                false,
+                true,
+                Optional.of(IpAddress.parse("fe80::" + index)),
+                Set.of());
+    }
+}

@@ -1,0 +1,43 @@
+package dev.metallbj.speaker.layer2;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
+import dev.metallbj.speaker.membership.SpeakerPod;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Tests the Event on the speaker's Pod that lists the node and version of MetalLB speakers in the gossip cluster. */
+class MetalLbSpeakersTest {
+    private final AnnouncerFixture bench = new AnnouncerFixture();
+
+    @Test
+    void emitsOneEventEachTimeMetalLbSpeakersAppear() {
+        bench.iterate();
+        assertEquals(List.of(), bench.speakerEvents);
+
+        bench.cluster.pods = List.of(new SpeakerPod("node-2", List.of(IpAddress.parse("192.0.2.12")), "v0.15.2"));
+        bench.gossip.peer("node-2", new Peer(Status.ALIVE, Optional.empty(), 0, 0));
+        bench.iterate();
+        assertEquals(1, bench.speakerEvents.size(), bench.speakerEvents::toString);
+        String event = bench.speakerEvents.getFirst();
+        assertTrue(event.startsWith("OriginalSpeakers: "), event);
+        assertTrue(event.contains("node node-2 (version v0.15.2)"), event);
+
+        bench.gossip.peer("node-3", new Peer(Status.ALIVE, Optional.empty(), 0, 0));
+        bench.iterate();
+        bench.iterate();
+        assertEquals(1, bench.speakerEvents.size(), "a second MetalLB speaker is only logged");
+
+        bench.gossip.speaker(2, Status.ALIVE, 0);
+        bench.gossip.speaker(3, Status.ALIVE, 0);
+        bench.iterate();
+        bench.gossip.peer("node-2", new Peer(Status.ALIVE, Optional.empty(), 0, 0));
+        bench.iterate();
+        assertEquals(2, bench.speakerEvents.size(), bench.speakerEvents::toString);
+    }
+}
