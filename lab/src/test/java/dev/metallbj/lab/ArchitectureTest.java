@@ -54,6 +54,7 @@ class ArchitectureTest {
         "dev.metallbj.speaker.datapath.analysis..",
         "dev.metallbj.speaker.membership..",
         "dev.metallbj.speaker.layer2.ownership..",
+        "dev.metallbj.speaker.layer2.plan..",
         "dev.metallbj.speaker.layer2.probe..",
         "dev.metallbj.speaker.layer2.standin..",
         "dev.metallbj.speaker.membership.meta..",

@@ -3,6 +3,7 @@ package dev.metallbj.speaker.layer2.ownership;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.speaker.layer2.packet.Claim;
+import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.layer2.probe.AddressConflictTracker;
 import dev.metallbj.speaker.layer2.probe.AddressProbes;
 import dev.metallbj.speaker.layer2.probe.ProbeRateLimiter;

@@ -1,7 +1,9 @@
 package dev.metallbj.speaker.layer2.ownership;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.layer2.ownership.Origin.Cause;
+import dev.metallbj.speaker.layer2.plan.Notice;
+import dev.metallbj.speaker.layer2.plan.Origin;
+import dev.metallbj.speaker.layer2.plan.Origin.Cause;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import java.util.OptionalLong;

@@ -2,6 +2,7 @@ package dev.metallbj.speaker.layer2.ownership;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.layer2.packet.Claim;
+import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.layer2.probe.Auditor;
 import dev.metallbj.speaker.layer2.probe.ProbeRequest;
 import dev.metallbj.speaker.layer2.probe.ProbeResult;

@@ -1,6 +1,7 @@
 package dev.metallbj.speaker.layer2.ownership;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.layer2.probe.Neighbors;
 import dev.metallbj.speaker.layer2.probe.ProbeRequest;
 import dev.metallbj.speaker.layer2.probe.Prober;

@@ -4,6 +4,7 @@ import dev.metallbj.config.HomeNode;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.NodeOrder;
 import dev.metallbj.election.Placement;
+import dev.metallbj.speaker.layer2.plan.Origin;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -5,6 +5,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.Decision;
 import dev.metallbj.election.RuleSet;
 import dev.metallbj.election.ServiceView;
+import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.layer2.probe.Neighbors;
 import dev.metallbj.speaker.layer2.probe.ProbeRateLimiter;
 import dev.metallbj.speaker.layer2.probe.ProbeRequest;

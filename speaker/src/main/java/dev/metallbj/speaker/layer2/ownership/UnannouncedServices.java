@@ -9,6 +9,7 @@ import dev.metallbj.election.Members;
 import dev.metallbj.election.NodeOrder;
 import dev.metallbj.election.Placement;
 import dev.metallbj.election.ServiceView;
+import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;

@@ -1,15 +1,15 @@
 package dev.metallbj.speaker.layer2.telemetry;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.layer2.ownership.Notice;
-import dev.metallbj.speaker.layer2.ownership.Notice.AddressConflict;
-import dev.metallbj.speaker.layer2.ownership.Notice.ConflictEnded;
-import dev.metallbj.speaker.layer2.ownership.Notice.DuplicateAnswer;
-import dev.metallbj.speaker.layer2.ownership.Notice.Failover;
-import dev.metallbj.speaker.layer2.ownership.Notice.LeaderChanged;
-import dev.metallbj.speaker.layer2.ownership.Notice.SplitBrainAvoided;
-import dev.metallbj.speaker.layer2.ownership.Notice.Unannounced;
 import dev.metallbj.speaker.layer2.packet.Claim;
+import dev.metallbj.speaker.layer2.plan.Notice;
+import dev.metallbj.speaker.layer2.plan.Notice.AddressConflict;
+import dev.metallbj.speaker.layer2.plan.Notice.ConflictEnded;
+import dev.metallbj.speaker.layer2.plan.Notice.DuplicateAnswer;
+import dev.metallbj.speaker.layer2.plan.Notice.Failover;
+import dev.metallbj.speaker.layer2.plan.Notice.LeaderChanged;
+import dev.metallbj.speaker.layer2.plan.Notice.SplitBrainAvoided;
+import dev.metallbj.speaker.layer2.plan.Notice.Unannounced;
 import dev.metallbj.speaker.layer2.probe.Target;
 import dev.metallbj.speaker.layer2.standin.StandInChange;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.metallbj.runtime.metrics.CounterFamily;
 import dev.metallbj.runtime.metrics.GaugeFamily;
 import dev.metallbj.runtime.metrics.Histogram;
 import dev.metallbj.runtime.metrics.Metrics;
-import dev.metallbj.speaker.layer2.ownership.Notice;
+import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.layer2.probe.ProbeRateLimiter.Purpose;
 import dev.metallbj.speaker.layer2.standin.StandInChange;
 import java.time.Duration;

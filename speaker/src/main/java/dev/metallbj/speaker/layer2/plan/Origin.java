@@ -1,4 +1,4 @@
-package dev.metallbj.speaker.layer2.ownership;
+package dev.metallbj.speaker.layer2.plan;
 
 /**
  * How a Service came to this node.
@@ -11,7 +11,7 @@ public record Origin(String from, Cause cause, long silentNanos) {
     public static final Origin NEW = new Origin("", Cause.NEW, 0);
 
     /** This node resumes announcing the Service, for example after a link was down. */
-    static final Origin RESUMED = new Origin("", Cause.RULES, 0);
+    public static final Origin RESUMED = new Origin("", Cause.RULES, 0);
 
     /** The reason for the move. */
     public enum Cause {

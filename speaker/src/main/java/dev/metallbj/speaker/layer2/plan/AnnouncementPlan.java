@@ -1,4 +1,4 @@
-package dev.metallbj.speaker.layer2.ownership;
+package dev.metallbj.speaker.layer2.plan;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.Interfaces;
