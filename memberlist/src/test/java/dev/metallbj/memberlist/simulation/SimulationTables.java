@@ -11,12 +11,12 @@ import java.util.Locale;
  * Generates the tables of docs/development/gossip.md.
  *
  * <p>{@code make simulation} prints them, and {@code DOCS=1} writes them into the page, between the comments
- * "simulation NAME" and "end". The tables "candidates" and "sizes" are only printed.
+ * "simulation NAME" and "end". The table "candidates" is only printed.
  */
 public final class SimulationTables {
     private static final long SEED = 1;
     private static final double LOSS = 0.01;
-    private static final List<String> PUBLISHED = List.of("detection", "partition", "alarms");
+    private static final List<String> PUBLISHED = List.of("detection", "partition", "alarms", "sizes");
 
     private SimulationTables() {}
 
