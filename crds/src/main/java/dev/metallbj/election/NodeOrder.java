@@ -18,9 +18,9 @@ import java.util.TreeMap;
  * The cluster's nodes sorted by {@code sha256(node + "#" + ip)} for one IP (behaviour 5.5).
  *
  * <p>Hashing is the expensive part of an election, and depends only on the names and the IP. Callers therefore keep one
- * instance per IP and update it with {@link #withNodes}, so that a changed node costs nothing and a new one a few hashes.
- * Only the first {@link #MAX_STORED_NAMES} names are stored, so that thousands of Services with a thousand nodes fit in memory;
- * usually only the first two are needed.
+ * instance per IP and update it with {@link #withNodes}, so that a changed node costs nothing and a new one a few
+ * hashes. Only the first {@link #MAX_STORED_NAMES} names are stored, so that thousands of Services with a thousand
+ * nodes fit in memory; usually only the first two are needed.
  */
 public final class NodeOrder {
     /** The maximum number of stored names. */

@@ -4,9 +4,9 @@
  *
  * <p>Start with {@link dev.metallbj.memberlist.MemberlistAgent} and {@link dev.metallbj.memberlist.Delegate}. One
  * thread, "gossip", owns the ports, the streams and the membership; other threads only queue requests. After a pause,
- * it reads its sockets before it fires timers. {@link dev.metallbj.memberlist.ResourceLimits} limits the memory that a peer can
- * make it use. Internal times come from {@link dev.metallbj.memberlist.LoopClock}. The package must not depend on the
- * application. See docs/development/gossip.md.
+ * it reads its sockets before it fires timers. {@link dev.metallbj.memberlist.ResourceLimits} limits the memory that a
+ * peer can make it use. Internal times come from {@link dev.metallbj.memberlist.LoopClock}. The package must not depend
+ * on the application. See docs/development/gossip.md.
  */
 @NullMarked
 package dev.metallbj.memberlist;

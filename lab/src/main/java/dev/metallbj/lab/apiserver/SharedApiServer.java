@@ -19,9 +19,9 @@ import java.util.function.Function;
  * CPU seconds, and resetting it takes a fraction of one.
  *
  * <p>Each borrower gets a server without the objects of earlier borrowers. Resource versions and the server's metrics
- * keep counting. A test that changes CRDs, restores etcd or reads the audit log must start its own {@link LocalApiServer}.
- * The users {@code controller} and {@code speaker} are cluster administrators. The server stops when the JVM exits.
- * Thread-safe, for one borrower at a time.
+ * keep counting. A test that changes CRDs, restores etcd or reads the audit log must start its own
+ * {@link LocalApiServer}. The users {@code controller} and {@code speaker} are cluster administrators. The server stops
+ * when the JVM exits. Thread-safe, for one borrower at a time.
  */
 public final class SharedApiServer implements AutoCloseable {
     private static final Duration CACHE_TIMEOUT = Duration.ofSeconds(30);

@@ -11,7 +11,9 @@ import java.util.function.BiConsumer;
  * whole table in one transaction, so a partial rule set is never in effect. Thread-safe.
  */
 final class Partitions {
-    /** The comment distinguishes these rules from those of {@link #cutFromControlPlane}, which {@link #pass} must keep. */
+    /**
+     * The comment distinguishes these rules from those of {@link #cutFromControlPlane}, which {@link #pass} must keep.
+     */
     private static final String DROP_PORT = "drop comment \"port\"";
 
     private final Namespace namespace;

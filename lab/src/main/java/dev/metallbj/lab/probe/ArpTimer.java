@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Measures ARP latency on the wire, from the request leaving the client's interface to the reply reaching it. It
- * subtracts the two kernel timestamps directly, unlike {@link PacketCapture}, so the result is accurate to a microsecond and
- * independent of this JVM's scheduling. Send one request at a time, from one thread.
+ * subtracts the two kernel timestamps directly, unlike {@link PacketCapture}, so the result is accurate to a
+ * microsecond and independent of this JVM's scheduling. Send one request at a time, from one thread.
  */
 public final class ArpTimer implements AutoCloseable {
     private final ClientHost client;

@@ -88,7 +88,8 @@ public final class HeldConnections implements AutoCloseable {
     }
 
     /**
-     * Waits until each connection gets another response or breaks, at most {@link #RESPONSE_TIMEOUT} plus a second, then reports.
+     * Waits until each connection gets another response or breaks, at most {@link #RESPONSE_TIMEOUT} plus a second,
+     * then reports.
      */
     public HeldReport settledReport() {
         List<HeldReport.Held> before = report().connections();

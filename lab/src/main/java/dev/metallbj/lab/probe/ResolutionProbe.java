@@ -11,8 +11,8 @@ import java.time.Duration;
  * Resolves an IP at a fixed interval, by broadcast ARP or multicast NDP, and records every reply with its kernel
  * timestamp. One thread sends and one reads until the probe is closed. Thread-safe.
  *
- * <p>The client's kernel ignores these replies (see {@link RequestTracker}), so its neighbor cache still depends only on
- * gratuitous announcements and its own requests.
+ * <p>The client's kernel ignores these replies (see {@link RequestTracker}), so its neighbor cache still depends only
+ * on gratuitous announcements and its own requests.
  */
 public final class ResolutionProbe implements AutoCloseable {
     /** A reply that takes longer counts as lost. */

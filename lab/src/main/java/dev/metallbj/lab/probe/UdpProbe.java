@@ -155,7 +155,8 @@ public final class UdpProbe implements AutoCloseable {
     }
 
     /**
-     * Waits up to {@link #REPLY_TIMEOUT} until every probe sent so far has a reply or is lost, then returns the results.
+     * Waits up to {@link #REPLY_TIMEOUT} until every probe sent so far has a reply or is lost, then returns the
+     * results.
      */
     public UdpReport settledReport() {
         long now = System.nanoTime();

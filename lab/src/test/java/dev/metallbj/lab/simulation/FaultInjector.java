@@ -37,7 +37,10 @@ final class FaultInjector {
         this.random = random;
     }
 
-    /** Begins a fault and returns the action that ends it. Each kind uses the node and the segment only if it needs them. */
+    /**
+     * Begins a fault and returns the action that ends it. Each kind uses the node and the segment only if it needs
+     * them.
+     */
     Runnable begin(FaultKind kind, Node node, Segment segment) {
         String name = kind
                 + switch (kind) {

@@ -84,8 +84,8 @@ public record Parameters(
 
     /**
      * This project's profile, tuned with {@code make simulation}: in a group of three, a failure is detected in about
-     * 0.3 seconds. That is safe only because TCP distinguishes a paused process from a dead node; see {@link FailureEvidence}.
-     * Members that run hashicorp/memberlist get the timeouts of {@link #LAN}.
+     * 0.3 seconds. That is safe only because TCP distinguishes a paused process from a dead node; see
+     * {@link FailureEvidence}. Members that run hashicorp/memberlist get the timeouts of {@link #LAN}.
      */
     public static final Parameters FAST = new Parameters(
             Duration.ofSeconds(10),

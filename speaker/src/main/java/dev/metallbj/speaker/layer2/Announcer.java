@@ -31,10 +31,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Reconciles what this node announces with what it should announce.
  *
- * <p>Each loop iteration takes a snapshot ({@link IterationInputs}), processes received claims, evaluates the queued Services
- * ({@link IterationResult}), publishes the result, sends frames, and finally writes logs and Events. It works on the current
- * state, so late, duplicate or reordered notifications are harmless. All methods run on the {@link AnnouncerLoop}
- * thread; other threads only read what it publishes.
+ * <p>Each loop iteration takes a snapshot ({@link IterationInputs}), processes received claims, evaluates the queued
+ * Services ({@link IterationResult}), publishes the result, sends frames, and finally writes logs and Events. It works
+ * on the current state, so late, duplicate or reordered notifications are harmless. All methods run on the
+ * {@link AnnouncerLoop} thread; other threads only read what it publishes.
  */
 public final class Announcer {
     private static final Logger LOG = LoggerFactory.getLogger(Announcer.class);

@@ -102,8 +102,9 @@ public final class Inbox {
     }
 
     /**
-     * Returns whether a notification has arrived since {@link #beginIteration}. Older content does not count: an iteration leaves
-     * it queued while the speaker is fenced or the caches are not synced, and the loop must not spin on it.
+     * Returns whether a notification has arrived since {@link #beginIteration}. Older content does not count: an
+     * iteration leaves it queued while the speaker is fenced or the caches are not synced, and the loop must not spin
+     * on it.
      */
     public boolean hasUpdates() {
         return hasUpdates;

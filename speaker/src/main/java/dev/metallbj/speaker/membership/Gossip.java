@@ -30,7 +30,10 @@ public interface Gossip {
     /** Sets the nodes from which this one would take over an IP. They are probed more closely when they fall silent. */
     void setWatchedNodes(Set<String> nodes);
 
-    /** Joins again after carrier loss on the gossip interface. The phase is {@link GroupSnapshot.Phase#STARTING} meanwhile. */
+    /**
+     * Joins again after carrier loss on the gossip interface. The phase is {@link GroupSnapshot.Phase#STARTING}
+     * meanwhile.
+     */
     void rejoin();
 
     /**

@@ -20,17 +20,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Reports this speaker's election inputs and the peers that its gossip cannot reach. Public methods may be called on any
- * thread and return immediately; the work runs on the reporting thread.
+ * Reports this speaker's election inputs and the peers that its gossip cannot reach. Public methods may be called on
+ * any thread and return immediately; the work runs on the reporting thread.
  */
 public final class GossipReporter {
     /** Batches changes, and keeps the report from competing for CPU with the failover that caused it. */
     private static final Duration REPORT_DELAY = Duration.ofSeconds(1);
 
-    /** A peer whose inbound gossip is blocked rejoins and dies again every few seconds. The problem spans those gaps. */
+    /**
+     * A peer whose inbound gossip is blocked rejoins and dies again every few seconds. The problem spans those gaps.
+     */
     private static final Duration BLOCKED_HOLD_TIME = Duration.ofSeconds(15);
 
-    /** Only the first live speakers by name report dead peers, so a failure costs few writes in a cluster of any size. */
+    /**
+     * Only the first live speakers by name report dead peers, so a failure costs few writes in a cluster of any size.
+     */
     private static final int MAX_REPORTERS = 3;
 
     private record Inputs(MemberMeta own, GroupSnapshot group) {}

@@ -117,8 +117,8 @@ public final class ServicePlanner {
     }
 
     /**
-     * Plans the Service with grace periods. During one, the plan has no write, and {@link Waiting.ForGracePeriod} gives its
-     * end.
+     * Plans the Service with grace periods. During one, the plan has no write, and {@link Waiting.ForGracePeriod} gives
+     * its end.
      *
      * @param now monotonic nanoseconds
      */

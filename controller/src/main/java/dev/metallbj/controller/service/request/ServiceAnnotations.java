@@ -16,7 +16,8 @@ import java.util.Optional;
  * @param addressPool {@code address-pool}, without surrounding whitespace
  * @param allowSharedIp {@code allow-shared-ip}, as written; whitespace is significant, as in MetalLB
  * @param allocatedFrom {@code metallb.io/ip-allocated-from-pool}, which the controller wrote
- * @param legacyAllocatedFrom {@code metallb.universe.tf/ip-allocated-from-pool}, a pool preference for a Service without an IP
+ * @param legacyAllocatedFrom {@code metallb.universe.tf/ip-allocated-from-pool}, a pool preference for a Service
+ *     without an IP
  * @param deprecated the known keys with the old prefix, sorted
  * @param overridden the deprecated keys that have no effect because the new key has another value
  * @param unknown the unrecognized keys with either prefix, sorted

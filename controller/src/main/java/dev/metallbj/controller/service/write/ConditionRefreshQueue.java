@@ -14,8 +14,8 @@ import java.util.TreeSet;
 
 /**
  * Rate-limits writes that only reword a condition. A new pool changes the message of every pending Service, which must
- * not cause thousands of writes. Allows {@value #BURST_SIZE} at once and then one per {@link #REFILL_INTERVAL}, oldest first. Pure;
- * used on the reconciler thread.
+ * not cause thousands of writes. Allows {@value #BURST_SIZE} at once and then one per {@link #REFILL_INTERVAL}, oldest
+ * first. Pure; used on the reconciler thread.
  */
 public final class ConditionRefreshQueue {
     /** The number of writes that are allowed in a burst. */

@@ -9,8 +9,8 @@ import java.util.Optional;
 
 /**
  * Detects Services whose IPs another controller keeps changing back, such as a second installation with the same class.
- * The two would revert each other's writes as fast as the API server allows. After {@value #REVERT_THRESHOLD} such changes within
- * {@link #WINDOW}, the Service is paused for {@link #PAUSE} at a time while the conflict lasts.
+ * The two would revert each other's writes as fast as the API server allows. After {@value #REVERT_THRESHOLD} such
+ * changes within {@link #WINDOW}, the Service is paused for {@link #PAUSE} at a time while the conflict lasts.
  *
  * <p>Used on the reconciler thread. Times are monotonic nanoseconds.
  */

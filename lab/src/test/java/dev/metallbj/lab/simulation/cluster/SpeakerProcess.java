@@ -34,7 +34,9 @@ import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** One run of a speaker: the production announcer, gossip agent and responders, wired and stopped as in {@code Speaker}. */
+/**
+ * One run of a speaker: the production announcer, gossip agent and responders, wired and stopped as in {@code Speaker}.
+ */
 public final class SpeakerProcess {
     private static final long HAND_OVER_TIMEOUT = 2_500 * Scheduler.MILLISECOND;
     private static final long REPLACEMENT_TIMEOUT = 300 * Scheduler.MILLISECOND;

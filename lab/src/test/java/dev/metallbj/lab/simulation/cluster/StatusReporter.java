@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
-/** Writes one speaker's ServiceL2Status objects and its {@code servicesAwayFromHome} condition, and traces its Events. */
+/**
+ * Writes one speaker's ServiceL2Status objects and its {@code servicesAwayFromHome} condition, and traces its Events.
+ */
 final class StatusReporter implements AnnouncedServices, ServiceEvents {
     private final Timeline timeline;
     private final Node node;

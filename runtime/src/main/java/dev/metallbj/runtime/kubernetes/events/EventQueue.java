@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes Events one at a time, in the order of their arrival. Its thread owns the {@link EventWriter}, and exits when the
- * queue is empty.
+ * Writes Events one at a time, in the order of their arrival. Its thread owns the {@link EventWriter}, and exits when
+ * the queue is empty.
  */
 final class EventQueue implements AutoCloseable {
 

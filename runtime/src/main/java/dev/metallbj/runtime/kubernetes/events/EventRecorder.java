@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes Kubernetes Events without blocking the caller. Each object's Events go through the same {@link EventQueue}, so
- * they stay in order. An Event that is repeated within {@link EventWriter#WINDOW} increments the count of the first one.
- * While the API server is unreachable, Events are queued up to a limit, and then dropped and counted. Thread-safe.
+ * they stay in order. An Event that is repeated within {@link EventWriter#WINDOW} increments the count of the first
+ * one. While the API server is unreachable, Events are queued up to a limit, and then dropped and counted. Thread-safe.
  */
 public final class EventRecorder implements AutoCloseable {
 

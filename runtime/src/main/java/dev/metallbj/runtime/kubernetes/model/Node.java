@@ -80,7 +80,8 @@ public final class Node extends SlimObject {
     /**
      * The status of a Node.
      *
-     * @param conditions only {@code NetworkUnavailable} and {@code Ready}, because the others change with every heartbeat
+     * @param conditions only {@code NetworkUnavailable} and {@code Ready}, because the others change with every
+     *     heartbeat
      * @param addresses the node's addresses
      */
     @JsonIgnoreProperties(ignoreUnknown = true)

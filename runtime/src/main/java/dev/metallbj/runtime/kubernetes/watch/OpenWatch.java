@@ -10,7 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** One watch request, whose events it passes on to fabric8. The reader thread delivers them; the rest is thread-safe. */
+/**
+ * One watch request, whose events it passes on to fabric8. The reader thread delivers them; the rest is thread-safe.
+ */
 final class OpenWatch implements AsyncBody.Consumer<List<ByteBuffer>> {
 
     /** The event with which an API server rejects an expired resourceVersion. It makes an informer relist. */

@@ -24,8 +24,8 @@ public final class FrameHandler {
 
     /**
      * If gossip is later than this, it is starved of CPU. An exhausted quota alone delays it by up to 90 ms, and a
-     * starting container nearby by somewhat more. Most requests are then dropped ({@link ReplyRateLimiter}). That costs one
-     * client a second, whereas stalled gossip could cost all clients the IP.
+     * starting container nearby by somewhat more. Most requests are then dropped ({@link ReplyRateLimiter}). That costs
+     * one client a second, whereas stalled gossip could cost all clients the IP.
      */
     private static final long GOSSIP_LATE_NANOS = 150_000_000L;
 

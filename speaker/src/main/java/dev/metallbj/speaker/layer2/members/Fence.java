@@ -5,8 +5,8 @@ import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.PauseDetector;
 
 /**
- * Silences this speaker after a process pause ({@link PauseDetector}) until it has rechecked its membership, because other
- * nodes may have taken over its IPs (behaviour 6.7). Owned by the announcer's loop thread.
+ * Silences this speaker after a process pause ({@link PauseDetector}) until it has rechecked its membership, because
+ * other nodes may have taken over its IPs (behaviour 6.7). Owned by the announcer's loop thread.
  */
 public final class Fence {
     private final Gossip gossip;

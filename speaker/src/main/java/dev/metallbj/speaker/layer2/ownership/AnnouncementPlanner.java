@@ -28,8 +28,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Evaluates one Service at a time: it ranks the nodes, steps the Service's {@link Ownership} state machines, and returns
- * a plan. Owned by the announcer's loop thread. Times are monotonic nanoseconds.
+ * Evaluates one Service at a time: it ranks the nodes, steps the Service's {@link Ownership} state machines, and
+ * returns a plan. Owned by the announcer's loop thread. Times are monotonic nanoseconds.
  */
 public final class AnnouncementPlanner {
 

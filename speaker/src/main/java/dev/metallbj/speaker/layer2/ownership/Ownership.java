@@ -429,7 +429,9 @@ final class Ownership {
         return true;
     }
 
-    /** Records that a host that is not a speaker uses the IP, so that the higher-ranked nodes are right to be silent. */
+    /**
+     * Records that a host that is not a speaker uses the IP, so that the higher-ranked nodes are right to be silent.
+     */
     void occupied() {
         probeAt = isHeld() ? probeAt : NEVER;
     }

@@ -77,7 +77,9 @@ final class PlanningContext {
         mayHaveTakenOverIps = Optional.empty();
     }
 
-    /** Returns whether any other speaker may announce IPs that it took over. One that gossip cannot reach always may. */
+    /**
+     * Returns whether any other speaker may announce IPs that it took over. One that gossip cannot reach always may.
+     */
     boolean mayHaveTakenOverIps() {
         if (mayHaveTakenOverIps.isEmpty()) {
             mayHaveTakenOverIps = Optional.of(!speakerNodes.stream().allMatch(neighbors::isLive)

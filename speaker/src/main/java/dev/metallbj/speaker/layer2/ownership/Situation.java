@@ -23,7 +23,9 @@ import java.util.Optional;
  * speaker's own condition. It also passes on the state machine's effects. An instance is used for one evaluation.
  */
 final class Situation {
-    /** How long a speaker replies for an IP without seeing the new owner's claim, in the cases in which that is limited. */
+    /**
+     * How long a speaker replies for an IP without seeing the new owner's claim, in the cases in which that is limited.
+     */
     private static final long UNHEARD_RELEASE_LIMIT = Duration.ofSeconds(2).toNanos();
 
     private static final long LEAVING_RELEASE_LIMIT = Duration.ofSeconds(1).toNanos();
@@ -196,8 +198,8 @@ final class Situation {
      * Returns whether the owner should keep the IP, which is the case if no node ranks higher for a reason in the API.
      *
      * @param established whether it is already known that the owner is entitled to stay although it is not the home
-     *     node. Otherwise its speaker must gossip that it has taken over IPs: one that was only the first to start after
-     *     a power failure returns them
+     *     node. Otherwise its speaker must gossip that it has taken over IPs: one that was only the first to start
+     *     after a power failure returns them
      */
     boolean keeps(String owner, String replier, boolean established) {
         if (!ranking().isEmpty() && owner.equals(ranking().getFirst())) {
@@ -276,7 +278,9 @@ final class Situation {
                         && node.compareTo(self()) < 0;
     }
 
-    /** Returns how long to reply without a claim from the next owner. Where its claim would be heard, there is no limit. */
+    /**
+     * Returns how long to reply without a claim from the next owner. Where its claim would be heard, there is no limit.
+     */
     long releaseLimit(String next, boolean standsIn) {
         if (!neighbors.isLive(next)) {
             return 0; // Without gossip, a claim cannot be attributed to a speaker.

@@ -3,8 +3,9 @@ package dev.metallbj.speaker.layer2.packet;
 /**
  * Reads the fields of an ARP packet for IPv4 over Ethernet (RFC 826) in place from a captured frame.
  *
- * <p>The frame must be {@link FrameVerdict#VALID} according to {@link ArpView#validate}. Any other frame gives meaningless
- * values or an {@link ArrayIndexOutOfBoundsException}. No method allocates, because they run for every frame.
+ * <p>The frame must be {@link FrameVerdict#VALID} according to {@link ArpView#validate}. Any other frame gives
+ * meaningless values or an {@link ArrayIndexOutOfBoundsException}. No method allocates, because they run for every
+ * frame.
  */
 public final class ArpView {
     /** The operation code of a request. */

@@ -4,8 +4,9 @@ package dev.metallbj.speaker.layer2.packet;
  * Reads the fields of a neighbor solicitation or advertisement (RFC 4861 sections 4.3 and 4.4) in place from a captured
  * frame. An IPv6 address is two longs: its upper and lower 64 bits.
  *
- * <p>The frame must be {@link FrameVerdict#VALID} according to {@link NdpValidator#validate}. Any other frame gives meaningless
- * values or an {@link ArrayIndexOutOfBoundsException}. No method allocates, because they run for every frame.
+ * <p>The frame must be {@link FrameVerdict#VALID} according to {@link NdpValidator#validate}. Any other frame gives
+ * meaningless values or an {@link ArrayIndexOutOfBoundsException}. No method allocates, because they run for every
+ * frame.
  */
 public final class NdpView {
     /** The ICMPv6 type of a neighbor solicitation. */

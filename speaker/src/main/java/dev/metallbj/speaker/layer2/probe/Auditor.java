@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 /**
  * Checks continuously that other speakers still reply on each interface (behaviour 7.6).
  *
- * <p>A speaker is probed for one of the IPs that it is believed to announce, in rotation, or with a liveness probe if it
- * has none. The idle rate is at most four probes per second and interface, for any number of IPs and nodes.
+ * <p>A speaker is probed for one of the IPs that it is believed to announce, in rotation, or with a liveness probe if
+ * it has none. The idle rate is at most four probes per second and interface, for any number of IPs and nodes.
  *
  * <p>Owned by the announcer's loop thread. Times are monotonic nanoseconds.
  */

@@ -19,8 +19,8 @@ import java.util.Set;
 /**
  * Runs ownership probes and draws conclusions from silence (behaviour 7.2).
  *
- * <p>Each speaker has one queue of IPs per interface. Only three IPs are probed until there is a reply, and if all three
- * are silent, so is the rest of the queue. A failover therefore takes the same time for any number of IPs.
+ * <p>Each speaker has one queue of IPs per interface. Only three IPs are probed until there is a reply, and if all
+ * three are silent, so is the rest of the queue. A failover therefore takes the same time for any number of IPs.
  *
  * <p>Owned by the announcer's loop thread. Times are monotonic nanoseconds.
  */
@@ -34,7 +34,9 @@ public final class Prober {
     private static final long REPLY_VALIDITY = Duration.ofMillis(500).toNanos();
     private static final long RATE_LIMIT_PAUSE = Duration.ofMillis(10).toNanos();
 
-    /** If several speakers fall silent together, the segment has probably failed and a takeover would help no client. */
+    /**
+     * If several speakers fall silent together, the segment has probably failed and a takeover would help no client.
+     */
     private static final long SEGMENT_FAILURE_TIMEOUT = Duration.ofSeconds(9).toNanos();
 
     private static final long SEGMENT_FAILURE_INTERVAL = Duration.ofMillis(300).toNanos();
