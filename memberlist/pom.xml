@@ -112,6 +112,13 @@
                   </oldVersion>
                   <parameter>
                     <onlyModified>true</onlyModified>
+                    <!-- The members of a package-private interface are implicitly public, but are not part of the API. -->
+                    <excludes>
+                      <exclude>dev.metallbj.memberlist.Stream$Task</exclude>
+                      <exclude>dev.metallbj.memberlist.Stream$Task$AskAlive</exclude>
+                      <exclude>dev.metallbj.memberlist.Stream$Task$Exchange</exclude>
+                      <exclude>dev.metallbj.memberlist.StreamEvents$Failure</exclude>
+                    </excludes>
                     <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
                     <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
                   </parameter>
