@@ -102,17 +102,17 @@ class SecureMetricsTest {
 
     @Test
     void secureRequiresAuthorizationAndFalseServesPlainHttp() throws Exception {
-        int number = freePort();
         try (HttpPort port = MetricsHttp.start(
-                        arguments("--metrics-secure", "--port=" + number),
+                        arguments("--metrics-secure", "--port=" + freePort()),
                         metrics,
                         () -> _ -> new Decision.Denied(403, "want another"));
                 HttpClient client = client()) {
             assertEquals(403, get(client, "127.0.0.1", port.port()).statusCode());
         }
-        try (HttpPort port = MetricsHttp.start(arguments("--metrics-secure=false", "--port=" + number), metrics, () -> {
-                    throw new AssertionError("nobody is asked");
-                });
+        try (HttpPort port =
+                        MetricsHttp.start(arguments("--metrics-secure=false", "--port=" + freePort()), metrics, () -> {
+                            throw new AssertionError("plain HTTP needs no authorization");
+                        });
                 HttpClient client = HttpClient.newHttpClient()) {
             HttpRequest plain = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port.port() + "/metrics"))
                     .build();
