@@ -80,9 +80,8 @@ public final class Prober {
         }
         restorePath(target.interfaceName());
         if (neighbor.reachability == Reachability.SILENT) {
-            if (neighbor.queue.isEmpty()) {
-                probe(node, target, Purpose.BACKGROUND);
-            }
+            // The claim does not count, but a reply for the same IP will.
+            probe(node, target, Purpose.BACKGROUND);
             return;
         }
         // With IPv6, the reply to a broadcast probe looks like a claim.
