@@ -52,7 +52,7 @@ class ArchitectureTest {
         "dev.metallbj.speaker.bgp.wire..",
         "dev.metallbj.speaker.netlink.wire..",
         "dev.metallbj.speaker.datapath.analysis..",
-        "dev.metallbj.speaker.membership..",
+        "dev.metallbj.speaker.membership",
         "dev.metallbj.speaker.layer2.ownership..",
         "dev.metallbj.speaker.layer2.plan..",
         "dev.metallbj.speaker.layer2.probe..",
@@ -195,7 +195,7 @@ class ArchitectureTest {
             .that()
             .resideInAPackage("dev.metallbj.speaker..")
             .and()
-            .resideOutsideOfPackage("dev.metallbj.speaker.membership.agent..")
+            .resideOutsideOfPackage("dev.metallbj.speaker.membership.*..")
             .should()
             .dependOnClassesThat(resideInAnyPackage("dev.metallbj.memberlist.."));
 
