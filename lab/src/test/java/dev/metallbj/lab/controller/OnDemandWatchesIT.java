@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.metallbj.controller.Controller;
+import dev.metallbj.lab.Alone;
 import dev.metallbj.lab.run.Await;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that the watches for the status page run only while it is in use, and for a short time afterwards. */
 @Tag("api")
+@Alone
 class OnDemandWatchesIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
