@@ -18,7 +18,7 @@ class Layer2SimulationTest {
      * Each found a distinct fault. A change to {@link RandomHistory} or {@link FaultKind} gives them other histories.
      */
     private static final List<Long> REGRESSION_SEEDS = List.of(
-            1088L, 1134L, 1157L, 1195L, 1338L, 1423L, 1428L, 1445L, 1466L, 2354L, 10556L, 11209L, 11231L, 11370L,
+            760L, 1088L, 1134L, 1157L, 1195L, 1338L, 1423L, 1428L, 1445L, 1466L, 2354L, 10556L, 11209L, 11231L, 11370L,
             11551L, 11642L, 11750L, 11938L, 20062L, 20156L, 20321L, 21203L);
 
     @ParameterizedTest

@@ -394,10 +394,12 @@ final class Ownership {
         }
         boolean changed =
                 namesSelf || state != State.IDLE || !node.equals(replier) || !named.equals(owner) || unclaimed;
+        // Of several nodes that announce the IP at once, all but one will yield.
+        boolean ambiguous = !node.equals(replier) && heardAt > now - RECHECK_DELAY;
         replier = node;
         owner = named;
         heardAt = now;
-        probeAt = NEVER;
+        probeAt = ambiguous ? now + RECHECK_DELAY : NEVER;
         unclaimed = namesSelf;
         return changed;
     }
@@ -421,8 +423,10 @@ final class Ownership {
             List<String> others = new ArrayList<>(situation.order(interfaceName));
             others.remove(node);
             heardAt = NOT_HEARD;
-            probeAt =
-                    Math.min(probeAt, situation.now() + Math.max(0, others.indexOf(situation.self())) * DELAY_PER_RANK);
+            // Several speakers may find this at the same moment, so higher ranks always get a head start.
+            int rank = Math.max(0, others.indexOf(situation.self()));
+            probeAt = Math.clamp(
+                    probeAt, situation.now() + rank * RECHECK_DELAY, situation.now() + rank * DELAY_PER_RANK);
         } else {
             replier = NO_NODE;
         }
