@@ -84,6 +84,8 @@ soak: toolchain ## Run the tests in lab/soak/list.txt, which take hours. ONLY=na
 	@$(PACKAGES) --optional gossip
 	@MVN="$(MVN)" lab/soak/soak.sh $(subst $(comma), ,$(ONLY))
 
+# As with kubeadm. Otherwise a watch on a resource that never changes gets no bookmarks, and is restarted as idle.
+bench: export ETCD_EXPERIMENTAL_WATCH_PROGRESS_NOTIFY_INTERVAL = 5s
 bench: network routers apiserver dist ## Run the benchmarks (about 3 hours). ONLY=name,name selects some; QUICK=1 takes fewer samples; DOCS=1 updates the manual.
 	@$(PACKAGES) image
 	@image/build.sh --programs

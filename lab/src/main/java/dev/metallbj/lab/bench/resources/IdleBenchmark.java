@@ -53,7 +53,7 @@ public final class IdleBenchmark implements Measurement {
     private static final long MEMORY = 100L << 20;
     private static final double MIB = 1 << 20;
     private static final Targets CONTROLLER = new Targets(0.2, 52);
-    private static final Targets SPEAKER = new Targets(0.3, 58);
+    private static final Targets SPEAKER = new Targets(0.45, 58);
     private static final double THREADS_LIMIT = 33;
 
     /** The targets for CPU time, in seconds per minute, and anonymous memory, in MiB. */
