@@ -30,6 +30,20 @@ class AnnouncerTest {
     private final AnnouncerFixture bench = new AnnouncerFixture();
 
     @Test
+    void moreServicesThanOneBatchAreAllAnnouncedAgain() {
+        bench.cluster.config = FakeCluster.config(List.of("ens192"), "198.51.100.0", "198.51.101.255");
+        for (int i = 0; i < 300; i++) {
+            bench.cluster.service("s" + i, "198.51." + (100 + i / 256) + "." + i % 256);
+        }
+        bench.advance(Duration.ofSeconds(10));
+        bench.statusUpdates.clear();
+        bench.cluster.config = FakeCluster.config(List.of("eth0"), "198.51.100.0", "198.51.101.255");
+        bench.clusterChanged();
+        bench.advance(Duration.ofSeconds(1));
+        assertEquals(300, bench.statusUpdates.size());
+    }
+
+    @Test
     void announcesAndWithdrawsImmediately() {
         bench.cluster.service("web", WEB_IP);
         bench.iterate();

@@ -120,11 +120,11 @@ public final class AddressConflictTracker {
     public List<ProbeRequest> collect(ProbeRateLimiter rateLimiter, long now) {
         List<ProbeRequest> requests = new ArrayList<>();
         conflicts.forEach((ip, conflict) -> {
-            if (conflict.nextProbe <= now) {
+            // A probe that the rate limit delays stays due. Otherwise the conflict would expire without being probed.
+            if (conflict.nextProbe <= now
+                    && conflict.interfaces.stream()
+                            .allMatch(name -> add(new Target(ip, name), rateLimiter, now, requests))) {
                 conflict.nextProbe = now + PROBE_INTERVAL;
-                for (String one : conflict.interfaces) {
-                    add(new Target(ip, one), rateLimiter, now, requests);
-                }
             }
         });
         for (Iterator<Map.Entry<Target, Long>> all = probes.entrySet().iterator(); all.hasNext(); ) {
@@ -148,7 +148,8 @@ public final class AddressConflictTracker {
                 ? Prober.NEVER
                 : Math.max(probes.values().iterator().next(), now + RATE_LIMIT_PAUSE);
         for (Conflict conflict : conflicts.values()) {
-            next = Math.min(next, Math.min(conflict.nextProbe, conflict.heardAt + EXPIRY_TIMEOUT));
+            long probeAt = conflict.nextProbe > now ? conflict.nextProbe : now + RATE_LIMIT_PAUSE;
+            next = Math.min(next, Math.min(probeAt, conflict.heardAt + EXPIRY_TIMEOUT));
         }
         return next;
     }

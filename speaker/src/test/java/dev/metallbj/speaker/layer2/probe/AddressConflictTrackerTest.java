@@ -20,6 +20,19 @@ class AddressConflictTrackerTest {
     private final ProbeRateLimiter rateLimiter = new ProbeRateLimiter();
 
     @Test
+    void manyConflictsLastWhileTheirHostReplies() {
+        for (int i = 0; i < 200; i++) {
+            conflicts.claimed(new Target(IpAddress.ofV4(0xc0000200 + i), "eth0"), MAC, 0);
+        }
+        for (long now = 0; now < 4 * AddressConflictTracker.EXPIRY_TIMEOUT; now = conflicts.nextDue(now)) {
+            assertEquals(Set.of(), conflicts.conclude(now));
+            for (ProbeRequest probe : conflicts.collect(rateLimiter, now)) {
+                conflicts.claimed(probe.target(), MAC, now);
+            }
+        }
+    }
+
+    @Test
     void doesNotProbeAnIpWithdrawnWithinTwoSeconds() {
         conflicts.announced(TARGET, 0);
         conflicts.withdrawn(TARGET);
