@@ -143,7 +143,9 @@ final class FaultRunner implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.execute(this::closeCluster);
-        thread.close();
+        if (!thread.isShutdown()) {
+            thread.execute(this::closeCluster);
+            thread.close();
+        }
     }
 }

@@ -35,7 +35,8 @@ class FaultsIT {
 
     FaultsIT() {
         objects = new FaultRunner(serviceCount());
-        network = new FaultRunner(serviceCount());
+        // Two cores cannot run two clusters with many Services within the time limits.
+        network = serviceCount() == 1 ? new FaultRunner(1) : objects;
     }
 
     /** Returns how many Services the faults affect. */
