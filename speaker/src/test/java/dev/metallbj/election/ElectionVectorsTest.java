@@ -113,10 +113,10 @@ final class ElectionVectorsTest {
         if (decision.winnerIfAny().equals(Optional.of(name))) {
             return "announce";
         }
-        if (decision instanceof Unannounced nobody && nobody.reason() != Reason.NO_CANDIDATE) {
-            return nobody.reason() == Reason.NO_ENDPOINTS
+        if (decision instanceof Unannounced failed && failed.reason() != Reason.NO_CANDIDATE) {
+            return failed.reason() == Reason.NO_ENDPOINTS
                     ? "notOwner"
-                    : nobody.reason().toString();
+                    : failed.reason().toString();
         }
         boolean isSelected = input.snapshot(RuleSet.CLASSIC)
                 .node(name)

@@ -222,8 +222,8 @@ public final class AnnouncementPlanner {
         Interfaces allowed = elections.interfaces(service, view, node);
         allowed = service.isCandidate || current.ips().isEmpty() ? allowed : current.interfaces();
 
-        boolean announceable = !(situation.decision() instanceof Decision.Unannounced nobody)
-                || nobody.reason() == Decision.Reason.NO_CANDIDATE && !context.mayTakeOver;
+        boolean announceable = !(situation.decision() instanceof Decision.Unannounced failed)
+                || failed.reason() == Decision.Reason.NO_CANDIDATE && !context.mayTakeOver;
         // While this speaker finds no candidate, a node that it cannot reach may still announce the Service.
         List<IpAddress> knownIps = service.wasAnnounceable ? previousIps : List.of();
         service.wasAnnounceable = !(situation.decision() instanceof Decision.Unannounced none)
@@ -316,8 +316,8 @@ public final class AnnouncementPlanner {
     }
 
     private void reportIfUnannounced(ServiceState service, ServiceView view, Decision decision, long now) {
-        if (decision instanceof Decision.Unannounced nobody
-                && nobody.reason() == Decision.Reason.NO_MATCHING_ADVERTISEMENT
+        if (decision instanceof Decision.Unannounced failed
+                && failed.reason() == Decision.Reason.NO_MATCHING_ADVERTISEMENT
                 && service.placement
                         .filter(each -> context.cluster.isAnnouncedOtherwise(each.pool()))
                         .isPresent()) {

@@ -132,8 +132,8 @@ final class PlanBuilder {
     }
 
     private static String withdrawalReason(ServiceState service, Decision decision, List<Ownership> ownerships) {
-        if (decision instanceof Decision.Unannounced nobody) {
-            return nobody.reason().toString();
+        if (decision instanceof Decision.Unannounced failed) {
+            return failed.reason().toString();
         }
         if (service.ownerships.isEmpty()) {
             return ownerships.isEmpty() ? "noInterface" : "announcedForAnotherService";

@@ -47,10 +47,10 @@ public final class Prober {
     private final Map<String, List<String>> lostPaths = new HashMap<>();
     private final List<ProbeResult> results = new ArrayList<>();
 
-    /** @param budget the rate limit that all probes of this speaker share */
-    public Prober(Neighbors neighbors, ProbeRateLimiter budget) {
+    /** @param rateLimiter the rate limit that all probes of this speaker share */
+    public Prober(Neighbors neighbors, ProbeRateLimiter rateLimiter) {
         this.neighbors = neighbors;
-        this.rateLimiter = budget;
+        this.rateLimiter = rateLimiter;
     }
 
     /**

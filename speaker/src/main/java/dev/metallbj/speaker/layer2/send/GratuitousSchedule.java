@@ -108,8 +108,8 @@ final class GratuitousSchedule {
     }
 
     /**
-     * Answers another speaker's claim (behaviour 7.3). The first round is delayed, in case one speaker's view only
-     * lags. The others correct the clients that missed it, or that received a claim that this node missed.
+     * Responds to another speaker's claim (behaviour 7.3). The first round is delayed, in case one speaker's view only
+     * lags. Later rounds correct the clients that missed it, or that received a claim that this node missed.
      */
     void defend(IpAddress ip, int interfaceIndex, long now) {
         extend(ip, interfaceIndex, DEFENSE_ROUNDS, now + DEFENSE_DELAY);

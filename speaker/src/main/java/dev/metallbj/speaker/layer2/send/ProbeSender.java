@@ -21,20 +21,20 @@ public final class ProbeSender {
     private final FrameSender sender;
     private final OwnershipMetrics metrics;
 
-    /** @param budget the rate limit that all probes share */
+    /** @param rateLimiter the rate limit that all probes share */
     public ProbeSender(
             Prober prober,
             AnnouncementPlanner planner,
             ForeignHosts foreign,
             SpeakerMacs macs,
-            ProbeRateLimiter budget,
+            ProbeRateLimiter rateLimiter,
             FrameSender sender,
             OwnershipMetrics metrics) {
         this.prober = prober;
         this.planner = planner;
         this.foreign = foreign;
         this.macs = macs;
-        this.rateLimiter = budget;
+        this.rateLimiter = rateLimiter;
         this.sender = sender;
         this.metrics = metrics;
     }
