@@ -40,6 +40,7 @@
     <unused.models.scope>test</unused.models.scope>
     <josdk.version>5.2.3</josdk.version>
     <pcap4j.version>1.8.2</pcap4j.version>
+    <tls-channel.version>0.9.1</tls-channel.version>
     <jna.version>5.19.1</jna.version>
     <micrometer.version>1.17.2</micrometer.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -127,6 +128,11 @@
         <groupId>io.javaoperatorsdk</groupId>
         <artifactId>operator-framework-core</artifactId>
         <version>${josdk.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.marianobarrios</groupId>
+        <artifactId>tls-channel</artifactId>
+        <version>${tls-channel.version}</version>
       </dependency>
       <dependency>
         <groupId>org.pcap4j</groupId>

@@ -1,5 +1,6 @@
 package dev.metallbj.runtime.http;
 
+import com.sun.net.httpserver.HttpExchange;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.runtime.cli.Arguments;
 import dev.metallbj.runtime.cli.CommonFlags;
@@ -10,7 +11,6 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Serves the kubelet's probes: {@code /healthz} for liveness and {@code /readyz} for readiness. The response is 200
@@ -31,14 +31,17 @@ public final class HealthHttp {
     }
 
     static HttpPort open(Optional<IpAddress> address, int port, Health health) throws StartupException {
-        Map<String, Supplier<List<String>>> reasons =
-                Map.of("/healthz", health::livenessFailures, "/readyz", health::readinessFailures);
+        Routes routes = new Routes(
+                Map.of(
+                        "/healthz", exchange -> respond(exchange, health.livenessFailures()),
+                        "/readyz", exchange -> respond(exchange, health.readinessFailures())),
+                HttpPort.READ_METHODS);
         try {
             InetSocketAddress socket = address.isEmpty()
                     ? new InetSocketAddress(port)
                     : new InetSocketAddress(
                             InetAddress.getByAddress(address.get().toBytes()), port);
-            return new HttpPort(new HealthListener(socket, reasons));
+            return new HttpPort(new HttpListener("health", socket, PortKind.PROBES, routes, Optional.empty()));
         } catch (IOException e) {
             if (address.isEmpty()) {
                 throw HttpPort.cannotListen(CommonFlags.HEALTH_PROBE_PORT, port, e);
@@ -50,5 +53,10 @@ public final class HealthHttp {
                             + "; use an address of this node, and a free port",
                     e);
         }
+    }
+
+    private static void respond(HttpExchange exchange, List<String> failures) throws IOException {
+        TextResponse.send(
+                exchange, failures.isEmpty() ? 200 : 503, failures.isEmpty() ? "ok" : String.join("\n", failures));
     }
 }

@@ -3,50 +3,47 @@ package dev.metallbj.runtime.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.metallbj.runtime.http.OpenConnections.Phase;
-import dev.metallbj.runtime.thread.WorkThreads;
 import dev.metallbj.runtime.tls.ServerTls;
-import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.io.SequenceInputStream;
 import java.net.InetAddress;
-import java.net.Socket;
-import java.net.SocketException;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.CancelledKeyException;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLSocket;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves one connection: the TLS handshake, and then its requests in sequence. It runs on a virtual thread, which is
- * cheap while the client is idle or slow. Requests that have arrived are passed to the port's handler threads.
+ * Serves the requests of one connection in sequence. The listener's thread receives each request without blocking, so
+ * an idle or slow client needs no thread. It then lends the connection to a handler thread for {@link #respond}.
  */
-final class HttpConnection implements Runnable, OpenConnections.Connection {
+final class HttpConnection implements OpenConnections.Connection {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
 
     /** Applies to a TLS handshake, and to a request from its first byte to its last. */
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
 
-    /** Runs from the end of the request to the end of the response, and includes the wait for a handler thread. */
+    /** Applies to the wait for a handler thread after a complete request, and to the response. */
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(20);
 
-    /**
-     * Longer than the API server's 90 s, so that the client closes first. Otherwise a request in flight could be lost.
-     */
+    /** Longer than the API server's 90 s, so that the client closes first. Otherwise a request in flight could be lost. */
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
 
     /**
@@ -56,39 +53,190 @@ final class HttpConnection implements Runnable, OpenConnections.Connection {
     private static final Duration LINGER_TIMEOUT = Duration.ofSeconds(2);
 
     /**
-     * This much of a body is read before a handler thread is used, so that a slow client does not occupy one. It covers
+     * This much of a body is received before a handler thread is used, if the client has declared its length. It covers
      * most admission reviews.
      */
     private static final int PREFETCH_BYTES = 32 << 10;
 
+    private static final int BUFFER_BYTES = 4 << 10;
+
     private static final byte[] CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(UTF_8);
 
-    private static final ScheduledExecutorService TIMER = WorkThreads.scheduledOnDemand("http-limits");
+    private final PortKind kind;
+    private final SocketChannel socket;
+    private final InetAddress client;
+    private final ClientChannel channel;
+    private final ClientStreams streams;
+    private final SelectionKey key;
+
+    /** Wakes a handler thread that waits for the socket. */
+    private final Semaphore ready = new Semaphore(0);
+
+    private RequestHead.Parser parser;
+    private @Nullable RequestHead head;
+    private @Nullable InvalidRequestException rejection;
+    private boolean isLast;
+    private Phase phase = Phase.NEW;
+    private long since = System.nanoTime();
+    private volatile long deadline;
+
+    /** Registers an accepted socket with the selector, with this object as the key's attachment. */
+    HttpConnection(SocketChannel socket, Selector selector, PortKind kind, Optional<ServerTls> tls) throws IOException {
+        this.kind = kind;
+        this.socket = socket;
+        this.client = socket.socket().getInetAddress();
+        this.parser = new RequestHead.Parser(kind);
+        this.channel = new ClientChannel(socket, tls, () -> setTimeout(IDLE_TIMEOUT));
+        this.streams = new ClientStreams(channel, this::awaitSocket);
+        // A response must not wait for the client's delayed ACK.
+        socket.setOption(StandardSocketOptions.TCP_NODELAY, true).configureBlocking(false);
+        this.key = socket.register(selector, SelectionKey.OP_READ, this);
+        setTimeout(READ_TIMEOUT);
+    }
 
     /**
-     * The state that all connections of a port share.
+     * Continues after the socket has become ready.
      *
-     * @param tls if present, the port serves only HTTPS
-     * @param threads the handler threads, one for each permit of {@code limiter}
+     * @return whether a request has arrived, in which case the caller must arrange for {@link #respond}
+     * @throws IOException if the connection must be closed
      */
-    record Port(
-            Routes routes,
-            Optional<ServerTls> tls,
-            OpenConnections<HttpConnection> open,
-            RequestLimiter limiter,
-            ExecutorService threads) {}
+    boolean advance() throws IOException {
+        if (phase == Phase.ACTIVE) {
+            key.interestOps(0);
+            ready.release();
+            return false;
+        }
+        if (isLast) {
+            // Discard input until the client has read the response and disconnects.
+            checkOpen(socket.read(ByteBuffer.allocate(BUFFER_BYTES)));
+            key.interestOps(SelectionKey.OP_READ);
+            return false;
+        }
+        for (int wanted = parse(); wanted > 0; wanted = parse()) {
+            if (checkOpen(streams.fill(wanted)) == 0) {
+                key.interestOps(channel.awaitedOperation());
+                return false;
+            }
+        }
+        key.interestOps(0);
+        enter(Phase.ACTIVE);
+        return true;
+    }
 
-    private final Port port;
-    private final Socket socket;
-    private final InetAddress client;
-    private volatile Phase phase = Phase.NEW;
-    private volatile long since = System.nanoTime();
-    private Future<?> timeout = CompletableFuture.completedFuture(null);
+    /** Parses what has arrived. Returns how many bytes must be buffered to continue, or 0 if a handler can start. */
+    private int parse() {
+        if (head == null) {
+            boolean hadBegun = parser.hasBegun();
+            try {
+                head = parser.parse(streams.received()).orElse(null);
+            } catch (InvalidRequestException e) {
+                rejection = e;
+                return 0;
+            }
+            if (parser.hasBegun() && !hadBegun) {
+                setTimeout(READ_TIMEOUT);
+            }
+        }
+        if (head == null) {
+            return 1;
+        }
+        int buffered = streams.received().remaining();
+        if (head.length() >= 0 && buffered >= head.length()) {
+            setTimeout(RESPONSE_TIMEOUT);
+        }
+        int wanted = head.waitsToContinue() ? 0 : Math.clamp(head.length(), 0, PREFETCH_BYTES);
+        return buffered < wanted ? wanted : 0;
+    }
 
-    HttpConnection(Port port, Socket socket) {
-        this.port = port;
-        this.socket = socket;
-        this.client = socket.getInetAddress();
+    /** Handles the request that has arrived. Runs on a handler thread, and must be followed by {@link #resume}. */
+    void respond(Routes routes) {
+        OutputStream out = new BufferedOutputStream(streams.output(), BUFFER_BYTES);
+        try {
+            isLast = !respond(routes, out);
+            out.flush();
+            if (isLast) {
+                channel.shutdownOutput();
+            }
+        } catch (IOException | CancelledKeyException e) {
+            LOG.atTrace().setCause(e).log("a client is gone, or was cut off");
+            close();
+        } catch (RuntimeException e) {
+            LOG.atError()
+                    .addKeyValue("path", head == null ? "" : head.line().path())
+                    .setCause(e)
+                    .log("cannot respond to a request");
+            close();
+        }
+    }
+
+    /** Returns whether the connection can be reused. */
+    private boolean respond(Routes routes, OutputStream out) throws IOException {
+        if (head == null) {
+            reject(Objects.requireNonNull(rejection), out);
+            return false;
+        }
+        if (head.waitsToContinue()) {
+            out.write(CONTINUE);
+            out.flush();
+        }
+        Exchange exchange = null;
+        try {
+            RequestBody body = new RequestBody(streams.input(), head.length(), () -> setTimeout(RESPONSE_TIMEOUT));
+            // If this consumes the whole body, the connection can be reused even if the handler ignores the body.
+            InputStream start = new ByteArrayInputStream(body.readNBytes(PREFETCH_BYTES));
+            exchange = new Exchange(socket.socket(), head, body, new SequenceInputStream(start, body), out);
+            routes.handle(exchange);
+            return exchange.keepsConnection();
+        } catch (InvalidRequestException e) {
+            if (exchange != null && exchange.getResponseCode() >= 0) {
+                throw e;
+            }
+            reject(e, out);
+            return false;
+        }
+    }
+
+    private static void reject(InvalidRequestException problem, OutputStream out) throws IOException {
+        byte[] body = (problem.getMessage() + "\n").getBytes(UTF_8);
+        out.write(ResponseHead.of(
+                problem.status(),
+                Map.of(
+                        "Content-Type", List.of("text/plain; charset=utf-8"),
+                        "Content-Length", List.of(Integer.toString(body.length)),
+                        "Connection", List.of("close"))));
+        out.write(body);
+    }
+
+    /** Blocks a handler until the listener's thread finds the socket ready, or closes it. */
+    private void awaitSocket() throws IOException {
+        if (kind == PortKind.PROBES) {
+            throw new IOException("the client does not read its response");
+        }
+        key.interestOps(channel.awaitedOperation());
+        key.selector().wakeup();
+        try {
+            ready.acquire();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the port is closed");
+        }
+    }
+
+    /** Takes the connection back from a handler thread. Call {@link #advance} next, because input may be buffered. */
+    void resume() {
+        parser = new RequestHead.Parser(kind);
+        head = null;
+        enter(Phase.IDLE);
+        setTimeout(isLast ? LINGER_TIMEOUT : IDLE_TIMEOUT);
+    }
+
+    /** Returns when the connection times out, in {@link System#nanoTime}. */
+    long deadline() {
+        return deadline;
+    }
+
+    boolean isClosed() {
+        return !socket.isOpen();
     }
 
     @Override
@@ -106,6 +254,7 @@ final class HttpConnection implements Runnable, OpenConnections.Connection {
         return since;
     }
 
+    /** Thread-safe. */
     @Override
     public void close() {
         try {
@@ -113,136 +262,14 @@ final class HttpConnection implements Runnable, OpenConnections.Connection {
         } catch (IOException e) {
             LOG.atTrace().setCause(e).log("a connection was closed already");
         }
+        ready.release();
     }
 
-    @Override
-    public void run() {
-        setTimeout(READ_TIMEOUT);
-        try {
-            // A response must not wait for the client's delayed ACK.
-            socket.setTcpNoDelay(true);
-            if (port.tls().isPresent()) {
-                serveEncrypted(port.tls().get());
-            } else {
-                serve(socket);
-            }
-        } catch (IOException e) {
-            LOG.atTrace().setCause(e).log("a client is gone, or was cut off");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } finally {
-            close();
-            timeout.cancel(false);
-            port.open().remove(this);
+    private static int checkOpen(int count) throws EOFException {
+        if (count < 0) {
+            throw new EOFException("the client has disconnected");
         }
-    }
-
-    private void serveEncrypted(ServerTls tls) throws IOException, InterruptedException {
-        // Wait for the first byte, so that an idle client costs no TLS state.
-        int first = socket.getInputStream().read();
-        if (first < 0) {
-            return;
-        }
-        try (SSLSocket secure = tls.accept(socket, new ByteArrayInputStream(new byte[] {(byte) first}))) {
-            secure.startHandshake();
-            setTimeout(IDLE_TIMEOUT);
-            serve(secure);
-        }
-    }
-
-    private void serve(Socket stream) throws IOException, InterruptedException {
-        InputStream in = new BufferedInputStream(stream.getInputStream(), 2 << 10);
-        OutputStream out = new BufferedOutputStream(stream.getOutputStream(), 4 << 10);
-        boolean keepAlive = true;
-        while (keepAlive) {
-            int first = in.read();
-            while (first == '\r' || first == '\n') {
-                first = in.read(); // some clients send this after a body (RFC 9112 section 2.2)
-            }
-            if (first < 0) {
-                return;
-            }
-            setTimeout(READ_TIMEOUT);
-            try {
-                keepAlive = serveRequest(first, in, out);
-            } catch (InvalidRequestException e) {
-                reject(e, out);
-                keepAlive = false;
-            }
-            out.flush();
-            enter(Phase.IDLE);
-            setTimeout(IDLE_TIMEOUT);
-        }
-        setTimeout(LINGER_TIMEOUT);
-        stream.shutdownOutput();
-        byte[] dropped = new byte[4 << 10];
-        while (in.read(dropped) >= 0) {
-            // Discard input until the client has read the response and disconnects.
-        }
-    }
-
-    /** Handles one request, and returns whether the connection can be reused. */
-    private boolean serveRequest(int first, InputStream in, OutputStream out) throws IOException, InterruptedException {
-        RequestHead head = RequestHead.read(first, in);
-        if (head.length() == 0) {
-            setTimeout(RESPONSE_TIMEOUT);
-        }
-        if (head.waitsToContinue()) {
-            out.write(CONTINUE);
-            out.flush();
-        }
-        RequestBody body = new RequestBody(in, head.length(), () -> setTimeout(RESPONSE_TIMEOUT));
-        byte[] prefetched = body.readNBytes(PREFETCH_BYTES);
-        InputStream whole = new ByteArrayInputStream(prefetched);
-        Exchange exchange =
-                new Exchange(socket, head, body, body.isEnded() ? whole : new SequenceInputStream(whole, body), out);
-        enter(Phase.ACTIVE);
-        port.limiter().acquire(client);
-        try {
-            if (socket.isClosed()) {
-                throw new SocketException("connection closed to make room for other clients");
-            }
-            handle(exchange);
-        } finally {
-            port.limiter().release(client);
-        }
-        return exchange.keepsConnection();
-    }
-
-    private void handle(Exchange exchange) throws IOException, InterruptedException {
-        try {
-            port.threads()
-                    .submit(() -> {
-                        port.routes().handle(exchange);
-                        return exchange;
-                    })
-                    .get();
-        } catch (RejectedExecutionException e) {
-            throw new IOException("the port is closed", e);
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof InvalidRequestException problem && exchange.getResponseCode() < 0) {
-                throw problem;
-            }
-            if (e.getCause() instanceof IOException gone) {
-                throw new IOException(gone);
-            }
-            LOG.atError()
-                    .addKeyValue("path", exchange.path())
-                    .setCause(e.getCause())
-                    .log("cannot respond to a request");
-            throw new IOException(e);
-        }
-    }
-
-    private static void reject(InvalidRequestException problem, OutputStream out) throws IOException {
-        byte[] body = (problem.getMessage() + "\n").getBytes(UTF_8);
-        out.write(ResponseHead.of(
-                problem.status(),
-                Map.of(
-                        "Content-Type", List.of("text/plain; charset=utf-8"),
-                        "Content-Length", List.of(Integer.toString(body.length)),
-                        "Connection", List.of("close"))));
-        out.write(body);
+        return count;
     }
 
     private void enter(Phase next) {
@@ -250,9 +277,7 @@ final class HttpConnection implements Runnable, OpenConnections.Connection {
         phase = next;
     }
 
-    /** Replaces the current timeout. When it expires, the connection is closed. */
     private void setTimeout(Duration time) {
-        timeout.cancel(false);
-        timeout = TIMER.schedule(this::close, time.toMillis(), TimeUnit.MILLISECONDS);
+        deadline = System.nanoTime() + time.toNanos();
     }
 }

@@ -4,111 +4,187 @@ import dev.metallbj.runtime.thread.WorkThreads;
 import dev.metallbj.runtime.tls.ServerTls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Accepts the connections of one port, and keeps them open because TLS handshakes are expensive. No client can lock
- * others out, either with connections ({@link OpenConnections}) or with requests ({@link RequestLimiter}).
+ * Serves one port. Its thread accepts connections, receives requests and enforces timeouts, and never waits for a
+ * client. No client can lock others out, either with connections ({@link OpenConnections}) or with requests
+ * ({@link RequestQueue}). The methods are thread-safe.
  */
-final class HttpListener implements HttpPort.Listener {
+final class HttpListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpListener.class);
 
+    /** A CPU-throttled process accepts nothing for up to 100 ms, and a client that finds the queue full waits for 1 s. */
+    private static final int BACKLOG = 1024;
+
+    /** After this many new connections, the open ones are served, so that a new client is read before it is evicted. */
+    private static final int ACCEPT_BATCH_SIZE = 32;
+
+    private static final Duration ACCEPT_RETRY_DELAY = Duration.ofMillis(10);
+
+    private final PortKind kind;
+    private final Routes routes;
+    private final Optional<ServerTls> tls;
+    private final ServerSocketChannel socket;
+    private final Selector selector;
+    private final OpenConnections<HttpConnection> open;
+    private final RequestQueue requests = new RequestQueue();
+    private final Queue<HttpConnection> responded = new ConcurrentLinkedQueue<>();
+    private final ExecutorService handlers;
+    private final Thread thread;
+    private volatile boolean closed;
+
     /**
-     * A CPU-throttled process accepts nothing for up to 100 ms, and a client that finds the queue full waits for 1 s.
-     */
-    static final int BACKLOG = 1024;
-
-    /** A TLS connection takes about 30 KB of heap. */
-    private static final int MAX_CONNECTIONS = 100;
-
-    /** An admission review can take 3 MB of heap. */
-    private static final int MAX_CONCURRENT_REQUESTS = 4;
-
-    private static final Duration ACCEPT_RETRY_DELAY = Duration.ofMillis(100);
-
-    private final ServerSocket socket;
-    private final ExecutorService threads;
-    private final HttpConnection.Port port;
-    private final Thread accepting = Thread.ofVirtual().unstarted(this::accept);
-
-    /**
-     * Binds the port. Connections are accepted after {@link #start}.
+     * Binds the port and starts serving.
      *
      * @param name the name of the handler threads
      * @param tls if present, the port serves only HTTPS
      */
-    HttpListener(String name, InetSocketAddress address, Routes routes, Optional<ServerTls> tls) throws IOException {
-        this.socket = new ServerSocket();
-        this.threads = WorkThreads.onDemand(name, MAX_CONCURRENT_REQUESTS);
-        this.port = new HttpConnection.Port(
-                routes,
-                tls,
-                new OpenConnections<>(MAX_CONNECTIONS),
-                new RequestLimiter(MAX_CONCURRENT_REQUESTS),
-                threads);
-        socket.bind(address, BACKLOG);
+    HttpListener(String name, InetSocketAddress address, PortKind kind, Routes routes, Optional<ServerTls> tls)
+            throws IOException {
+        this.kind = kind;
+        this.routes = routes;
+        this.tls = tls;
+        this.open = new OpenConnections<>(kind.maxConnections);
+        this.handlers = WorkThreads.onDemand(name, RequestQueue.MAX_RUNNING);
+        this.socket = ServerSocketChannel.open();
+        this.selector = Selector.open();
+        try {
+            socket.bind(address, BACKLOG).configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT);
+        } catch (IOException e) {
+            socket.close();
+            selector.close();
+            throw e;
+        }
+        this.thread = Thread.ofPlatform().daemon().name("http-" + name).start(this::run);
     }
 
-    void start() {
-        accepting.start();
+    int port() {
+        return socket.socket().getLocalPort();
     }
 
-    private void accept() {
-        while (!socket.isClosed()) {
-            try {
-                serve(socket.accept());
-            } catch (IOException e) {
-                if (!socket.isClosed()) {
-                    LOG.atDebug().setCause(e).log("a connection could not be accepted");
-                    pause();
-                }
+    /** Closes the port and all of its connections, and waits until the kernel has released the port. */
+    void close() {
+        closed = true;
+        selector.wakeup();
+        try {
+            thread.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void run() {
+        try (selector;
+                socket) {
+            while (!closed) {
+                selector.select(this::onReady, closeExpired());
+                dispatch();
             }
+        } catch (IOException e) {
+            LOG.atError().setCause(e).addKeyValue("port", port()).log("an HTTP port has stopped responding");
+        } finally {
+            open.all().forEach(HttpConnection::close);
+            handlers.shutdownNow();
         }
     }
 
-    private void serve(Socket client) {
-        HttpConnection connection = new HttpConnection(port, client);
-        if (port.open().add(connection)) {
-            Thread.ofVirtual().start(connection);
+    private void onReady(SelectionKey key) {
+        if (key.attachment() instanceof HttpConnection connection) {
+            advance(connection);
+            return;
         }
-        if (socket.isClosed()) {
+        try {
+            for (int i = 0; i < ACCEPT_BATCH_SIZE; i++) {
+                SocketChannel client = socket.accept();
+                if (client == null) {
+                    return;
+                }
+                register(client);
+            }
+        } catch (IOException e) {
+            LOG.atDebug().setCause(e).log("a connection could not be accepted");
+            // Without a pause, a process that has run out of file descriptors would spin.
+            LockSupport.parkNanos(ACCEPT_RETRY_DELAY.toNanos());
+        }
+    }
+
+    private void register(SocketChannel client) throws IOException {
+        try {
+            open.add(new HttpConnection(client, selector, kind, tls));
+        } catch (IOException e) {
+            LOG.atTrace().setCause(e).log("a client is gone");
+            client.close();
+        }
+    }
+
+    private void advance(HttpConnection connection) {
+        try {
+            if (!connection.isClosed() && connection.advance()) {
+                requests.add(connection);
+            }
+        } catch (IOException | RuntimeException e) {
+            // The TLS stack reports some malformed input with unchecked exceptions.
+            LOG.atTrace().setCause(e).log("a client is gone, or was cut off");
             connection.close();
         }
     }
 
-    /** Without a pause, a process that has run out of file descriptors would spin. */
-    private static void pause() {
-        try {
-            Thread.sleep(ACCEPT_RETRY_DELAY);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    /** Takes back the connections that have their response, and starts the requests for which a handler is free. */
+    private void dispatch() {
+        while (true) {
+            for (HttpConnection connection = responded.poll(); connection != null; connection = responded.poll()) {
+                requests.finished(connection);
+                connection.resume();
+                advance(connection);
+            }
+            HttpConnection next = requests.next().orElse(null);
+            if (next == null) {
+                return;
+            }
+            if (kind == PortKind.PROBES) {
+                respond(next);
+            } else {
+                handlers.execute(() -> respond(next));
+            }
         }
     }
 
-    @Override
-    public int port() {
-        return socket.getLocalPort();
+    private void respond(HttpConnection connection) {
+        try {
+            connection.respond(routes);
+        } finally {
+            responded.add(connection);
+            selector.wakeup();
+        }
     }
 
-    @Override
-    public void close() {
-        try {
-            socket.close();
-            // The kernel releases the port only when no thread is blocked in accept().
-            accepting.join();
-        } catch (IOException e) {
-            LOG.atTrace().setCause(e).log("a port was closed already");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    /** Closes the connections that have timed out. Returns the milliseconds until the next timeout, or 0 for none. */
+    private long closeExpired() {
+        long now = System.nanoTime();
+        long next = Long.MAX_VALUE;
+        for (HttpConnection connection : open.all()) {
+            long remaining = connection.deadline() - now;
+            if (remaining <= 0 || connection.isClosed()) {
+                connection.close();
+                open.remove(connection);
+            } else {
+                next = Math.min(next, remaining);
+            }
         }
-        port.open().closeAll();
-        threads.shutdownNow();
+        return next == Long.MAX_VALUE ? 0 : TimeUnit.NANOSECONDS.toMillis(next) + 1;
     }
 }

@@ -16,22 +16,14 @@ import java.util.function.Function;
 /** A TCP port that serves HTTP or HTTPS, or a port that is disabled. Thread-safe. */
 public final class HttpPort implements AutoCloseable {
 
-    /** The server behind a port. */
-    interface Listener {
-
-        int port();
-
-        void close();
-    }
-
-    private static final List<String> READ_METHODS = List.of("GET", "HEAD");
+    static final List<String> READ_METHODS = List.of("GET", "HEAD");
 
     /** {@code kubectl port-forward} connects to this address, regardless of the Pod's IP family. */
     private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
 
-    private final Optional<Listener> listener;
+    private final Optional<HttpListener> listener;
 
-    HttpPort(Listener listener) {
+    HttpPort(HttpListener listener) {
         this.listener = Optional.of(listener);
     }
 
@@ -87,9 +79,7 @@ public final class HttpPort implements AutoCloseable {
     private static HttpPort open(Flag<Integer> flag, InetSocketAddress address, Routes routes, Optional<ServerTls> tls)
             throws StartupException {
         try {
-            HttpListener listener = new HttpListener(flag.name(), address, routes, tls);
-            listener.start();
-            return new HttpPort(listener);
+            return new HttpPort(new HttpListener(flag.name(), address, PortKind.GENERAL, routes, tls));
         } catch (IOException e) {
             throw cannotListen(flag, address.getPort(), e);
         }
@@ -105,12 +95,12 @@ public final class HttpPort implements AutoCloseable {
 
     /** Returns the port number, or 0 if the port is disabled. */
     public int port() {
-        return listener.map(Listener::port).orElse(0);
+        return listener.map(HttpListener::port).orElse(0);
     }
 
     /** Closes the port and all of its connections immediately. */
     @Override
     public void close() {
-        listener.ifPresent(Listener::close);
+        listener.ifPresent(HttpListener::close);
     }
 }

@@ -14,7 +14,6 @@ import dev.metallbj.runtime.tls.ServerTls;
 import dev.metallbj.runtime.tls.TlsIdentity;
 import dev.metallbj.runtime.tls.TlsSettings;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -90,16 +89,10 @@ public final class MetricsHttp {
     }
 
     private static void deny(HttpExchange exchange, Decision.Denied refused) throws IOException {
-        byte[] body = (refused.message() + "\n").getBytes(StandardCharsets.UTF_8);
-        exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
         if (refused.status() == 401) {
             exchange.getResponseHeaders().set("WWW-Authenticate", "Bearer realm=\"metrics\"");
         }
-        boolean head = exchange.getRequestMethod().equals("HEAD");
-        exchange.sendResponseHeaders(refused.status(), head ? -1 : body.length);
-        if (!head) {
-            exchange.getResponseBody().write(body);
-        }
+        TextResponse.send(exchange, refused.status(), refused.message());
     }
 
     private static void scrape(HttpExchange exchange, Metrics metrics) throws IOException {

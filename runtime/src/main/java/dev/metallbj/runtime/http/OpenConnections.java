@@ -1,7 +1,6 @@
 package dev.metallbj.runtime.http;
 
 import java.net.InetAddress;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -12,7 +11,7 @@ import java.util.Set;
 
 /**
  * Limits the open connections of one port. At the limit, the client with the most connections loses one, so that no
- * client can lock others out. Thread-safe.
+ * client can lock others out. Owned by the listener's thread.
  */
 final class OpenConnections<C extends OpenConnections.Connection> {
 
@@ -36,7 +35,7 @@ final class OpenConnections<C extends OpenConnections.Connection> {
         /** Returns when the current phase began, in {@link System#nanoTime}. */
         long since();
 
-        /** Closes the connection immediately. Thread-safe. */
+        /** Closes the connection immediately. */
         void close();
     }
 
@@ -54,18 +53,11 @@ final class OpenConnections<C extends OpenConnections.Connection> {
      *     them are active
      */
     boolean add(C connection) {
-        Optional<C> victim = place(connection);
-        victim.ifPresent(Connection::close);
-        return victim.filter(connection::equals).isEmpty();
-    }
-
-    private synchronized Optional<C> place(C connection) {
         Optional<C> victim = open.size() < limit ? Optional.empty() : victim(connection);
+        open.add(connection);
         victim.ifPresent(open::remove);
-        if (victim.filter(connection::equals).isEmpty()) {
-            open.add(connection);
-        }
-        return victim;
+        victim.ifPresent(Connection::close);
+        return open.contains(connection);
     }
 
     private Optional<C> victim(C newcomer) {
@@ -90,21 +82,12 @@ final class OpenConnections<C extends OpenConnections.Connection> {
                         .thenComparingLong(existing -> existing.since() - now));
     }
 
-    synchronized void remove(C connection) {
+    void remove(C connection) {
         open.remove(connection);
     }
 
-    synchronized int size() {
-        return open.size();
-    }
-
-    /** Closes all connections. */
-    void closeAll() {
-        List<C> all;
-        synchronized (this) {
-            all = new ArrayList<>(open);
-            open.clear();
-        }
-        all.forEach(Connection::close);
+    /** Returns a copy of the open connections. */
+    List<C> all() {
+        return List.copyOf(open);
     }
 }

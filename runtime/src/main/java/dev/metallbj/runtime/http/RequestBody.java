@@ -1,6 +1,5 @@
 package dev.metallbj.runtime.http;
 
-import dev.metallbj.runtime.http.RequestHead.Lines;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -74,22 +73,39 @@ final class RequestBody extends InputStream {
     }
 
     private void nextChunk() throws IOException {
-        Lines lines = new Lines(in, MAX_LINE_BYTES);
-        if (begun && !lines.next().isEmpty()) {
+        LineBuffer lines = new LineBuffer();
+        if (begun && !readLine(lines).isEmpty()) {
             throw new InvalidRequestException(400, "malformed chunk: it is longer than its size");
         }
         begun = true;
-        String size = lines.next().split(";", 2)[0].strip();
+        String size = readLine(lines).split(";", 2)[0].strip();
         if (!CHUNK_SIZE.matcher(size).matches()) {
             throw new InvalidRequestException(400, "malformed chunk: expected its size in hexadecimal digits");
         }
         remaining = Long.parseLong(size, 16);
         if (remaining == 0) {
-            while (!lines.next().isEmpty()) {
+            while (!readLine(lines).isEmpty()) {
                 // Trailers are ignored.
             }
             end();
         }
+    }
+
+    private String readLine(LineBuffer lines) throws IOException {
+        String line = null;
+        while (line == null) {
+            int next = in.read();
+            if (next < 0) {
+                throw new EOFException("the client disconnected in the middle of a body");
+            }
+            if (lines.total() >= MAX_LINE_BYTES) {
+                throw new InvalidRequestException(
+                        431,
+                        "a chunk's size line and the trailers must be less than " + (MAX_LINE_BYTES >> 10) + " KiB");
+            }
+            line = lines.add((byte) next);
+        }
+        return line;
     }
 
     private void end() {

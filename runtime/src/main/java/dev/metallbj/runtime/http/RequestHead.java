@@ -1,12 +1,12 @@
 package dev.metallbj.runtime.http;
 
 import com.sun.net.httpserver.Headers;
-import java.io.EOFException;
-import java.io.IOException;
-import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The request line and the headers of a request (RFC 9112 sections 2 to 6).
@@ -15,36 +15,10 @@ import java.util.regex.Pattern;
  */
 record RequestHead(RequestLine line, Headers headers, long length) {
 
-    /** A bearer token with many groups can have 10,000 bytes. */
-    private static final int MAX_BYTES = 32 << 10;
-
     /** RFC 9110 section 5.6.2. */
     private static final Pattern TOKEN = Pattern.compile("[!#$%&'*+.^_`|~0-9A-Za-z-]+");
 
     private static final Pattern LENGTH = Pattern.compile("[0-9]{1,18}");
-
-    /**
-     * Reads the request line and the headers, and nothing of the body.
-     *
-     * @param first the first byte, which the caller has already read
-     * @throws InvalidRequestException if the request is malformed or too long
-     * @throws IOException if the client has disconnected
-     */
-    static RequestHead read(int first, InputStream in) throws IOException {
-        Lines lines = new Lines(in, MAX_BYTES);
-        RequestLine start = RequestLine.parse(lines.next(first));
-        Headers headers = new Headers();
-        for (String field = lines.next(); !field.isEmpty(); field = lines.next()) {
-            int colon = field.indexOf(':');
-            if (colon < 0
-                    || field.indexOf('\r') >= 0
-                    || !TOKEN.matcher(field.substring(0, colon)).matches()) {
-                throw new InvalidRequestException(400, "malformed header: expected NAME: VALUE");
-            }
-            headers.add(field.substring(0, colon), field.substring(colon + 1).strip());
-        }
-        return new RequestHead(start, headers, length(headers));
-    }
 
     private static long length(Headers headers) throws InvalidRequestException {
         List<String> encodings = headers.getOrDefault("Transfer-Encoding", List.of());
@@ -79,35 +53,69 @@ record RequestHead(RequestLine line, Headers headers, long length) {
         return length != 0 && "100-continue".equalsIgnoreCase(headers.getFirst("Expect"));
     }
 
-    /** Reads lines up to a total number of bytes. */
-    static final class Lines {
+    /** Parses one head as its bytes arrive. Not thread-safe. */
+    static final class Parser {
 
-        private final InputStream in;
-        private int remaining;
+        private final PortKind kind;
+        private final LineBuffer lines = new LineBuffer();
+        private final Headers headers = new Headers();
+        private @Nullable RequestLine start;
 
-        Lines(InputStream in, int maxBytes) {
-            this.in = in;
-            this.remaining = maxBytes;
+        Parser(PortKind kind) {
+            this.kind = kind;
         }
 
-        String next() throws IOException {
-            return next(in.read());
-        }
-
-        String next(int first) throws IOException {
-            StringBuilder line = new StringBuilder();
-            for (int next = first; next != '\n'; next = in.read()) {
-                if (next < 0) {
-                    throw new EOFException("the client disconnected in the middle of a request");
+        /**
+         * Consumes the input up to the end of the head.
+         *
+         * @return empty if more input is needed
+         * @throws InvalidRequestException if the request is malformed or too long
+         */
+        Optional<RequestHead> parse(ByteBuffer input) throws InvalidRequestException {
+            while (input.hasRemaining()) {
+                checkLength();
+                String text = lines.add(input.get());
+                if (text == null) {
+                    continue;
                 }
-                if (--remaining < 0) {
-                    throw new InvalidRequestException(
-                            431, "the headers must be less than " + (MAX_BYTES >> 10) + " KiB in total");
+                if (start != null && text.isEmpty()) {
+                    return Optional.of(new RequestHead(start, headers, RequestHead.length(headers)));
                 }
-                line.append((char) next);
+                if (start != null) {
+                    addHeader(text);
+                } else if (!text.isEmpty()) { // some clients send an empty line after a body (RFC 9112 section 2.2)
+                    start = RequestLine.parse(text);
+                    if (kind == PortKind.PROBES) {
+                        headers.set("Connection", "close");
+                        return Optional.of(new RequestHead(start, headers, 0));
+                    }
+                }
             }
-            int end = line.length();
-            return line.substring(0, end > 0 && line.charAt(end - 1) == '\r' ? end - 1 : end);
+            return Optional.empty();
+        }
+
+        /** Returns whether anything but empty lines has arrived. */
+        boolean hasBegun() {
+            return start != null || !lines.isEmpty();
+        }
+
+        private void checkLength() throws InvalidRequestException {
+            if (lines.total() >= kind.maxHeadBytes) {
+                String limit = " must be less than " + (kind.maxHeadBytes >> 10) + " KiB";
+                throw start == null
+                        ? new InvalidRequestException(400, "malformed request: its first line" + limit)
+                        : new InvalidRequestException(431, "the headers" + limit + " in total");
+            }
+        }
+
+        private void addHeader(String field) throws InvalidRequestException {
+            int colon = field.indexOf(':');
+            if (colon < 0
+                    || field.indexOf('\r') >= 0
+                    || !TOKEN.matcher(field.substring(0, colon)).matches()) {
+                throw new InvalidRequestException(400, "malformed header: expected NAME: VALUE");
+            }
+            headers.add(field.substring(0, colon), field.substring(colon + 1).strip());
         }
     }
 }

@@ -2,15 +2,13 @@ package dev.metallbj.runtime.tls;
 
 import dev.metallbj.runtime.cli.StartupException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLEngine;
 
 /** The TLS configuration of one port. Its certificate can change while the port is open. Thread-safe. */
 public final class ServerTls {
@@ -52,15 +50,16 @@ public final class ServerTls {
         }
     }
 
-    /**
-     * Wraps an accepted connection, without starting the handshake.
-     *
-     * @param consumed the bytes that have already been read from it
-     */
-    public SSLSocket accept(Socket connection, InputStream consumed) throws IOException {
-        SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(connection, consumed, true);
-        socket.setUseClientMode(false);
-        socket.setSSLParameters(settings.parameters());
-        return socket;
+    /** Returns the context that provides the certificate. Its defaults ignore the settings; see {@link #newEngine}. */
+    public SSLContext context() {
+        return context;
+    }
+
+    /** Creates the engine for an accepted connection. It never looks up the client's host name. */
+    public SSLEngine newEngine() {
+        SSLEngine engine = context.createSSLEngine();
+        engine.setUseClientMode(false);
+        engine.setSSLParameters(settings.parameters());
+        return engine;
     }
 }

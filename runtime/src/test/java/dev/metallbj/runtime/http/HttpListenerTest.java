@@ -35,8 +35,7 @@ class HttpListenerTest {
                         "/much", HttpListenerTest::respondWithLargeBody,
                         "/broken", HttpListenerTest::failMidResponse),
                 List.of("GET", "POST"));
-        listener = new HttpListener("test", new InetSocketAddress(0), routes, Optional.empty());
-        listener.start();
+        listener = new HttpListener("test", new InetSocketAddress(0), PortKind.GENERAL, routes, Optional.empty());
     }
 
     @AfterEach

@@ -239,6 +239,31 @@ class PostPortTest {
     }
 
     @Test
+    void aClientWithAnOldTlsVersionGetsAnAlert() throws Exception {
+        try (SSLSocket socket = (SSLSocket)
+                TrustsAnyone.context().getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port.port())) {
+            socket.setEnabledProtocols(new String[] {"TLSv1.2"});
+            IOException rejected = assertThrows(IOException.class, socket::startHandshake);
+            assertTrue(String.valueOf(rejected.getMessage()).contains("protocol_version"), rejected.getMessage());
+        }
+    }
+
+    /** The bodies exceed the socket buffers, so the handler has to wait for the client in both directions. */
+    @Test
+    void largeAndPipelinedRequestsAreServedCompletely() throws Exception {
+        String body = "0123456789".repeat(1_000_000);
+        try (SSLSocket socket = connectWithTls()) {
+            write(
+                    socket,
+                    "POST /echo HTTP/1.1\r\nContent-Length: " + body.length() + "\r\n\r\n" + body
+                            + "POST /echo HTTP/1.1\r\nConnection: close\r\nContent-Length: 4\r\n\r\nlast");
+            String responses = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+            assertTrue(responses.startsWith(body + "HTTP/1.1 200 OK", responses.indexOf("\r\n\r\n") + 4));
+            assertTrue(responses.endsWith("\r\n\r\nlast"));
+        }
+    }
+
+    @Test
     void noHandshakeFailsWhileTheIdentityChanges() throws Exception {
         TlsIdentity first = identity.get().orElseThrow();
         TlsIdentity second = Certificates.make(Files.createDirectory(directory.resolve("second")), "second");

@@ -5,15 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Fuzzes the parser behind all HTTP ports. The health port uses only its first step, {@link RequestLine}. */
+/** Fuzzes the parser behind all HTTP ports. */
 class RequestParserFuzzTest {
 
     private static final int INPUTS = Integer.getInteger("fuzz.inputs", 20_000);
@@ -77,6 +79,22 @@ class RequestParserFuzzTest {
         return text.append("0\r\n\r\n").toString();
     }
 
+    /** Passes the input to the parser in pieces, and leaves what it has not consumed in the stream. */
+    private static RequestHead readHead(ByteArrayInputStream in, int maxRead) throws IOException {
+        RequestHead.Parser parser = new RequestHead.Parser(PortKind.GENERAL);
+        while (in.available() > 0) {
+            in.mark(0);
+            ByteBuffer piece = ByteBuffer.wrap(in.readNBytes(Math.min(maxRead, in.available())));
+            Optional<RequestHead> head = parser.parse(piece);
+            if (head.isPresent()) {
+                in.reset();
+                in.skipNBytes(piece.position());
+                return head.get();
+            }
+        }
+        throw new EOFException();
+    }
+
     private static Result parse(String input, int maxRead) throws IOException {
         ByteArrayInputStream in = new ByteArrayInputStream(input.getBytes(StandardCharsets.ISO_8859_1)) {
             @Override
@@ -85,7 +103,7 @@ class RequestParserFuzzTest {
             }
         };
         try {
-            RequestHead head = RequestHead.read(in.read(), in);
+            RequestHead head = readHead(in, maxRead);
             byte[] body = new RequestBody(in, head.length(), () -> {}).readAllBytes();
             String summary = List.of(
                             head.line().method(),
