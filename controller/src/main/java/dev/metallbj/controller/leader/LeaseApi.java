@@ -3,13 +3,13 @@ package dev.metallbj.controller.leader;
 import dev.metallbj.controller.leader.state.LeaseRecord;
 import dev.metallbj.controller.leader.state.ObservedLease;
 import dev.metallbj.runtime.kubernetes.BoundedRequests;
-import dev.metallbj.runtime.kubernetes.MergePatch;
+import dev.metallbj.runtime.kubernetes.PatchRequest;
 import dev.metallbj.runtime.kubernetes.model.Lease;
 import dev.metallbj.runtime.kubernetes.model.LeaseSpec;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.net.URI;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.Map;
 import java.util.Optional;
 
@@ -69,11 +69,10 @@ final class LeaseApi {
 
     private Lease patch(KubernetesClient client, Lease lease, String resourceVersion) {
         lease.getMetadata().setResourceVersion(resourceVersion);
-        URI object = URI.create(
-                client.getMasterUrl() + "apis/coordination.k8s.io/v1/namespaces/" + namespace + "/leases/" + name);
-        return MergePatch.write(
+        return PatchRequest.send(
                 client,
-                object,
+                "apis/coordination.k8s.io/v1/namespaces/" + namespace + "/leases/" + name,
+                PatchType.JSON_MERGE,
                 Map.of("metadata", lease.getMetadata(), "spec", lease.getSpec()),
                 requests.limit(),
                 Lease.class);

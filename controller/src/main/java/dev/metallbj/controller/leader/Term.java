@@ -52,6 +52,11 @@ public final class Term implements WritePermission {
         return allowsWrites() ? Optional.of(requests.send(request)) : Optional.empty();
     }
 
+    /** Returns the timeout of each request, for requests that do not use fabric8's DSL. */
+    public Duration requestTimeout() {
+        return requests.limit();
+    }
+
     /** Sends one read request. It has the same timeout as a write but needs no permit. */
     public <T> T read(Function<KubernetesClient, T> request) {
         return requests.send(request);

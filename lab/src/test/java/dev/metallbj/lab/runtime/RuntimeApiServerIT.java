@@ -14,6 +14,7 @@ import dev.metallbj.runtime.kubernetes.ServiceStatusPatch;
 import dev.metallbj.runtime.kubernetes.ServiceStatusPatch.ConditionEdit;
 import dev.metallbj.runtime.kubernetes.events.EventRecorder;
 import dev.metallbj.runtime.kubernetes.events.ObjectRef;
+import dev.metallbj.runtime.kubernetes.http.ApiTimeouts;
 import dev.metallbj.runtime.kubernetes.informer.Change;
 import dev.metallbj.runtime.kubernetes.informer.Informers;
 import dev.metallbj.runtime.kubernetes.informer.ObjectCache;
@@ -96,7 +97,7 @@ class RuntimeApiServerIT {
         addForeignCondition(name);
         Service before = get(name);
         Service after = patch(before, List.of("198.51.100.1", "198.51.100.2"), Optional.of("green"))
-                .write(client);
+                .write(client, ApiTimeouts.DEFAULT.response());
         assertEquals(List.of("198.51.100.1", "198.51.100.2"), addresses(after));
         assertEquals("green", after.getMetadata().getAnnotations().get(POOL));
         assertEquals("me", annotations(name).get("keep"), "other annotations stay");
@@ -105,7 +106,7 @@ class RuntimeApiServerIT {
                 after.getMetadata().getResourceVersion(),
                 get(name).getMetadata().getResourceVersion());
 
-        Service cleared = patch(after, List.of(), Optional.empty()).write(client);
+        Service cleared = patch(after, List.of(), Optional.empty()).write(client, ApiTimeouts.DEFAULT.response());
         assertEquals(List.of(), addresses(cleared));
         assertFalse(cleared.getMetadata().getAnnotations().containsKey(POOL));
         assertEquals(List.of("example.com/Seen True Seen"), conditions(name));
@@ -159,7 +160,7 @@ class RuntimeApiServerIT {
                         addresses,
                         Map.of(),
                         Optional.of(condition))
-                .write(client);
+                .write(client, ApiTimeouts.DEFAULT.response());
     }
 
     private static ConditionEdit put(String status, String reason, Instant since) {
@@ -202,14 +203,14 @@ class RuntimeApiServerIT {
         KubernetesClientException conflict = assertThrows(
                 KubernetesClientException.class,
                 () -> patch(before, List.of("198.51.100.1"), Optional.of("green"))
-                        .write(client));
+                        .write(client, ApiTimeouts.DEFAULT.response()));
         assertEquals(409, conflict.getCode());
         assertEquals(List.of(), addresses(get(name)));
         admin.services().inNamespace(NAMESPACE).withName(name).delete();
         KubernetesClientException gone = assertThrows(
                 KubernetesClientException.class,
                 () -> patch(before, List.of("198.51.100.1"), Optional.of("green"))
-                        .write(client));
+                        .write(client, ApiTimeouts.DEFAULT.response()));
         assertEquals(404, gone.getCode());
     }
 

@@ -1,12 +1,10 @@
 package dev.metallbj.runtime.kubernetes;
 
 import dev.metallbj.runtime.kubernetes.model.Service;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -33,8 +31,6 @@ public record ServiceStatusPatch(
         Optional<List<String>> addresses,
         Map<String, Optional<String>> annotations,
         List<ConditionEdit> conditions) {
-
-    private static final KubernetesSerialization JSON = Clients.serialization();
 
     /** Creates a patch that changes at most one condition. */
     public ServiceStatusPatch(
@@ -83,27 +79,17 @@ public record ServiceStatusPatch(
     /**
      * Sends the patch once, on the calling thread.
      *
+     * @param timeout the time after which the patch is no longer sent, and the response is no longer awaited
      * @return the patched Service
      * @throws KubernetesClientException with code 409 if the Service has changed, 404 if it is gone, or any other
      *     failure
      */
-    public Service write(KubernetesClient client) {
-        return client.resources(Service.class)
-                .inNamespace(namespace)
-                .resource(target())
-                .subresource("status")
-                .patch(PatchContext.of(PatchType.STRATEGIC_MERGE), json());
+    public Service write(KubernetesClient client, Duration timeout) {
+        String path = "api/v1/namespaces/" + namespace + "/services/" + name + "/status";
+        return PatchRequest.send(client, path, PatchType.STRATEGIC_MERGE, body(), timeout, Service.class);
     }
 
-    /** Given only a name, fabric8 would first read the object. */
-    private Service target() {
-        Service target = new Service();
-        target.setMetadata(
-                new ObjectMetaBuilder().withNamespace(namespace).withName(name).build());
-        return target;
-    }
-
-    String json() {
+    Map<String, Object> body() {
         Map<String, Object> metadata = new LinkedHashMap<>();
         metadata.put("resourceVersion", resourceVersion);
         if (!annotations.isEmpty()) {
@@ -119,7 +105,7 @@ public record ServiceStatusPatch(
                     "conditions",
                     conditions.stream().map(ServiceStatusPatch::member).toList());
         }
-        return JSON.asJson(Map.of("metadata", metadata, "status", status));
+        return Map.of("metadata", metadata, "status", status);
     }
 
     private static Map<String, Object> loadBalancer(List<String> addresses) {

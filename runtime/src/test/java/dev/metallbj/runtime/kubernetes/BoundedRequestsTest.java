@@ -108,7 +108,7 @@ class BoundedRequestsTest {
     }
 
     private static Service write(BoundedRequests requests) {
-        return requests.send(PATCH::write);
+        return requests.send(client -> PATCH.write(client, requests.limit()));
     }
 
     private void accept() {

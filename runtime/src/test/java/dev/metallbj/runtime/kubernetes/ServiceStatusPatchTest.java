@@ -79,6 +79,7 @@ class ServiceStatusPatchTest {
 
     private static void assertJson(String wanted, ServiceStatusPatch patch) throws Exception {
         ObjectMapper mapper = new ObjectMapper();
-        assertEquals(mapper.readTree(wanted), mapper.readTree(patch.json()));
+        assertEquals(
+                mapper.readTree(wanted), mapper.readTree(Clients.serialization().asJson(patch.body())));
     }
 }

@@ -5,6 +5,7 @@ import dev.metallbj.runtime.cli.StartupException;
 import dev.metallbj.runtime.kubernetes.Clients;
 import dev.metallbj.runtime.kubernetes.ServiceStatusPatch;
 import dev.metallbj.runtime.kubernetes.ServiceStatusPatch.ConditionEdit;
+import dev.metallbj.runtime.kubernetes.http.ApiTimeouts;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
@@ -78,7 +79,7 @@ final class PlainLoop {
                                 "Assigned IP [\"" + ip + "\"] from the pool \"bench\"",
                                 Optional.of(Instant.now()),
                                 0)))
-                .write(client);
+                .write(client, ApiTimeouts.DEFAULT.response());
         event(service, ip);
     }
 

@@ -12,29 +12,30 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends JSON merge patches (RFC 7396) for frequent writes. fabric8's DSL would copy the object and rebuild its URL each
- * time. Thread-safe.
+ * Sends patches for frequent writes. fabric8's DSL would copy the object and rebuild its URL each time. Thread-safe.
  */
-public final class MergePatch {
+public final class PatchRequest {
 
-    private MergePatch() {}
+    private PatchRequest() {}
 
     /**
      * Sends a patch once, and waits for the response.
      *
-     * @param object the object's URL
+     * @param path the object's path, without a leading slash
      * @param patch is serialized as JSON
      * @param limit the timeout for the response headers
      * @return the patched object
      * @throws KubernetesClientException with the response's status code, or without one if there was no response
      */
-    public static <T> T write(KubernetesClient client, URI object, Object patch, Duration limit, Class<T> type) {
+    public static <T> T send(
+            KubernetesClient client, String path, PatchType format, Object patch, Duration limit, Class<T> type) {
+        URI object = URI.create(client.getMasterUrl() + path);
         HttpRequest request = client.getHttpClient()
                 .newHttpRequestBuilder()
                 .uri(object)
                 .timeout(limit.toMillis(), TimeUnit.MILLISECONDS)
                 .patch(
-                        PatchType.JSON_MERGE.getContentType(),
+                        format.getContentType(),
                         client.getKubernetesSerialization().asJson(patch))
                 .build();
         HttpResponse<String> response;
