@@ -342,6 +342,16 @@ public final class Lab implements AutoCloseable {
     /** Like {@link #startController(String...)}, with environment variables and limits. Flags override the defaults. */
     public ComponentProcess startController(
             List<String> flags, Map<String, String> environment, Optional<Cgroup> limits) {
+        return startController(dist, flags, environment, limits);
+    }
+
+    /** Like {@link #startController(String...)}, for another build with the layout of {@code target/dist}. */
+    public ComponentProcess startControllerOf(Path build) {
+        return startController(build, List.of(), Map.of(), Optional.empty());
+    }
+
+    private ComponentProcess startController(
+            Path build, List<String> flags, Map<String, String> environment, Optional<Cgroup> limits) {
         Map<String, String> all = componentEnvironment(user(ComponentProcess.Kind.CONTROLLER), "controller");
         all.putAll(environment);
         List<String> allFlags = new ArrayList<>(List.of("--webhook-mode=disabled"));
@@ -350,7 +360,7 @@ public final class Lab implements AutoCloseable {
                 processes,
                 new ComponentProcess.StartOptions(
                         ComponentProcess.Kind.CONTROLLER, "controller", segment.namespace(), allFlags, all, limits),
-                dist);
+                build);
     }
 
     /** Creates the speaker's Pod object for a node and starts the speaker, without waiting. */

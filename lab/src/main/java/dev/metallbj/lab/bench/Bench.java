@@ -7,6 +7,7 @@ import dev.metallbj.lab.bench.bgp.BgpOutageBenchmark;
 import dev.metallbj.lab.bench.bgp.BgpRoutesBenchmark;
 import dev.metallbj.lab.bench.failover.BlockedGossipBenchmark;
 import dev.metallbj.lab.bench.failover.FailoverBenchmark;
+import dev.metallbj.lab.bench.failover.FalseFailoverBenchmark;
 import dev.metallbj.lab.bench.failover.LoadedFailoverBenchmark;
 import dev.metallbj.lab.bench.failover.OwnershipProbeBenchmark;
 import dev.metallbj.lab.bench.failover.PartitionBenchmark;
@@ -98,7 +99,7 @@ public final class Bench {
                     "parts", "ARP and NDP replies, elections and gossip, in memory", 35, new SpeakerMicroBenchmark()),
             BenchmarkDefinition.of(
                     "assignment",
-                    "bulk IP assignment, compared with a plain write loop",
+                    "bulk IP assignment, compared with a plain write loop and the previous release",
                     new BulkAssignmentBenchmark()),
             BenchmarkDefinition.of("edits", "pool changes with 10,000 Services", new PoolEditBenchmark()),
             BenchmarkDefinition.quick(
@@ -120,6 +121,10 @@ public final class Bench {
                     "failover-loaded",
                     "failover with a 100m CPU limit, 1,300 Services and an ARP storm",
                     new LoadedFailoverBenchmark()),
+            BenchmarkDefinition.of(
+                    "false-failover",
+                    "IPs that move because of packet loss or busy CPUs",
+                    new FalseFailoverBenchmark()),
             BenchmarkDefinition.of(
                     "wire-check", "failover with and without ownership probes", new OwnershipProbeBenchmark()),
             BenchmarkDefinition.of(

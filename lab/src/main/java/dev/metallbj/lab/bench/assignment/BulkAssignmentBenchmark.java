@@ -2,6 +2,7 @@ package dev.metallbj.lab.bench.assignment;
 
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.bench.fixture.BenchLab;
+import dev.metallbj.lab.bench.fixture.Build;
 import dev.metallbj.lab.bench.fixture.ManyServices;
 import dev.metallbj.lab.bench.measure.Effort;
 import dev.metallbj.lab.bench.measure.MarkdownTable;
@@ -21,10 +22,11 @@ import java.util.function.ToDoubleFunction;
 
 /**
  * Measures how long the controller takes to assign IPs to Services that exist when it starts, compared with
- * {@link PlainLoop}. The two run alternately in the same lab with the same JVM flags, and are timed from process start.
+ * {@link PlainLoop} and the previous release. They run alternately in the same lab, and are timed from process start.
  */
 public final class BulkAssignmentBenchmark implements Measurement {
     private static final List<Integer> SIZES = List.of(1_000, 5_000, 10_000);
+    private static final int ROUNDS = 3;
     private static final double LIMIT = 1.3;
     private static final double WRITES_LIMIT = 1.05;
     private static final String FIRST_ADDRESS = "198.19.0.0";
@@ -33,31 +35,35 @@ public final class BulkAssignmentBenchmark implements Measurement {
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
         List<Integer> sizes = SIZES.subList(0, effort.of(SIZES.size(), 1));
         try (Lab lab = BenchLab.start(0, BenchLab.LARGE_POOL, progress)) {
+            Build release = Build.release(Build.PREVIOUS_RELEASE, lab.run());
             ManyServices services = ManyServices.empty(lab);
             for (int size : sizes) {
                 progress.step("creating Services up to " + size);
                 services.grow(size);
-                new Size(lab, services, progress).measure(effort.of(2, 1), rows);
+                new Size(lab, services, release, progress).measure(ROUNDS, rows);
             }
         }
     }
 
-    /** Compares both at one number of Services. */
-    private record Size(Lab lab, ManyServices services, Progress progress) {
+    /** Compares the three at one number of Services. */
+    private record Size(Lab lab, ManyServices services, Build release, Progress progress) {
         void measure(int rounds, Consumer<Row> rows) {
             List<AssignmentTimer.Result> loops = new ArrayList<>();
             List<AssignmentTimer.Result> controllers = new ArrayList<>();
-            loops.add(race("plain loop", this::startLoop));
+            List<AssignmentTimer.Result> releases = new ArrayList<>();
             for (int i = 0; i < rounds; i++) {
-                controllers.add(race("controller", this::startController));
                 loops.add(race("plain loop", this::startLoop));
+                controllers.add(race("controller", () -> startController(Build.current())));
+                releases.add(race(release.name(), () -> startController(release)));
             }
             String subject = MarkdownTable.number(services.count()) + " Services, ";
             rows.accept(new Row(subject + "plain loop", measures(loops)));
             List<Measure> measures = new ArrayList<>(measures(controllers));
             measures.add(ratio("ratio to plain loop", AssignmentTimer.Result::everything, controllers, loops));
             measures.add(ratio("without start", r -> r.everything() - r.firstWrite(), controllers, loops));
+            measures.add(ratio("ratio to release", AssignmentTimer.Result::addresses, controllers, releases));
             rows.accept(new Row(subject + "controller", measures));
+            rows.accept(new Row(subject + "controller of " + release.name(), measures(releases)));
         }
 
         private AssignmentTimer.Result race(String name, Supplier<Child> program) {
@@ -77,8 +83,8 @@ public final class BulkAssignmentBenchmark implements Measurement {
             return result;
         }
 
-        private Child startController() {
-            return lab.startController().process();
+        private Child startController(Build build) {
+            return lab.startControllerOf(build.dist()).process();
         }
 
         /** Runs the loop with the controller's JVM flags: the main class in JAVA_OPTS precedes the script's own. */
@@ -123,8 +129,8 @@ public final class BulkAssignmentBenchmark implements Measurement {
                 String name,
                 ToDoubleFunction<AssignmentTimer.Result> time,
                 List<AssignmentTimer.Result> controllers,
-                List<AssignmentTimer.Result> loops) {
-            return Measure.of(name, mean(controllers, time) / mean(loops, time), "")
+                List<AssignmentTimer.Result> baseline) {
+            return Measure.of(name, mean(controllers, time) / mean(baseline, time), "")
                     .below(LIMIT);
         }
     }

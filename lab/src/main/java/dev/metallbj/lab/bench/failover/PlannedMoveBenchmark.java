@@ -1,6 +1,7 @@
 package dev.metallbj.lab.bench.failover;
 
 import dev.metallbj.lab.bench.fixture.BenchLab;
+import dev.metallbj.lab.bench.fixture.Build;
 import dev.metallbj.lab.bench.fixture.ProbedCluster;
 import dev.metallbj.lab.bench.measure.Effort;
 import dev.metallbj.lab.bench.measure.Measurement;
@@ -10,6 +11,7 @@ import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.probe.ResolutionProbe;
 import dev.metallbj.lab.probe.UdpProbe;
 import dev.metallbj.lab.run.Await;
+import dev.metallbj.lab.run.Run;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +23,7 @@ import java.util.function.Consumer;
 public final class PlannedMoveBenchmark implements Measurement {
     private static final String EXCLUDE_LABEL = "node.kubernetes.io/exclude-from-external-load-balancers";
     private static final int MILLI_CPU = 100;
+    private static final int OTHER_SERVICES = 1_300;
     /** Short enough to resolve an overlap of a few milliseconds between two nodes. */
     private static final Duration ARP_INTERVAL = Duration.ofMillis(2);
     /** Covers the delayed effects of a move. */
@@ -45,20 +48,28 @@ public final class PlannedMoveBenchmark implements Measurement {
             setTrafficPolicy(cluster, "Cluster");
             session.drain(owner);
         }
-        measureWithLimits(effort, progress, rows);
+        try (Run run = Run.begin()) {
+            for (Build build : List.of(Build.current(), Build.release(Build.PREVIOUS_RELEASE, run))) {
+                measureWithLimits(build, effort, progress, rows);
+            }
+        }
     }
 
-    /** Repeats the moves with the common 100m CPU limit, under which both speakers are throttled most of the time. */
-    private static void measureWithLimits(Effort effort, Progress progress, Consumer<Row> rows) {
-        try (ProbedCluster cluster = ProbedCluster.start(new ProbedCluster.Settings(0, MILLI_CPU), progress)) {
+    /** Repeats two moves with many Services and the common 100m CPU limit, which throttles both speakers. */
+    private static void measureWithLimits(Build build, Effort effort, Progress progress, Consumer<Row> rows) {
+        try (ProbedCluster cluster =
+                ProbedCluster.start(build, new ProbedCluster.Settings(OTHER_SERVICES, MILLI_CPU), progress)) {
             Session session = new Session(cluster, effort.of(6, 3), progress, rows);
             LabNode owner = cluster.owner();
+            String conditions = ", 100m, " + build.name();
             session.moves(
-                    "exclude label, 100m",
+                    "exclude label" + conditions,
                     () -> owner.label(EXCLUDE_LABEL, "true"),
                     () -> owner.unlabel(EXCLUDE_LABEL));
             session.moves(
-                    "SIGTERM, 100m", () -> cluster.speaker(owner).stop(), () -> cluster.startSpeakerUntilReady(owner));
+                    "SIGTERM" + conditions,
+                    () -> cluster.speaker(owner).stop(),
+                    () -> cluster.startSpeakerUntilReady(owner));
         }
     }
 

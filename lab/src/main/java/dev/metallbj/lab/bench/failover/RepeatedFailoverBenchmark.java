@@ -2,6 +2,7 @@ package dev.metallbj.lab.bench.failover;
 
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.bench.fixture.BenchLab;
+import dev.metallbj.lab.bench.fixture.Build;
 import dev.metallbj.lab.bench.fixture.ProbedCluster;
 import dev.metallbj.lab.bench.measure.Effort;
 import dev.metallbj.lab.bench.measure.Measure;
@@ -12,15 +13,8 @@ import dev.metallbj.lab.bench.measure.Samples;
 import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.probe.UdpProbe;
-import dev.metallbj.lab.project.BuildScript;
-import dev.metallbj.lab.project.ProjectFiles;
-import dev.metallbj.lab.project.UnpackedImage;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.lab.run.Run;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,10 +33,8 @@ import java.util.function.Consumer;
  * and a restarted speaker has a few seconds to settle while the other clusters are measured.
  */
 public final class RepeatedFailoverBenchmark implements Measurement {
-    private static final String THIS_BUILD = "this build";
-
     /** The commits of earlier releases. */
-    private static final List<String> RELEASES = List.of("65ebaca", "f5da388b");
+    private static final List<String> RELEASES = List.of("65ebaca", Build.PREVIOUS_RELEASE);
 
     private static final List<Integer> CLUSTER_SIZES = List.of(3, 8);
     private static final double MEDIAN_LIMIT_MILLIS = 340;
@@ -51,45 +43,30 @@ public final class RepeatedFailoverBenchmark implements Measurement {
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
         try (Run run = Run.begin()) {
-            Map<String, Path> builds = new LinkedHashMap<>();
-            builds.put(THIS_BUILD, ProjectFiles.dist());
-            RELEASES.forEach(commit -> builds.put(commit, install(commit, run.directory())));
+            List<Build> builds = new ArrayList<>(List.of(Build.current()));
+            RELEASES.forEach(commit -> builds.add(Build.release(commit, run)));
             for (int nodes : CLUSTER_SIZES) {
                 compare(builds, nodes, effort.of(40, 8), progress, rows);
             }
         }
     }
 
-    /** Unpacks a release's image, and returns a directory with the layout of {@code target/dist}. */
-    private static Path install(String commit, Path parent) {
-        Path archive = BuildScript.run("lab/previous/build.sh", commit).resolve("image.tar");
-        try {
-            Path directory = Files.createDirectory(parent.resolve(commit));
-            Path home = UnpackedImage.unpack(archive, directory).root().resolve("opt/metallb");
-            Files.createSymbolicLink(directory.resolve("controller"), home);
-            Files.createSymbolicLink(directory.resolve("speaker"), home);
-            return directory;
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot unpack " + archive, e);
-        }
-    }
-
-    private static void compare(Map<String, Path> builds, int nodes, int runs, Progress progress, Consumer<Row> rows) {
-        Map<String, FailingCluster> clusters = new LinkedHashMap<>();
+    private static void compare(List<Build> builds, int nodes, int runs, Progress progress, Consumer<Row> rows) {
+        Map<Build, FailingCluster> clusters = new LinkedHashMap<>();
         try (Run run = Run.begin()) {
-            builds.forEach((name, dist) -> {
-                progress.step("starting " + name + " on " + nodes + " nodes");
-                Lab lab = BenchLab.startProbed(Lab.builder().nodes(nodes).dist(dist), progress);
+            builds.forEach(build -> {
+                progress.step("starting " + build.name() + " on " + nodes + " nodes");
+                Lab lab = BenchLab.startProbed(Lab.builder().nodes(nodes).dist(build.dist()), progress);
                 run.onClose(lab);
-                clusters.put(name, new FailingCluster(lab));
+                clusters.put(build, new FailingCluster(lab));
             });
             progress.step(runs + " failures in each cluster");
             for (int i = 0; i < runs; i++) {
                 clusters.values().forEach(FailingCluster::failAndReboot);
             }
         }
-        clusters.forEach((name, cluster) ->
-                rows.accept(row(nodes + " nodes, " + name, new Samples(cluster.outages), name.equals(THIS_BUILD))));
+        clusters.forEach((build, cluster) -> rows.accept(
+                row(nodes + " nodes, " + build.name(), new Samples(cluster.outages), build.equals(Build.current()))));
     }
 
     private static Row row(String subject, Samples outages, boolean hasLimits) {

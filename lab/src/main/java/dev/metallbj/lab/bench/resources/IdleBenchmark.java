@@ -3,6 +3,7 @@ package dev.metallbj.lab.bench.resources;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.apiserver.RequestCounts;
 import dev.metallbj.lab.bench.fixture.BenchLab;
+import dev.metallbj.lab.bench.fixture.Build;
 import dev.metallbj.lab.bench.fixture.ManyServices;
 import dev.metallbj.lab.bench.measure.Effort;
 import dev.metallbj.lab.bench.measure.Measure;
@@ -16,6 +17,7 @@ import dev.metallbj.lab.process.Cgroup;
 import dev.metallbj.lab.process.ProcessUsage;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
+import dev.metallbj.lab.run.Run;
 import dev.metallbj.lab.webhook.LoopbackWebhook;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +30,7 @@ import java.util.function.Consumer;
 
 /**
  * Measures the CPU and memory usage of an idle controller and three idle speakers, which only renew the Lease, gossip
- * and keep their watches open.
+ * and keep their watches open. Three speakers of the previous release run beside them, in a cluster without Services.
  */
 public final class IdleBenchmark implements Measurement {
     /** The memory targets apply up to this many Services. */
@@ -77,7 +79,10 @@ public final class IdleBenchmark implements Measurement {
                 "count=0",
                 "status=none",
                 ";");
-        try (Lab lab = BenchLab.startGossiping(Lab.builder().nodes(NODES), progress)) {
+        try (Lab lab = BenchLab.startGossiping(Lab.builder().nodes(NODES), progress);
+                Lab reference = startReference(lab.run(), progress)) {
+            List<ComponentProcess> released =
+                    reference.nodes().stream().map(reference::startSpeaker).toList();
             LoopbackWebhook.withCertificate(lab);
             ManyServices services = ManyServices.empty(lab);
             List<MeasuredComponent> components = new ArrayList<>();
@@ -102,10 +107,27 @@ public final class IdleBenchmark implements Measurement {
                 awaitQuiet(lab);
                 progress.step("measuring for " + period.toSeconds() + " s");
                 components.forEach(MeasuredComponent::begin);
+                double before = cpuSeconds(released);
                 Await.pause(period);
+                double perMinute = (cpuSeconds(released) - before) / NODES * 60 / period.toSeconds();
                 components.forEach(one -> rows.accept(one.row(count, period)));
+                rows.accept(Row.of(
+                        "speakers of " + Build.PREVIOUS_RELEASE + ", meanwhile",
+                        Measure.of("CPU", perMinute, "s/min")));
             }
         }
+    }
+
+    private static Lab startReference(Run run, Progress progress) {
+        Build release = Build.release(Build.PREVIOUS_RELEASE, run);
+        return BenchLab.startGossiping(Lab.builder().nodes(NODES).dist(release.dist()), progress);
+    }
+
+    private static double cpuSeconds(List<ComponentProcess> speakers) {
+        return speakers.stream()
+                .mapToDouble(
+                        speaker -> ProcessUsage.cpu(speaker.process().pid()).toNanos() / 1e9)
+                .sum();
     }
 
     /** Homes, statuses and Events are rate limited, so their writes continue after the last IP is assigned. */
