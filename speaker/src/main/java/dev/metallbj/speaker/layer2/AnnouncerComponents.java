@@ -67,10 +67,10 @@ record AnnouncerComponents(
 
         SpeakerMacs macs = new SpeakerMacs(neighborTable);
         GratuitousSender sender = new GratuitousSender(open, table, settings.refresh(), log, now);
-        ProbeSender questions =
+        ProbeSender probes =
                 new ProbeSender(prober, planner, foreign, macs, rateLimiter, new FrameSender(open), ownershipMetrics);
 
         ClaimListener listener = new ClaimListener(node, gossip, cluster, macs, foreign, planner, services, notices);
-        return new AnnouncerComponents(foreign, planner, table, services, macs, sender, questions, listener);
+        return new AnnouncerComponents(foreign, planner, table, services, macs, sender, probes, listener);
     }
 }

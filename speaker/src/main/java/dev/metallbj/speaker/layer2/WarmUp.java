@@ -50,17 +50,21 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Warms up the JVM by simulating a failover after startup, without side effects. Otherwise, with a 100m CPU limit, the
- * first real failover would take a second longer than later ones.
+ * Warms up the JVM by simulating planned moves and failovers after startup, without side effects. Otherwise, with a
+ * 100m CPU limit, the first real failover would take a second longer than later ones.
  */
 final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
     private static final String NODE = "warm-up-1";
     private static final String PEER = "warm-up-2";
     private static final int SERVICES = 48;
-    private static final int ROUNDS = 8;
-    private static final long ROUND_NANOS = 5_000_000_000L;
+    private static final int ROUNDS = 4;
+
+    /** Long enough for the peer's earlier downtime not to count against its next stand-in. */
+    private static final long ROUND_INTERVAL = Duration.ofHours(1).toNanos();
+
+    private static final long STEP_INTERVAL = 5_000_000_000L;
     private static final long PROBE_INTERVAL = 50_000_000L;
-    private static final int PROBES = 4;
+    private static final int PROBES = 5;
     private static final Cidr NETWORK = Cidr.containing(IpAddress.parse("198.51.100.0"), 24);
     private static final IpAddress PEER_ADDRESS = IpAddress.parse("198.51.100.254");
     private static final MacAddress PEER_MAC = MacAddress.parse("02:00:00:00:00:02");
@@ -106,7 +110,8 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
             new OwnershipMetrics(new Metrics()),
             0);
 
-    private WarmUp() {}
+    /** The node that has the exclusion label, or the empty string. */
+    private String excluded = "";
 
     /** Blocks for a while. */
     interface Pause {
@@ -122,40 +127,59 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
         new WarmUp().simulate(pause);
     }
 
-    private void simulate(Pause pause) throws InterruptedException {
+    void simulate(Pause pause) throws InterruptedException {
         components.sender().followLinks(0);
         for (int round = 0; round < ROUNDS; round++) {
-            iterate(Status.ALIVE, round * 2L * ROUND_NANOS);
+            long start = round * ROUND_INTERVAL;
+            excluded = PEER;
+            iterate(Status.ALIVE, start, start);
             pause.take();
-            suspect(round * 2L * ROUND_NANOS + ROUND_NANOS / 2);
-            iterate(Status.DEAD, (round * 2L + 1) * ROUND_NANOS);
-            iterate(Status.DEAD, (round * 2L + 1) * ROUND_NANOS + STAND_IN.toNanos());
+
+            excluded = NODE;
+            iterate(Status.ALIVE, start, start + STEP_INTERVAL);
+            receiveClaims(start + STEP_INTERVAL);
+            iterate(Status.ALIVE, start, start + STEP_INTERVAL);
+            pause.take();
+
+            excluded = "";
+            probe(Status.SUSPECT, start + 2 * STEP_INTERVAL);
+            long diedAt = start + 2 * STEP_INTERVAL + PROBES * PROBE_INTERVAL;
+            probe(Status.DEAD, diedAt);
+            iterate(Status.DEAD, diedAt, diedAt + PROBES * PROBE_INTERVAL);
+            pause.take();
+            iterate(Status.DEAD, diedAt, diedAt + STEP_INTERVAL);
+            iterate(Status.ALIVE, diedAt + 2 * STEP_INTERVAL, diedAt + 2 * STEP_INTERVAL);
             pause.take();
         }
     }
 
-    private void iterate(Status other, long now) {
-        Peer peer = new Peer(other, Optional.of(META), now, now);
+    /** Returns how many IPs the simulated node replies for, and whether it stands in for its peer. */
+    String describe() {
+        return components.table().size() + (components.planner().standIns().gossiped().isEmpty() ? "" : ", standing in");
+    }
+
+    private void receiveClaims(long now) {
+        for (int i = 0; i < SERVICES; i++) {
+            IpAddress ip = IpAddress.parse("198.51.100." + i);
+            components
+                    .listener()
+                    .process(new Claim(ip, PEER_MAC, Claim.Form.GRATUITOUS_REPLY, LINK.name()), Links.NONE, now);
+        }
+    }
+
+    private void iterate(Status other, long since, long now) {
+        Peer peer = new Peer(other, Optional.of(META), since, since);
         GroupSnapshot group = new GroupSnapshot(Phase.JOINED, 0, Map.of(PEER, peer), 0, Long.MAX_VALUE);
         Members members = Members.of(group.live()).with(NODE);
-        components.planner().follow(new NodeSnapshot(nodes(), members, false, RuleSet.newest()), group);
         components.macs().follow(group);
         components.planner().follow(group, OPEN, true, now);
-        if (other == Status.ALIVE) {
-            for (int i = 0; i < SERVICES; i++) {
-                IpAddress ip = IpAddress.parse("198.51.100." + i);
-                components
-                        .listener()
-                        .process(new Claim(ip, PEER_MAC, Claim.Form.GRATUITOUS_REPLY, LINK.name()), Links.NONE, now);
-            }
-        }
+        components.planner().follow(new NodeSnapshot(nodes(), members, false, RuleSet.newest()), group);
         components.listener().conclude(now);
         for (int i = 0; i < SERVICES; i++) {
             components.services().reconcile("warm-up/" + i, now, _ -> {});
         }
-        long later = now + ROUND_NANOS / 2;
-        components.planner().tick(later, _ -> {});
-        components.services().tick(later);
+        components.planner().tick(now, _ -> {});
+        components.services().tick(now);
         List<Change> changes = components.table().takeChanges();
         List<Announcement> announced = components.table().announcements();
         CaptureFilter.blocks(config, announced, Set.of());
@@ -167,13 +191,9 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
         components.planner().takeSuccessions();
     }
 
-    /** Makes the simulated peer suspect. It is probed and does not reply. */
-    private void suspect(long now) {
-        Peer peer = new Peer(Status.SUSPECT, Optional.of(META), now, now);
-        components
-                .planner()
-                .follow(new GroupSnapshot(Phase.JOINED, 0, Map.of(PEER, peer), 0, Long.MAX_VALUE), OPEN, true, now);
-        components.planner().tick(now, _ -> {});
+    /** Changes the simulated peer's status. Its IPs are probed and do not reply. */
+    private void probe(Status status, long now) {
+        iterate(status, now, now);
         for (int i = 0; i < PROBES; i++) {
             components.listener().conclude(now + i * PROBE_INTERVAL);
             components.probes().send(now + i * PROBE_INTERVAL);
@@ -221,8 +241,12 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
     @Override
     public Collection<NodeView> nodes() {
         return List.of(
-                new NodeView(NODE, Map.of(), false, false),
-                new NodeView(PEER, Map.of(), false, false, List.of(PEER_ADDRESS)));
+                new NodeView(NODE, labels(NODE), false, false),
+                new NodeView(PEER, labels(PEER), false, false, List.of(PEER_ADDRESS)));
+    }
+
+    private Map<String, String> labels(String node) {
+        return node.equals(excluded) ? Map.of(NodeView.EXCLUDE_LABEL, "") : Map.of();
     }
 
     @Override

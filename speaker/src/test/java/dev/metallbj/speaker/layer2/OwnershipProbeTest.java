@@ -180,6 +180,19 @@ class OwnershipProbeTest {
     }
 
     @Test
+    void reportsBlockedGossipOnlyAfterItHasTriedToJoin() {
+        answeredFor = Set.of(THEIRS, THEIRS_TOO);
+        bench.gossip.phase(Phase.STARTING, bench.now);
+        status(Status.DEAD);
+        claim(THEIRS, FakeGossip.mac(2), Claim.Form.GRATUITOUS_REPLY);
+        assertFalse(bench.events.toString().contains("SplitBrainAvoided"), bench.events.toString());
+
+        bench.gossip.phase(Phase.ALONE, bench.now);
+        bench.advance(Duration.ofSeconds(2));
+        assertTrue(bench.events.toString().contains("SplitBrainAvoided"), bench.events.toString());
+    }
+
+    @Test
     void stopsProbingWhenTheNodeRejoins() {
         answeredFor = Set.of(THEIRS, THEIRS_TOO);
         status(Status.DEAD);

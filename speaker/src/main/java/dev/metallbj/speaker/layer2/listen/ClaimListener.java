@@ -90,9 +90,7 @@ public final class ClaimListener {
     }
 
     private Optional<String> speaker(MacAddress mac, long now) {
-        return gossip.group().phase() == GroupSnapshot.Phase.OFF
-                ? Optional.empty()
-                : macs.nodeOf(mac, cluster::speakerPods, now);
+        return macs.nodeOf(mac, cluster::speakerPods, now);
     }
 
     private void processForeignClaim(Claim claim, long now) {

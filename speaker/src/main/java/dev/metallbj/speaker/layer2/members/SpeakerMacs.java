@@ -58,8 +58,11 @@ public final class SpeakerMacs {
                         peer.meta().ifPresent(meta -> meta.interfaces().forEach(each -> known.put(each.mac(), node))));
     }
 
-    /** Returns the node whose speaker has the address, if it is known. */
+    /** Returns the node whose speaker has the address, if it is known. Without gossip, none is. */
     public Optional<String> nodeOf(MacAddress mac, Supplier<Collection<SpeakerPod>> pods, long now) {
+        if (group.phase() == GroupSnapshot.Phase.OFF) {
+            return Optional.empty();
+        }
         String node = known.get(mac);
         if (node != null) {
             return Optional.of(node);

@@ -222,12 +222,13 @@ public final class AnnouncementPlanner {
         Interfaces allowed = elections.interfaces(service, view, node);
         allowed = service.isCandidate || current.ips().isEmpty() ? allowed : current.interfaces();
 
-        boolean announceable = !(situation.decision() instanceof Decision.Unannounced failed)
-                || failed.reason() == Decision.Reason.NO_CANDIDATE && !context.mayTakeOver;
+        boolean isElected = !(situation.decision() instanceof Decision.Unannounced);
+        boolean lacksCandidate = situation.decision() instanceof Decision.Unannounced failed
+                && failed.reason() == Decision.Reason.NO_CANDIDATE;
+        boolean announceable = isElected || lacksCandidate && !context.mayTakeOver;
         // While this speaker finds no candidate, a node that it cannot reach may still announce the Service.
         List<IpAddress> knownIps = service.wasAnnounceable ? previousIps : List.of();
-        service.wasAnnounceable = !(situation.decision() instanceof Decision.Unannounced none)
-                || none.reason() == Decision.Reason.NO_CANDIDATE;
+        service.wasAnnounceable = isElected || lacksCandidate;
         table.replace(
                 service, announceable ? ownerships(service, situation, view, allowed, current, knownIps) : List.of());
         if (context.mayTakeOver) {

@@ -265,7 +265,7 @@ final class Ownership {
         if (!situation.isSelf(owner) && situation.standIn(owner) == Verdict.NO) {
             owner = situation.self();
         }
-        contests = currentContests(now).toList();
+        contests = contests.isEmpty() ? contests : currentContests(now).toList();
         for (Contest contest : contests) {
             if (losesContest(situation, contest)) {
                 return NEVER;
@@ -286,7 +286,8 @@ final class Ownership {
             return releasing(situation, limit);
         }
         // The claiming speaker's gossip, which tells whose view is newer, arrives a moment after its claim.
-        boolean awaitsGossip = contests.stream().anyMatch(contest -> now - contest.lastClaim < GOSSIP_DELAY);
+        boolean awaitsGossip =
+                !contests.isEmpty() && contests.stream().anyMatch(contest -> now - contest.lastClaim < GOSSIP_DELAY);
         return awaitsGossip ? now + GOSSIP_DELAY / 4 : NEVER;
     }
 

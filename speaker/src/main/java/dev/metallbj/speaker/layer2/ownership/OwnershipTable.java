@@ -171,7 +171,9 @@ public final class OwnershipTable {
 
     private void reportSplitBrain(ServiceState service, Ownership ownership, String node) {
         Long diedAt = context.neighbors.statusSince(node);
+        // Until this speaker has tried to join, all others count as dead.
         if (context.neighbors.status(node) == Status.DEAD
+                && context.mayTakeOver
                 && service.winner.equals(context.node)
                 && node.equals(ownership.replier())
                 && !diedAt.equals(splitBrainsReported.put(node, diedAt))) {

@@ -218,10 +218,11 @@ final class Situation {
 
     /** Probes the node on the other interfaces if it has never been heard on the target's, as on isolated ports. */
     void probeWhereAudible(String node, Target target) {
+        if (neighbors.mac(node, target.interfaceName()).isPresent()) {
+            return;
+        }
         for (Ownership other : service.ownerships(target.ip())) {
-            if (neighbors.mac(node, target.interfaceName()).isEmpty()
-                    && neighbors.mac(node, other.interfaceName).isPresent()
-                    && canProbe(node, other.interfaceName)) {
+            if (neighbors.mac(node, other.interfaceName).isPresent() && canProbe(node, other.interfaceName)) {
                 context.prober.probe(node, other.target(), ProbeRateLimiter.Purpose.HAND_OVER);
             }
         }
