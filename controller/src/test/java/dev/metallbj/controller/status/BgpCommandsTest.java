@@ -69,6 +69,16 @@ class BgpCommandsTest {
     }
 
     @Test
+    void sessionsThatAreAllDownExplainAServiceWhoseStatusIsNotWrittenYet() {
+        web.routedBy();
+        session("Idle", WRONG_ASN, "a", "b");
+        cluster.run("/status").assertHas(0, "2 of 3 sessions");
+        session("Idle", WRONG_ASN, "c");
+        cluster.run("/status").assertHas(1, "1 Service is not announced: 3 of 3 sessions");
+        cluster.run(WHY).assertHas(1, WRONG_ASN);
+    }
+
+    @Test
     void aFirstAttemptIsAProblemOnlyIfItLasts() {
         session("Connect", "", "b");
         assertEquals(List.of(), cluster.problems());

@@ -355,6 +355,17 @@ final class Faults {
 
     private static List<Fault> nodeNetworking() {
         return List.of(
+                // First, because recreating many Services takes long and must not count against the other deadlines.
+                error("ip-conflict", "address-conflict")
+                        .cause(c -> {
+                            c.intruder().ipBatch(mainPoolAddresses("add"));
+                            // Speakers probe for conflicts when they first announce an IP.
+                            c.recreateServices(Map.of());
+                        })
+                        .impact(OUTAGE)
+                        .mentions(AddressPlan.client(1).mac())
+                        .fix(c -> c.intruder().ipBatch(mainPoolAddresses("del")))
+                        .clearedWithin(25), // A conflict ends after 14 s without a reply.
                 error("ipvs-without-strict-arp", "ipvs-without-strict-arp")
                         .cause(c -> {
                             c.network("node-a").sysctl("ipv4/conf/all/arp_ignore", "0");
@@ -378,16 +389,6 @@ final class Faults {
                         })
                         .mentions("node-b", "eth0", "rp_filter")
                         .fix(c -> c.network("node-b").ip("link", "del", "uplink")),
-                error("ip-conflict", "address-conflict")
-                        .cause(c -> {
-                            c.intruder().ipBatch(mainPoolAddresses("add"));
-                            // Speakers probe for conflicts when they first announce an IP.
-                            c.recreateServices(Map.of());
-                        })
-                        .impact(OUTAGE)
-                        .mentions(AddressPlan.client(1).mac())
-                        .fix(c -> c.intruder().ipBatch(mainPoolAddresses("del")))
-                        .clearedWithin(25), // A conflict ends after 14 s without a reply.
                 missingPermissions(),
                 warning("gossip-udp-blocked", "gossip-udp-blocked")
                         .cause(c -> c.lab.segment().blockUdp(c.node("node-c").host(), GossipSetup.PORT))

@@ -67,6 +67,8 @@ public final class BgpModel {
     /** Thousands of Services have equal routes, which are filtered once. */
     private final Map<List<Route>, List<Route>> sent = new HashMap<>();
 
+    private final Map<List<Advertisement>, List<String>> peersIfAllDown = new HashMap<>();
+
     public BgpModel(ClusterSnapshot snapshot, NodeHealth health) {
         this.snapshot = snapshot;
         this.bgp = snapshot.bgp();
@@ -112,8 +114,25 @@ public final class BgpModel {
 
     /** Returns the peers that the Service's routes are for, if none of those routes reaches a router. */
     public List<String> unreachablePeers(ServiceInfo service) {
+        if (bgp.routesOf(service).isEmpty()) {
+            // Speakers write their statuses slowly, but a Service cannot have a route while all its sessions are down.
+            return peersIfAllDown.computeIfAbsent(advertisements(service), this::findPeersIfAllDown);
+        }
         Stream<Route> live = bgp.routesOf(service).stream().filter(route -> health.hasLiveSpeaker(route.node()));
         return sentRoutes(service).isEmpty() ? Route.peersOf(live) : List.of();
+    }
+
+    private List<String> findPeersIfAllDown(List<Advertisement> advertisements) {
+        List<Session> used = snapshot.nodes().values().stream()
+                .flatMap(node -> sessions(node.name()).stream()
+                        .filter(session -> advertisements.stream()
+                                .anyMatch(advertisement -> advertisement.isFor(session.peer())
+                                        && LabelSelector.matchesAnyOrEmpty(
+                                                advertisement.nodeSelectors(), node.labels()))))
+                .toList();
+        return used.stream().anyMatch(Session::isUp)
+                ? List.of()
+                : used.stream().map(Session::peer).distinct().sorted().toList();
     }
 
     /** Returns whether a BGPAdvertisement selects the Service's pool and no L2Advertisement selects the Service. */
