@@ -429,6 +429,18 @@
             </path>
           </annotationProcessorPaths>
         </configuration>
+        <executions>
+          <!-- Shares test helpers as source, because a test jar cannot be resolved in builds that skip the tests. -->
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <compileSourceRoots>
+                <compileSourceRoot>${project.build.testSourceDirectory}</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../runtime/src/test-support/java</compileSourceRoot>
+              </compileSourceRoots>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -452,6 +464,9 @@
         <version>3.11.0</version>
         <configuration>
           <java>
+            <includes>
+              <include>src/*/java/**/*.java</include>
+            </includes>
             <palantirJavaFormat>
               <version>${palantir.version}</version>
             </palantirJavaFormat>

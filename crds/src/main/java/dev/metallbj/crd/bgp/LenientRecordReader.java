@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.metallbj.text.Truncation;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -24,7 +25,28 @@ final class LenientRecordReader {
      */
     record SchemaViolation(String field, String value, String explanation) {}
 
+    /** The JSON names and the types of a record's components, in the order of its constructor's parameters. */
+    private record Shape(List<String> names, List<Type> types, Constructor<?> constructor) {}
+
     private static final int MAX_FIELD_LENGTH = 200;
+
+    /** The status page reads tens of thousands of objects, for which reflection would be slow. */
+    private static final ClassValue<Shape> SHAPES = new ClassValue<>() {
+        @Override
+        protected Shape computeValue(Class<?> type) {
+            List<RecordComponent> components = List.of(type.getRecordComponents());
+            try {
+                return new Shape(
+                        components.stream().map(LenientRecordReader::jsonName).toList(),
+                        components.stream().map(RecordComponent::getGenericType).toList(),
+                        type.getConstructor(components.stream()
+                                .map(RecordComponent::getType)
+                                .toArray(Class<?>[]::new)));
+            } catch (NoSuchMethodException e) {
+                throw new IllegalArgumentException(type + " is not a public record", e);
+            }
+        }
+    };
 
     private final List<SchemaViolation> violations = new ArrayList<>();
 
@@ -35,16 +57,11 @@ final class LenientRecordReader {
     /** Reads a record whose components are strings, booleans, Longs, records, or lists and maps of those. */
     <R> R read(Class<R> type, String field, JsonNode json) {
         fits(json.isObject(), field, json, "must be a map of fields");
-        RecordComponent[] components = type.getRecordComponents();
-        List<String> names = new ArrayList<>();
-        Class<?>[] types = new Class<?>[components.length];
+        Shape shape = SHAPES.get(type);
+        List<String> names = shape.names();
         List<@Nullable Object> values = new ArrayList<>();
-        for (int i = 0; i < components.length; i++) {
-            JsonProperty renamed = components[i].getAccessor().getAnnotation(JsonProperty.class);
-            String name = renamed == null ? components[i].getName() : renamed.value();
-            names.add(name);
-            types[i] = components[i].getType();
-            values.add(value(components[i].getGenericType(), field + "." + name, json.path(name)));
+        for (int i = 0; i < names.size(); i++) {
+            values.add(value(shape.types().get(i), field + "." + names.get(i), json.path(names.get(i))));
         }
         for (Map.Entry<String, JsonNode> given : json.properties()) {
             if (!names.contains(given.getKey()) && !given.getValue().isNull()) {
@@ -52,7 +69,7 @@ final class LenientRecordReader {
             }
         }
         try {
-            return type.getConstructor(types).newInstance(values.toArray());
+            return type.cast(shape.constructor().newInstance(values.toArray()));
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException(type + " is not a public record that takes any values", e);
         }
@@ -64,6 +81,11 @@ final class LenientRecordReader {
      */
     void unknown(String field, String remedy) {
         addViolation(field.replaceFirst("(?s)([:= ]).+", "$1..."), "", "is not a known field; " + remedy);
+    }
+
+    private static String jsonName(RecordComponent component) {
+        JsonProperty renamed = component.getAccessor().getAnnotation(JsonProperty.class);
+        return renamed == null ? component.getName() : renamed.value();
     }
 
     private @Nullable Object value(Type type, String field, JsonNode json) {

@@ -4,11 +4,11 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.election.RuleNegotiation;
+import dev.metallbj.lab.component.MetricsScrape;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.memberlist.AgentSettings;
 import dev.metallbj.memberlist.state.Parameters;
 import dev.metallbj.memberlist.wire.Encryption;
-import dev.metallbj.runtime.metrics.ExpositionText;
 import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.membership.GroupSnapshot;
@@ -28,6 +28,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -144,25 +145,25 @@ public final class GossipMember implements AutoCloseable {
      * @param series the name without {@code metallb_memberlist_}, with labels as in a scrape
      */
     public double metric(String series) {
-        double value = scrape().value("metallb_memberlist_" + series);
-        return Double.isNaN(value) ? 0 : value;
+        return scrape().value("metallb_memberlist_" + series).orElse(0);
     }
 
     /** Returns the sum of all series with this prefix after {@code metallb_memberlist_}. */
     public double metrics(String prefix) {
-        return scrape().only("metallb_memberlist_" + prefix).series().values().stream()
-                .mapToDouble(Double::doubleValue)
+        return scrape().series().entrySet().stream()
+                .filter(series -> series.getKey().startsWith("metallb_memberlist_" + prefix))
+                .mapToDouble(Map.Entry::getValue)
                 .sum();
     }
 
-    private ExpositionText scrape() {
+    private MetricsScrape scrape() {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         try {
             metrics.writeTo(text);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return ExpositionText.parse(text.toString(StandardCharsets.UTF_8));
+        return new MetricsScrape(text.toString(StandardCharsets.UTF_8), Metrics.CONTENT_TYPE);
     }
 
     /** Leaves the group and closes the port. Returns whether the leave completed within two seconds. */

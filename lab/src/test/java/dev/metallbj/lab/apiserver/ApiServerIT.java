@@ -159,7 +159,7 @@ class ApiServerIT {
     @Test
     void writesAKubeconfigOnlyForKnownUsers() throws IOException {
         assertTrue(Files.readString(server.kubeconfig()).contains(server.url()));
-        assertThrows(IllegalArgumentException.class, () -> server.kubeconfig("nobody"));
+        assertThrows(IllegalArgumentException.class, () -> server.kubeconfig("unknown-user"));
     }
 
     private static long millisSince(long nanoTime) {

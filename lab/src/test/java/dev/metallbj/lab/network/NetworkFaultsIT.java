@@ -51,7 +51,7 @@ class NetworkFaultsIT {
         a = segment.addNode("a", 0, List.of("eth0"));
         b = segment.addNode("b", 1, List.of("eth0"));
         client = new ClientHost(segment.addClient("client", 0), run);
-        otherHost = new ClientHost(segment.addClient("stranger", 1), run);
+        otherHost = new ClientHost(segment.addClient("other", 1), run);
     }
 
     @AfterEach

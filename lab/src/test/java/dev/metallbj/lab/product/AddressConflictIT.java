@@ -77,7 +77,7 @@ class AddressConflictIT {
         product = ProductFixture.start(Lab.withSharedApiServer().nodes(1));
         lab = product.lab();
         node = lab.nodes().getFirst();
-        otherHost = lab.addClient("stranger", 1);
+        otherHost = lab.addClient("other", 1);
         lab.apiServer().manifests().applyText(CONFIGURATION, "default", Map.of());
         create("echo", V4 + "," + V6, "RequireDualStack");
         product.awaitAnnouncer(V4, lab.nodes());

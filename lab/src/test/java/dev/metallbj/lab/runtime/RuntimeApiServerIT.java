@@ -164,7 +164,7 @@ class RuntimeApiServerIT {
     }
 
     private static ConditionEdit put(String status, String reason, Instant since) {
-        return new ConditionEdit.Put(ASSIGNED, status, reason, "said by the test", Optional.of(since), 0);
+        return new ConditionEdit.Put(ASSIGNED, status, reason, "set by the test", Optional.of(since), 0);
     }
 
     private static Condition assignedCondition(String name) {

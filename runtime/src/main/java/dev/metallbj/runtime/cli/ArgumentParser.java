@@ -4,10 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** Parses one command line. Not thread-safe. */
 final class ArgumentParser {
@@ -48,11 +46,10 @@ final class ArgumentParser {
     }
 
     Arguments result() {
-        Set<String> given = new HashSet<>(values.keySet());
         for (Flag<?> flag : flags.values()) {
             values.putIfAbsent(flag.name(), requireNonNull(flag.fallback()));
         }
-        return new Arguments(values, given, givenIgnored);
+        return new Arguments(values, givenIgnored);
     }
 
     /** Returns whether the flag took the next argument as its value. */

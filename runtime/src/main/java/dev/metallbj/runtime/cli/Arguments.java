@@ -2,19 +2,16 @@ package dev.metallbj.runtime.cli;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.slf4j.Logger;
 
 /** The values of a parsed command line. Immutable. */
 public final class Arguments {
 
     private final Map<String, Object> values;
-    private final Set<String> given;
     private final List<IgnoredFlag> ignored;
 
-    Arguments(Map<String, Object> values, Set<String> given, List<IgnoredFlag> ignored) {
+    Arguments(Map<String, Object> values, List<IgnoredFlag> ignored) {
         this.values = Map.copyOf(values);
-        this.given = Set.copyOf(given);
         this.ignored = List.copyOf(ignored);
     }
 
@@ -31,11 +28,6 @@ public final class Arguments {
             throw new IllegalArgumentException("flag --" + flag.name() + " is not declared");
         }
         return (T) value;
-    }
-
-    /** Returns whether the user set the flag or its environment variable. */
-    public boolean isGiven(Flag<?> flag) {
-        return given.contains(flag.name());
     }
 
     /** Returns the flags that the user set but that have no effect, without duplicates. */

@@ -1,7 +1,6 @@
 package dev.metallbj.runtime.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -110,9 +109,9 @@ class CommandLineTest {
         assertEquals("from-env", LINE.parse(List.of(), environment).get(CommonFlags.NAMESPACE));
         Arguments both = LINE.parse(List.of("--namespace=from-flag"), environment);
         assertEquals("from-flag", both.get(CommonFlags.NAMESPACE));
-        assertTrue(both.isGiven(CommonFlags.NAMESPACE));
-        Arguments empty = LINE.parse(List.of(), Map.of("METALLB_NAMESPACE", ""));
-        assertFalse(empty.isGiven(CommonFlags.NAMESPACE), "an empty variable counts as unset");
+        Flag<Integer> port = Flag.of("ml-bindport", ValueType.port(), 7946, "").orElseFrom("PORT");
+        Arguments empty = new CommandLine("p", "s", List.of(port), List.of()).parse(List.of(), Map.of("PORT", ""));
+        assertEquals(7946, empty.get(port), "an empty variable counts as unset");
     }
 
     @Test

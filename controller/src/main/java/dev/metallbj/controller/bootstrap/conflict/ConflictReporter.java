@@ -3,6 +3,7 @@ package dev.metallbj.controller.bootstrap.conflict;
 import dev.metallbj.runtime.kubernetes.Causes;
 import dev.metallbj.runtime.kubernetes.events.EventRecorder;
 import dev.metallbj.runtime.kubernetes.events.ObjectRef;
+import dev.metallbj.runtime.kubernetes.model.Pod;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -42,7 +43,7 @@ final class ConflictReporter {
     }
 
     /** Reports the running controllers that block allocation, given with their Pods. */
-    void podsListed(Map<ConflictingController, ControllerPod> running) {
+    void podsListed(Map<ConflictingController, Pod> running) {
         long now = System.nanoTime();
         if (running.keySet().equals(awaited)
                 && lastReportedAt

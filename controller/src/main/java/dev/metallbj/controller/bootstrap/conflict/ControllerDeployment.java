@@ -3,6 +3,7 @@ package dev.metallbj.controller.bootstrap.conflict;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.metallbj.runtime.kubernetes.model.Pod;
 import dev.metallbj.runtime.kubernetes.model.SlimObject;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.model.annotation.Group;
@@ -21,15 +22,15 @@ final class ControllerDeployment extends SlimObject implements Namespaced {
 
     /** The Deployment's spec. As in the API, {@code replicas} defaults to 1. */
     @JsonIgnoreProperties(ignoreUnknown = true)
-    record Spec(Integer replicas, ControllerPod template) {
+    record Spec(Integer replicas, Pod template) {
         // Jackson passes null for absent fields.
         Spec {
             replicas = replicas == null ? 1 : replicas;
-            template = template == null ? new ControllerPod() : template;
+            template = template == null ? new Pod() : template;
         }
     }
 
-    private Spec spec = new Spec(1, new ControllerPod());
+    private Spec spec = new Spec(1, new Pod());
 
     public Spec getSpec() {
         return spec;

@@ -1,6 +1,8 @@
 package dev.metallbj.controller.bootstrap.conflict;
 
-import dev.metallbj.controller.bootstrap.conflict.ControllerPod.ContainerPhase;
+import dev.metallbj.controller.bootstrap.conflict.ControllerPods.ContainerPhase;
+import dev.metallbj.runtime.kubernetes.model.Container;
+import dev.metallbj.runtime.kubernetes.model.Pod;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -28,7 +30,7 @@ final class ControllerLister {
      * @param anyPending whether another conflicting controller may start soon
      * @param resourceVersion the list's version, which is newer than any write by a Pod that is already gone
      */
-    record Pods(Map<ConflictingController, ControllerPod> running, boolean anyPending, String resourceVersion) {}
+    record Pods(Map<ConflictingController, Pod> running, boolean anyPending, String resourceVersion) {}
 
     /** Sends read-only requests. */
     interface Reader {
@@ -49,10 +51,10 @@ final class ControllerLister {
 
     /** Lists the Pods. Throws {@link KubernetesClientException} if a request fails. */
     Pods pods() {
-        Map<String, ControllerPod> pods = new HashMap<>();
+        Map<String, Pod> pods = new HashMap<>();
         String version = "";
         for (String labels : LABEL_SELECTORS) {
-            KubernetesResourceList<ControllerPod> list = reader.read(client -> client.resources(ControllerPod.class)
+            KubernetesResourceList<Pod> list = reader.read(client -> client.resources(Pod.class)
                     .inNamespace(own.namespace())
                     .withLabelSelector(labels)
                     .list());
@@ -60,31 +62,32 @@ final class ControllerLister {
             version = Objects.requireNonNullElse(list.getMetadata().getResourceVersion(), "");
         }
         matcher = new ControllerMatcher(own.lbClass(), images(Optional.ofNullable(pods.remove(own.pod()))));
-        Map<ConflictingController, ControllerPod> running = new HashMap<>();
+        Map<ConflictingController, Pod> running = new HashMap<>();
         boolean anyPending = false;
-        for (ControllerPod pod : pods.values()) {
+        for (Pod pod : pods.values()) {
             Map<String, String> labels = labels(pod);
-            Optional<ContainerSpec> container =
+            Optional<Container> container =
                     matcher.conflictingContainer(labels, pod.getSpec().containers());
-            ContainerPhase phaseOf = container.map(pod::phaseOf).orElse(ContainerPhase.TERMINATED);
+            ContainerPhase phaseOf =
+                    container.map(one -> ControllerPods.phaseOf(pod, one)).orElse(ContainerPhase.TERMINATED);
             anyPending |= phaseOf == ContainerPhase.PENDING;
             if (phaseOf == ContainerPhase.RUNNING) {
                 running.put(
                         new ConflictingController(
                                 pod.getMetadata().getName(),
-                                pod.deployment(),
+                                ControllerPods.deployment(pod),
                                 ControllerMatcher.version(labels, container.orElseThrow()),
-                                pod.isBeingDeleted()),
+                                pod.isTerminating()),
                         pod);
             }
         }
         return new Pods(running, anyPending, version);
     }
 
-    private static Set<String> images(Optional<ControllerPod> pod) {
+    private static Set<String> images(Optional<Pod> pod) {
         return pod.stream()
                 .flatMap(one -> one.getSpec().containers().stream())
-                .map(ContainerSpec::image)
+                .map(Container::image)
                 .collect(Collectors.toSet());
     }
 
@@ -100,7 +103,7 @@ final class ControllerLister {
                 .list()
                 .getItems())) {
             String name = one.getMetadata().getName();
-            ControllerPod template = one.getSpec().template();
+            Pod template = one.getSpec().template();
             if (!name.equals(own.deployment()) && one.getSpec().replicas() > 0) {
                 Map<String, String> labels = labels(template);
                 matcher.conflictingContainer(labels, template.getSpec().containers())

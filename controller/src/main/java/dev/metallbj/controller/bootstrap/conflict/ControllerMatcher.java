@@ -1,5 +1,6 @@
 package dev.metallbj.controller.bootstrap.conflict;
 
+import dev.metallbj.runtime.kubernetes.model.Container;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +32,7 @@ record ControllerMatcher(String lbClass, Set<String> ownImages) {
      *
      * @param labels the Pod's labels
      */
-    Optional<ContainerSpec> conflictingContainer(Map<String, String> labels, List<ContainerSpec> containers) {
+    Optional<Container> conflictingContainer(Map<String, String> labels, List<Container> containers) {
         return controller(labels, containers)
                 .filter(container -> !isOurs(container))
                 .filter(container -> lbClass.equals(container.flag("lb-class")))
@@ -39,14 +40,14 @@ record ControllerMatcher(String lbClass, Set<String> ownImages) {
     }
 
     /** Returns the controller's version, or an empty string if it is unknown. */
-    static String version(Map<String, String> labels, ContainerSpec container) {
+    static String version(Map<String, String> labels, Container container) {
         String label = labels.getOrDefault("app.kubernetes.io/version", "");
         return label.isEmpty() ? container.tag() : label;
     }
 
     /** Picks the controller from a Pod that may also have sidecars, such as proxies. */
-    private static Optional<ContainerSpec> controller(Map<String, String> labels, List<ContainerSpec> containers) {
-        Optional<ContainerSpec> identified = containers.stream()
+    private static Optional<Container> controller(Map<String, String> labels, List<Container> containers) {
+        Optional<Container> identified = containers.stream()
                 .filter(container ->
                         container.repository().endsWith(METALLB_IMAGE) || container.hasVariable(DEPLOYMENT_VARIABLE))
                 .findFirst();
@@ -66,7 +67,7 @@ record ControllerMatcher(String lbClass, Set<String> ownImages) {
                 || "metallb".equals(labels.get("app")) && "controller".equals(labels.get("component"));
     }
 
-    private boolean isOurs(ContainerSpec container) {
+    private boolean isOurs(Container container) {
         return container.hasVariable(NAMESPACE_VARIABLE)
                 || container.hasPort(PROBE_PORT)
                 || ownImages.contains(container.image());

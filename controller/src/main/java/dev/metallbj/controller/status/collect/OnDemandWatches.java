@@ -12,10 +12,12 @@ import dev.metallbj.controller.status.snapshot.OnDemandState;
 import dev.metallbj.controller.status.snapshot.OnDemandState.Announcement;
 import dev.metallbj.crd.ConfigurationState;
 import dev.metallbj.crd.L2Advertisement;
+import dev.metallbj.crd.ServiceL2Status;
 import dev.metallbj.crd.bgp.BGPAdvertisement;
 import dev.metallbj.crd.bgp.BGPPeer;
 import dev.metallbj.crd.bgp.BGPSessionState;
 import dev.metallbj.crd.bgp.BgpParser;
+import dev.metallbj.crd.bgp.ServiceBGPStatus;
 import dev.metallbj.runtime.kubernetes.informer.Selection;
 import dev.metallbj.runtime.kubernetes.informer.WatchPermissions;
 import dev.metallbj.runtime.kubernetes.model.EndpointSlice;
@@ -57,9 +59,8 @@ public final class OnDemandWatches implements AutoCloseable {
     private final Map<ResourceFeed<?>, Topic> feeds = new LinkedHashMap<>();
     private final List<DataGap> denied = new ArrayList<>();
 
-    private final ServiceIndex<SlimServiceL2Status, Announcement> announcements =
-            new ServiceIndex<>(Announcement::node);
-    private final ServiceIndex<SlimServiceBGPStatus, Route> routes = new ServiceIndex<>(Route::node);
+    private final ServiceIndex<ServiceL2Status, Announcement> announcements = ServiceIndex.ofAnnouncements();
+    private final ServiceIndex<ServiceBGPStatus, Route> routes = ServiceIndex.ofRoutes();
     private final ObjectIndex<BGPPeer, Instant> peers =
             new ObjectIndex<>(peer -> Times.parse(peer.getMetadata().getCreationTimestamp()));
     private final ObjectIndex<BGPAdvertisement, BGPAdvertisement> advertisements = new ObjectIndex<>(object -> object);
@@ -82,8 +83,8 @@ public final class OnDemandWatches implements AutoCloseable {
         watch(Selection.in(namespace, BGPAdvertisement.class), advertisements, Topic.BGP);
         watch(Selection.in(namespace, BGPPeer.class), peers, Topic.BGP);
         watch(Selection.in(namespace, BGPSessionState.class), sessions, Topic.BGP);
-        routeFeed = watch(Selection.in(namespace, SlimServiceBGPStatus.class), routes, Topic.BGP);
-        watch(Selection.in(namespace, SlimServiceL2Status.class), announcements, Topic.ANNOUNCEMENTS);
+        routeFeed = watch(Selection.in(namespace, ServiceBGPStatus.class), routes, Topic.BGP);
+        watch(Selection.in(namespace, ServiceL2Status.class), announcements, Topic.ANNOUNCEMENTS);
         watch(Selection.everywhere(SlimEvent.class).where("source", "metallb-speaker"), events, Topic.EVENTS);
         thread.execute(listed::countDown);
     }

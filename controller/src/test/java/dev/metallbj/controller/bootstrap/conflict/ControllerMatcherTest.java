@@ -3,7 +3,8 @@ package dev.metallbj.controller.bootstrap.conflict;
 import static java.util.Objects.requireNonNullElse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.metallbj.controller.bootstrap.conflict.ControllerPod.ContainerPhase;
+import dev.metallbj.controller.bootstrap.conflict.ControllerPods.ContainerPhase;
+import dev.metallbj.runtime.kubernetes.model.Pod;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,7 +22,7 @@ class ControllerMatcherTest {
     private static final KubernetesSerialization YAML = new KubernetesSerialization();
     private static final ControllerMatcher CHECK = new ControllerMatcher("", Set.of("registry.example/own:1"));
 
-    static List<ControllerPod> pods() throws IOException {
+    static List<Pod> pods() throws IOException {
         try (InputStream file = ControllerMatcherTest.class.getResourceAsStream("pods.yaml")) {
             String text = new String(file.readAllBytes(), StandardCharsets.UTF_8);
             return Arrays.stream(text.split("(?m)^---$"))
@@ -30,13 +31,13 @@ class ControllerMatcherTest {
         }
     }
 
-    private static ControllerPod pod(String yaml) {
-        return YAML.unmarshal("---\n" + yaml, ControllerPod.class);
+    private static Pod pod(String yaml) {
+        return YAML.unmarshal("---\n" + yaml, Pod.class);
     }
 
     @ParameterizedTest
     @MethodSource("pods")
-    void distinguishesMetalLbFromReplicasAndUnrelatedPods(ControllerPod pod) {
+    void distinguishesMetalLbFromReplicasAndUnrelatedPods(Pod pod) {
         Map<String, String> labels = requireNonNullElse(pod.getMetadata().getLabels(), Map.of());
         String found = CHECK.conflictingContainer(labels, pod.getSpec().containers())
                 .map(container -> ControllerMatcher.version(labels, container))
@@ -78,7 +79,7 @@ class ControllerMatcherTest {
     })
     void podConflictsUntilItsContainerHasTerminatedPermanently(
             String phase, String state, boolean deleted, ContainerPhase expected) {
-        ControllerPod pod = pod("""
+        Pod pod = pod("""
                 metadata: {name: one%s}
                 spec: {containers: [{name: proxy}, {name: controller}]}
                 status:
@@ -88,7 +89,8 @@ class ControllerMatcherTest {
                         deleted ? ", deletionTimestamp: \"2026-01-01T00:00:00Z\"" : "",
                         phase,
                         state.isEmpty() ? "" : ", {name: controller, state: {" + state + ": {}}}"));
-        assertEquals(expected, pod.phaseOf(pod.getSpec().containers().getLast()));
+        assertEquals(
+                expected, ControllerPods.phaseOf(pod, pod.getSpec().containers().getLast()));
     }
 
     @Test
@@ -96,10 +98,9 @@ class ControllerMatcherTest {
         String owned =
                 "metadata: {name: one, labels: {pod-template-hash: 5d7f9}, ownerReferences: [{kind: %s, name: %s}]}";
         assertEquals(
-                "lb-controller",
-                pod(owned.formatted("ReplicaSet", "lb-controller-5d7f9")).deployment());
-        assertEquals("", pod(owned.formatted("ReplicaSet", "by-hand")).deployment());
-        assertEquals("", pod(owned.formatted("Job", "lb-5d7f9")).deployment());
-        assertEquals("", pod("metadata: {name: one}").deployment());
+                "lb-controller", ControllerPods.deployment(pod(owned.formatted("ReplicaSet", "lb-controller-5d7f9"))));
+        assertEquals("", ControllerPods.deployment(pod(owned.formatted("ReplicaSet", "by-hand"))));
+        assertEquals("", ControllerPods.deployment(pod(owned.formatted("Job", "lb-5d7f9"))));
+        assertEquals("", ControllerPods.deployment(pod("metadata: {name: one}")));
     }
 }

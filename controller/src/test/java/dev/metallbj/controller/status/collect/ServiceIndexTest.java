@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.status.snapshot.BgpState.Route;
+import dev.metallbj.crd.bgp.ServiceBGPStatus;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -16,9 +17,9 @@ class ServiceIndexTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final ServiceKey WEB = new ServiceKey("shop", "web");
 
-    private final ServiceIndex<SlimServiceBGPStatus, Route> routes = new ServiceIndex<>(Route::node);
+    private final ServiceIndex<ServiceBGPStatus, Route> routes = ServiceIndex.ofRoutes();
 
-    private static SlimServiceBGPStatus status(String service, String node, String peer) {
+    private static ServiceBGPStatus status(String service, String node, String peer) {
         return JSON.convertValue(
                 Map.of(
                         "status",
@@ -31,7 +32,7 @@ class ServiceIndexTest {
                                 node,
                                 "peers",
                                 List.of(peer))),
-                SlimServiceBGPStatus.class);
+                ServiceBGPStatus.class);
     }
 
     @Test
@@ -59,7 +60,7 @@ class ServiceIndexTest {
 
     @Test
     void aStatusThatWasStoredWithoutASchemaIsIgnored() {
-        routes.put(JSON.convertValue(Map.of("status", "anything"), SlimServiceBGPStatus.class));
+        routes.put(JSON.convertValue(Map.of("status", "anything"), ServiceBGPStatus.class));
         assertEquals(Map.of(), routes.all());
     }
 }

@@ -99,8 +99,8 @@ class WebhookKeysTest {
                 PortProbe.check(port.port(), keys.ca(), name);
             }
             assertThrows(IOException.class, () -> PortProbe.check(port.port(), keys.ca(), "other.default.svc"));
-            TlsIdentity stranger = issuer.issueAll(Instant.now()).ca();
-            assertThrows(IOException.class, () -> PortProbe.check(port.port(), stranger, HOST.name()));
+            TlsIdentity otherCa = issuer.issueAll(Instant.now()).ca();
+            assertThrows(IOException.class, () -> PortProbe.check(port.port(), otherCa, HOST.name()));
         }
     }
 

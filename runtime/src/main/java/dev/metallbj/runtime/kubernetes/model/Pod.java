@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import java.time.Instant;
 import java.util.Map;
 
-/** A Pod, with only the fields that show where a speaker runs, its version and whether it is ready. */
+/** A Pod, with only the fields that show where it runs, what it runs and whether it is ready. */
 @Group("")
 @Version("v1")
 @Kind("Pod")

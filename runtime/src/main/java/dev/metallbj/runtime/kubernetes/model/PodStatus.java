@@ -4,7 +4,9 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,12 +19,19 @@ import org.jspecify.annotations.Nullable;
  * @param ready whether the Ready condition is true
  * @param readySince the last transition time of the Ready condition, or empty if unset
  * @param waitingReason the reason of the first waiting container, such as {@code CrashLoopBackOff}, or empty
+ * @param containerStates {@code waiting}, {@code running} or {@code terminated}, by container name
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record PodStatus(
-        String phase, String podIP, List<PodIP> podIPs, boolean ready, String readySince, String waitingReason) {
+        String phase,
+        String podIP,
+        List<PodIP> podIPs,
+        boolean ready,
+        String readySince,
+        String waitingReason,
+        Map<String, String> containerStates) {
     /** The status with no fields set. */
-    public static final PodStatus EMPTY = new PodStatus("", "", List.of(), false, "", "");
+    public static final PodStatus EMPTY = new PodStatus("", "", List.of(), false, "", "", Map.of());
 
     @JsonCreator
     static PodStatus parse(
@@ -44,21 +53,30 @@ public record PodStatus(
                 Compact.list(containers).stream()
                         .flatMap(container -> container.waitingReason().stream())
                         .findFirst()
-                        .orElse(""));
+                        .orElse(""),
+                Compact.shared(Compact.list(containers).stream()
+                        .collect(Collectors.toUnmodifiableMap(
+                                container -> Compact.text(container.name()),
+                                ContainerStatus::stateName,
+                                (first, _) -> first))));
     }
 
     @JsonIgnoreProperties(ignoreUnknown = true)
-    record ContainerStatus(@Nullable ContainerState state) {
+    record ContainerStatus(@Nullable String name, @Nullable Map<String, ContainerState> state) {
+        /** The state has one key, or none before the kubelet has reported it. */
+        String stateName() {
+            return state == null ? "" : state.keySet().stream().findFirst().orElse("");
+        }
+
         Optional<String> waitingReason() {
-            return Optional.ofNullable(state).map(ContainerState::waiting).map(Waiting::reason);
+            return Optional.ofNullable(state)
+                    .map(states -> states.get("waiting"))
+                    .map(ContainerState::reason);
         }
     }
 
     @JsonIgnoreProperties(ignoreUnknown = true)
-    record ContainerState(@Nullable Waiting waiting) {}
-
-    @JsonIgnoreProperties(ignoreUnknown = true)
-    record Waiting(@Nullable String reason) {}
+    record ContainerState(@Nullable String reason) {}
 
     /** An IP address of a Pod. */
     @JsonIgnoreProperties(ignoreUnknown = true)

@@ -1,49 +1,54 @@
-package dev.metallbj.controller.bootstrap.conflict;
+package dev.metallbj.runtime.kubernetes.model;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 
 /**
- * The fields of a container that identify what it runs. Pure.
+ * The fields of a container that identify what it runs.
  *
- * @param env the environment variables, of which only {@code name} is used
- * @param ports the ports, of which only the optional {@code name} is used
+ * @param name unique within the Pod
+ * @param image the image reference, with registry and tag
+ * @param env the names of the environment variables
+ * @param ports the names of the ports, which may be empty
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
-record ContainerSpec(
-        String name,
-        String image,
-        List<String> command,
-        List<String> args,
-        List<Map<String, Object>> env,
-        List<Map<String, Object>> ports) {
+public record Container(
+        String name, String image, List<String> command, List<String> args, List<Named> env, List<Named> ports) {
 
-    // Jackson passes null for absent fields.
-    ContainerSpec {
-        name = Objects.requireNonNullElse(name, "");
-        image = Objects.requireNonNullElse(image, "");
-        command = Objects.requireNonNullElse(command, List.of());
-        args = Objects.requireNonNullElse(args, List.of());
-        env = Objects.requireNonNullElse(env, List.of());
-        ports = Objects.requireNonNullElse(ports, List.of());
+    // Replaces null, which the deserializer passes for absent fields.
+    public Container {
+        name = Compact.text(name);
+        image = Compact.text(image);
+        command = Compact.list(command);
+        args = Compact.list(args);
+        env = Compact.list(env);
+        ports = Compact.list(ports);
     }
 
-    boolean hasVariable(String variable) {
-        return env.stream().anyMatch(one -> variable.equals(one.get("name")));
+    /** An environment variable or a port. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Named(String name) {
+        public Named {
+            name = Compact.text(name);
+        }
     }
 
-    boolean hasPort(String port) {
-        return ports.stream().anyMatch(one -> port.equals(one.get("name")));
+    /** Returns whether the container sets this environment variable. */
+    public boolean hasVariable(String variable) {
+        return env.contains(new Named(variable));
+    }
+
+    /** Returns whether the container has a port of this name. */
+    public boolean hasPort(String port) {
+        return ports.contains(new Named(port));
     }
 
     /**
      * Returns a flag's value, or an empty string. As in Go, a flag has one or two dashes, and its value follows an
      * equals sign or is the next argument.
      */
-    String flag(String flag) {
+    public String flag(String flag) {
         List<String> arguments = new ArrayList<>(command);
         arguments.addAll(args);
         for (int i = 0; i < arguments.size(); i++) {
@@ -59,13 +64,13 @@ record ContainerSpec(
     }
 
     /** Returns the image without its tag and digest. */
-    String repository() {
+    public String repository() {
         String tagged = image.split("@", 2)[0];
         return tagged.substring(0, tagged.length() - suffix(tagged).length());
     }
 
     /** Returns the image's tag, or an empty string. */
-    String tag() {
+    public String tag() {
         String suffix = suffix(image.split("@", 2)[0]);
         return suffix.isEmpty() ? "" : suffix.substring(1);
     }

@@ -10,7 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A parsed scrape in text format 0.0.4, for tests, the demo and benchmarks. Comments other than HELP and TYPE are
+ * A parsed scrape in text format 0.0.4, for the tests of several modules. Comments other than HELP and TYPE are
  * skipped, and a histogram is read as its individual series. Immutable.
  */
 public final class ExpositionText {
