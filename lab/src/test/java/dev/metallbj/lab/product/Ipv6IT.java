@@ -121,8 +121,7 @@ class Ipv6IT {
         client.flushNeighbors();
         assertEquals(announcer.name(), client.http(v6, 80).body().trim());
         assertEquals(Optional.of(mac(announcer)), client.neighbor(v6));
-        assertEquals(
-                announcer.name(), client.udp(v6, 53, "who").orElse("none").split("\\s+")[0]);
+        assertEquals(announcer.name(), client.udp(v6, 53, "who").orElse("none").split("\\s+")[0]);
         assertEquals(1, groupsJoined(announcer), "the announcer has joined the solicited-node group");
         assertEquals(0, groupsJoined(other(announcer)), "the other node has not joined it");
         double requests = metric(announcer, "metallb_layer2_requests_received{ip=\"" + v6 + "\"}");

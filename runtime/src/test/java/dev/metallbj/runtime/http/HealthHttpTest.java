@@ -9,6 +9,7 @@ import dev.metallbj.runtime.cli.CommandLine;
 import dev.metallbj.runtime.cli.CommonFlags;
 import dev.metallbj.runtime.cli.StartupException;
 import dev.metallbj.runtime.cli.UsageException;
+import dev.metallbj.runtime.http.server.SlowClients;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;

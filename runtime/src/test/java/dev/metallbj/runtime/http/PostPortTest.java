@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpExchange;
 import dev.metallbj.runtime.cli.Flag;
 import dev.metallbj.runtime.cli.ValueType;
+import dev.metallbj.runtime.http.server.SlowClients;
 import dev.metallbj.runtime.tls.CertificateDirectory;
 import dev.metallbj.runtime.tls.ServerTls;
 import dev.metallbj.runtime.tls.TlsIdentity;

@@ -155,7 +155,8 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
 
     /** Returns how many IPs the simulated node replies for, and whether it stands in for its peer. */
     String describe() {
-        return components.table().size() + (components.planner().standIns().gossiped().isEmpty() ? "" : ", standing in");
+        return components.table().size()
+                + (components.planner().standIns().gossiped().isEmpty() ? "" : ", standing in");
     }
 
     private void receiveClaims(long now) {

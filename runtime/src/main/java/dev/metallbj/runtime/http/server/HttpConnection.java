@@ -1,8 +1,8 @@
-package dev.metallbj.runtime.http;
+package dev.metallbj.runtime.http.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.metallbj.runtime.http.OpenConnections.Phase;
+import dev.metallbj.runtime.http.server.OpenConnections.Phase;
 import dev.metallbj.runtime.tls.ServerTls;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;

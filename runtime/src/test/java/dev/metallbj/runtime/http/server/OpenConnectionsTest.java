@@ -1,10 +1,10 @@
-package dev.metallbj.runtime.http;
+package dev.metallbj.runtime.http.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.runtime.http.OpenConnections.Phase;
+import dev.metallbj.runtime.http.server.OpenConnections.Phase;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;

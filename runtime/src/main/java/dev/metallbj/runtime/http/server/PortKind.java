@@ -1,7 +1,7 @@
-package dev.metallbj.runtime.http;
+package dev.metallbj.runtime.http.server;
 
 /** How a port treats its clients. */
-enum PortKind {
+public enum PortKind {
     /**
      * Keeps connections open, because TLS handshakes are expensive, and runs handlers on their own threads. A TLS
      * connection takes about 30 KB of heap, and a bearer token with many groups can have 10,000 bytes.

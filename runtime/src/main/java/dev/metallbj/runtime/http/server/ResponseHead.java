@@ -1,4 +1,4 @@
-package dev.metallbj.runtime.http;
+package dev.metallbj.runtime.http.server;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 

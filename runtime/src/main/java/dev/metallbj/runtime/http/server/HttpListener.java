@@ -1,4 +1,4 @@
-package dev.metallbj.runtime.http;
+package dev.metallbj.runtime.http.server;
 
 import dev.metallbj.runtime.thread.WorkThreads;
 import dev.metallbj.runtime.tls.ServerTls;
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * client. No client can lock others out, either with connections ({@link OpenConnections}) or with requests
  * ({@link RequestQueue}). The methods are thread-safe.
  */
-final class HttpListener {
+public final class HttpListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpListener.class);
 
@@ -52,8 +52,9 @@ final class HttpListener {
      *
      * @param name the name of the handler threads
      * @param tls if present, the port serves only HTTPS
+     * @throws IOException if the port cannot be opened
      */
-    HttpListener(String name, InetSocketAddress address, PortKind kind, Routes routes, Optional<ServerTls> tls)
+    public HttpListener(String name, InetSocketAddress address, PortKind kind, Routes routes, Optional<ServerTls> tls)
             throws IOException {
         this.kind = kind;
         this.routes = routes;
@@ -72,12 +73,13 @@ final class HttpListener {
         this.thread = Thread.ofPlatform().daemon().name("http-" + name).start(this::run);
     }
 
-    int port() {
+    /** Returns the port number. */
+    public int port() {
         return socket.socket().getLocalPort();
     }
 
     /** Closes the port and all of its connections, and waits until the kernel has released the port. */
-    void close() {
+    public void close() {
         closed = true;
         selector.wakeup();
         try {

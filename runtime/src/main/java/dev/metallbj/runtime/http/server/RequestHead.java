@@ -1,4 +1,4 @@
-package dev.metallbj.runtime.http;
+package dev.metallbj.runtime.http.server;
 
 import com.sun.net.httpserver.Headers;
 import java.nio.ByteBuffer;

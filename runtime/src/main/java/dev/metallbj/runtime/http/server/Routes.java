@@ -1,4 +1,4 @@
-package dev.metallbj.runtime.http;
+package dev.metallbj.runtime.http.server;
 
 import com.sun.net.httpserver.HttpHandler;
 import java.io.IOException;
@@ -13,10 +13,10 @@ import java.util.function.Function;
  * @param handlers returns the handler for a path, if there is one
  * @param methods the allowed methods, in the order of the {@code Allow} header
  */
-record Routes(Function<String, Optional<HttpHandler>> handlers, List<String> methods) {
+public record Routes(Function<String, Optional<HttpHandler>> handlers, List<String> methods) {
 
     /** @param handlers by exact path */
-    Routes(Map<String, HttpHandler> handlers, List<String> methods) {
+    public Routes(Map<String, HttpHandler> handlers, List<String> methods) {
         this(path -> Optional.ofNullable(handlers.get(path)), methods);
     }
 

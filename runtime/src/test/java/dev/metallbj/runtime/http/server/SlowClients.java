@@ -1,4 +1,4 @@
-package dev.metallbj.runtime.http;
+package dev.metallbj.runtime.http.server;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -9,14 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Holds many idle or slow connections. Each 127.0.0.N address acts as a separate client. */
-final class SlowClients implements AutoCloseable {
+public final class SlowClients implements AutoCloseable {
 
     private static final int TIMEOUT_MILLIS = 10_000;
 
     private final List<Socket> sockets = new ArrayList<>();
 
     /** Connects from the address 127.0.0.{@code client}. */
-    static Socket connect(int client, int port) throws IOException {
+    public static Socket connect(int client, int port) throws IOException {
         Socket socket = new Socket();
         socket.bind(new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, (byte) client}), 0));
         socket.connect(
@@ -26,7 +26,7 @@ final class SlowClients implements AutoCloseable {
     }
 
     /** Opens connections that each send {@code data}, which may be empty, and then stay open. */
-    void join(int count, int client, int port, byte... data) throws IOException {
+    public void join(int count, int client, int port, byte... data) throws IOException {
         for (int i = 0; i < count; i++) {
             Socket socket = connect(client, port);
             sockets.add(socket);
@@ -34,12 +34,12 @@ final class SlowClients implements AutoCloseable {
         }
     }
 
-    void join(int count, int client, int port, String data) throws IOException {
+    public void join(int count, int client, int port, String data) throws IOException {
         join(count, client, port, data.getBytes(StandardCharsets.US_ASCII));
     }
 
     /** Sends a request on a new connection, and returns everything that is received until it closes. */
-    static String ask(int client, int port, String request) throws IOException {
+    public static String ask(int client, int port, String request) throws IOException {
         try (Socket socket = connect(client, port)) {
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

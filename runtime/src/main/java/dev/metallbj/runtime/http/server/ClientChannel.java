@@ -1,4 +1,4 @@
-package dev.metallbj.runtime.http;
+package dev.metallbj.runtime.http.server;
 
 import dev.metallbj.runtime.tls.ServerTls;
 import java.io.IOException;

@@ -1,10 +1,10 @@
-package dev.metallbj.runtime.http;
+package dev.metallbj.runtime.http.server;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpContext;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpPrincipal;
-import dev.metallbj.runtime.http.ResponseBody.Framing;
+import dev.metallbj.runtime.http.server.ResponseBody.Framing;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
