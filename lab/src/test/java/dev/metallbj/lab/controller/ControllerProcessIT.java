@@ -62,7 +62,7 @@ class ControllerProcessIT {
     }
 
     private Path unreachableKubeconfig() throws IOException {
-        return Files.writeString(directory.resolve("kubeconfig"), """
+        return Files.writeString(directory.resolve("unreachable"), """
                 apiVersion: v1
                 kind: Config
                 clusters: [{name: absent, cluster: {server: "https://127.0.0.1:%d"}}]
