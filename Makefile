@@ -73,7 +73,7 @@ fuzz: toolchain ## Run each seeded fuzz test with two million inputs.
 simulation: toolchain ## Simulate gossip in virtual time. ONLY=name,name selects tables; DOCS=1 updates the manual. ONLY=layer2 simulates layer 2 faults for MINUTES=30; SEED=n replays a history.
 ifeq ($(ONLY),layer2)
 	@$(MVN) -q package -DskipTests -Danalysis=-Xdiags:compact
-	@'$(JDK)/bin/java' -XX:+UseSerialGC -cp 'lab/target/test-classes:lab/target/lab/lib/*' \
+	@'$(JDK)/bin/java' -XX:+UseSerialGC -cp 'lab/target/test-classes:lab/target/classes:lab/target/lab/lib/*' \
 		'-Dsimulation.minutes=$(MINUTES)' '-Dsimulation.seed=$(SEED)' $(OPTIONS) dev.metallbj.lab.simulation.Layer2Simulation
 else
 	@$(MVN) -q -pl memberlist process-test-classes -Dsimulation.skip=false \
