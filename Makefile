@@ -88,8 +88,8 @@ soak: toolchain ## Run the tests in lab/soak/list.txt, which take hours. ONLY=na
 bench: export ETCD_EXPERIMENTAL_WATCH_PROGRESS_NOTIFY_INTERVAL = 5s
 bench: network routers apiserver dist ## Run the benchmarks (about 3 hours). ONLY=name,name selects some; QUICK=1 takes fewer samples; DOCS=1 updates the manual.
 	@$(PACKAGES) image
-	@image/build.sh --programs
-	@$(PACKAGE) -Pbench -Dbench.dist='$(CURDIR)/target/image/installed/programs' \
+	@image/build.sh --components
+	@$(PACKAGE) -Pbench -Dbench.dist='$(CURDIR)/target/image/installed/components' \
 		-Dbench.args='$(if $(QUICK),--quick) $(if $(ONLY),--only=$(ONLY)) $(if $(DOCS),--docs)'
 
 bench-quick: ## Run a selection of the benchmarks with few samples (5 minutes).

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # Builds the image from target/dist as an OCI archive, target/image/metallb-java-VERSION.tar, with its SBOM next to it.
 #
-# Usage: image/build.sh [--reproducible | --context | --programs]
+# Usage: image/build.sh [--reproducible | --context | --components]
 #   --reproducible  builds everything except the AOT caches twice and compares the results
 #   --context       builds no image; only prepares target/image/context for docker or podman
-#   --programs      builds no image; installs its contents in target/image/installed/programs for the lab
+#   --components    builds no image; installs its contents in target/image/installed/components for the lab
 #
 # Environment:
 #   IMAGE      image name; default: localhost/metallb-java:VERSION
@@ -72,9 +72,9 @@ unpack_jna() { # unpack_jna DIRECTORY
   rm -rf "$classes" "$work/jna.list"
 }
 
-# Creates the directories that the Containerfile copies, except for the AOT caches: java, libraries and programs.
+# Creates the directories that the Containerfile copies, except for the AOT caches: java, libraries and components.
 make_context() { # make_context DIRECTORY
-  local libraries=$1/libraries home=$1/programs/opt/metallb package='' module_check
+  local libraries=$1/libraries home=$1/components/opt/metallb package='' module_check
   rm -rf "$1"
   mkdir -p "$libraries/native" "$home/bin" "$home/lib"
   [ "$architecture" = "$host" ] || package=$(download_jdk "$architecture")
@@ -86,30 +86,30 @@ make_context() { # make_context DIRECTORY
   mv "$libraries"/metallb-*.jar "$home/lib"
   cp target/dist/controller/bin/* "$home/bin"
   cp target/dist/speaker/bin/metallb-speaker "$home/bin"
-  cp image/controller image/speaker "$1/programs"
+  cp image/controller image/speaker "$1/components"
   unpack_jna "$libraries"
   chmod -R u=rwX,go=rX "$1"
   find "$1" -exec touch -h -d "@$SOURCE_DATE_EPOCH" {} +
   wait $module_check
 }
 
-# Lays out the files as in the image, and links programs/COMPONENT to them, which is the layout that the lab expects.
+# Lays out the files as in the image, and links components/COMPONENT to them, which is the layout that the lab expects.
 install_components() { # install_components DIRECTORY
   rm -rf "$1"
   mkdir -p "$1/opt/metallb"
   cp -al "$context/java" "$1/opt/metallb/java"
   cp -al "$context/libraries" "$1/opt/metallb/lib"
-  cp -al "$context/programs/." "$1"
-  mkdir "$1/opt/metallb/aot" "$1/programs"
-  ln -s ../opt/metallb "$1/programs/controller"
-  ln -s ../opt/metallb "$1/programs/speaker"
+  cp -al "$context/components/." "$1"
+  mkdir "$1/opt/metallb/aot" "$1/components"
+  ln -s ../opt/metallb "$1/components/controller"
+  ln -s ../opt/metallb "$1/components/speaker"
   [ "$architecture" = "$host" ] || emulate_java "$architecture" "$1/opt/metallb" "$work/base.tar"
 }
 
 # Adds the AOT caches to the context. They are reused until the runtime, a jar or a start script changes.
 add_caches() {
   local key caches
-  key=$(cd "$context" && find java libraries programs -type f | LC_ALL=C sort | xargs sha256sum | sha256sum)
+  key=$(cd "$context" && find java libraries components -type f | LC_ALL=C sort | xargs sha256sum | sha256sum)
   caches=$work/aot-${key:0:16}-${TRAINING:-any}
   if [ ! -d "$caches" ]; then
     rm -rf "$work"/aot-*
@@ -171,7 +171,7 @@ fi
 [ "$architecture" = "$host" ] || make_base_files # the emulated training run needs its libraries
 add_caches
 [ "${1:-}" != --context ] || exit 0
-if [ "${1:-}" = --programs ]; then
+if [[ ${1:-} == --components || ${1:-} == --programs ]]; then # the second is an alias
   install_components "$work/installed"
   cp -al "$context/aot/." "$work/installed/opt/metallb/aot"
   exit

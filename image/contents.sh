@@ -46,6 +46,6 @@ echo "| JVM (libjvm.so) | $(megabytes "$(size_of "$context/java/lib/server")") |
 echo "| JDK classes | $(megabytes "$(size_of "$context/java/lib/modules")") |"
 echo "| Kubernetes client and its model | $(megabytes "$(size_of "$context/libraries" -name 'kubernetes-*')") |"
 echo "| other libraries | $(megabytes "$(size_of "$context/libraries" ! -name 'kubernetes-*')") |"
-echo "| project jars | $(megabytes "$(size_of "$context/programs" -name '*.jar')") |"
+echo "| project jars | $(megabytes "$(size_of "$context/components" -name '*.jar')") |"
 echo "| controller AOT cache | $(megabytes "$(size_of "$context/aot/controller.aot")") |"
 echo "| speaker AOT cache | $(megabytes "$(size_of "$context/aot/speaker.aot")") |"

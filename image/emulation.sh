@@ -40,7 +40,7 @@ emulate_java() { # emulate_java ARCHITECTURE HOME BASE.tar
 # Adds the same layers as the Containerfile, but runs nothing in the image. The base already contains libpcap.
 build_foreign_image() { # build_foreign_image ARCHITECTURE BASE CONTEXT IMAGE
   local container layer image=$2
-  for layer in 'java /opt/metallb/java' 'libraries /opt/metallb/lib' 'programs /' 'aot /opt/metallb/aot'; do
+  for layer in 'java /opt/metallb/java' 'libraries /opt/metallb/lib' 'components /' 'aot /opt/metallb/aot'; do
     container=$(in_store from "$image")
     in_store add --quiet "$container" "$3/${layer% *}" "${layer#* }" >/dev/null
     in_store config --arch "$1" "$container"

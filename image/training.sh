@@ -10,7 +10,7 @@ train() { # train DIRECTORY
     cluster)
       lab/apiserver/build.sh >/dev/null
       "$jdk/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC \
-        -XX:TieredStopAtLevel=1 -Dmetallb.dist="$1/programs" \
+        -XX:TieredStopAtLevel=1 -Dmetallb.dist="$1/components" \
         -cp "lab/target/metallb-lab-$version.jar:lab/target/lab/lib/*" dev.metallbj.lab.training.Training >&2
       ;;
     alone)

@@ -2,4 +2,4 @@ apiVersion: v2
 name: metallb
 version: 0.15.2
 appVersion: v0.15.2
-description: Objects as MetalLB's chart and its manifests have them, with this project's programs in them. For tests of changing over.
+description: The objects of MetalLB's chart and manifests, running this project's components. For migration tests.

@@ -59,10 +59,10 @@ record LatencyComparison(int requests, Samples speaker, Samples kernel) {
         LatencyComparison latencies =
                 ask(one, requests, ip -> requester.measureLatency(frames.getOrDefault(ip, new byte[0]), ip));
         rows.accept(
-                latencies.row("a program asks: the speaker", latencies.speaker, Measure.NO_LIMIT, Measure.NO_LIMIT));
-        rows.accept(latencies.row("a program asks: the kernel", latencies.kernel, Measure.NO_LIMIT, Measure.NO_LIMIT));
+                latencies.row("timed in user space: speaker", latencies.speaker, Measure.NO_LIMIT, Measure.NO_LIMIT));
+        rows.accept(latencies.row("timed in user space: kernel", latencies.kernel, Measure.NO_LIMIT, Measure.NO_LIMIT));
         rows.accept(latencies.ratio(
-                "a program asks: speaker / kernel, times", MEDIAN_LIMIT + EPSILON, P99_LIMIT + EPSILON));
+                "timed in user space: speaker / kernel, times", MEDIAN_LIMIT + EPSILON, P99_LIMIT + EPSILON));
     }
 
     /**
