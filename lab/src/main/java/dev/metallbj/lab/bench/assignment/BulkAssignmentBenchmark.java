@@ -40,18 +40,18 @@ public final class BulkAssignmentBenchmark implements Measurement {
             for (int size : sizes) {
                 progress.step("creating Services up to " + size);
                 services.grow(size);
-                new Size(lab, services, release, progress).measure(ROUNDS, rows);
+                new Size(lab, services, release, progress).measure(rows);
             }
         }
     }
 
     /** Compares the three at one number of Services. */
     private record Size(Lab lab, ManyServices services, Build release, Progress progress) {
-        void measure(int rounds, Consumer<Row> rows) {
+        void measure(Consumer<Row> rows) {
             List<AssignmentTimer.Result> loops = new ArrayList<>();
             List<AssignmentTimer.Result> controllers = new ArrayList<>();
             List<AssignmentTimer.Result> releases = new ArrayList<>();
-            for (int i = 0; i < rounds; i++) {
+            for (int i = 0; i < ROUNDS; i++) {
                 loops.add(race("plain loop", this::startLoop));
                 controllers.add(race("controller", () -> startController(Build.current())));
                 releases.add(race(release.name(), () -> startController(release)));

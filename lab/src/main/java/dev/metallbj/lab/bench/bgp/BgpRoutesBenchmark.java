@@ -14,7 +14,6 @@ import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.process.Cgroup;
 import dev.metallbj.lab.process.Child;
-import dev.metallbj.lab.process.Command;
 import dev.metallbj.lab.process.ProcessUsage;
 import dev.metallbj.lab.router.BgpManifests;
 import dev.metallbj.lab.router.Bird;
@@ -132,9 +131,7 @@ public final class BgpRoutesBenchmark {
         objects.peer(routers.getFirst(), "holdTime: 3s");
         objects.peer(routers.getLast(), "holdTime: 9s, bfdProfile: default");
         Cgroup limits = BenchLab.typicalLimits(lab, "speaker");
-        for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
-            lab.processes().start(Command.of("busy", List.of("sh", "-c", "while :; do :; done")));
-        }
+        BenchLab.keepCpusBusy(lab, 1);
         long begin = System.nanoTime();
         ComponentProcess speaker = lab.startSpeaker(node, List.of(), Map.of(), Optional.of(limits));
         List<Measure> measures = measureUntilAllRoutes(begin, List.of(speaker.process()));

@@ -1,5 +1,6 @@
 package dev.metallbj.lab.bench.failover;
 
+import dev.metallbj.lab.bench.fixture.BenchLab;
 import dev.metallbj.lab.bench.fixture.ProbedCluster;
 import dev.metallbj.lab.bench.measure.Effort;
 import dev.metallbj.lab.bench.measure.Measure;
@@ -7,10 +8,8 @@ import dev.metallbj.lab.bench.measure.Measurement;
 import dev.metallbj.lab.bench.measure.Progress;
 import dev.metallbj.lab.bench.measure.Row;
 import dev.metallbj.lab.network.NetworkSegment;
-import dev.metallbj.lab.process.Command;
 import dev.metallbj.lab.run.Await;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.Consumer;
 
 /** Checks that neither packet loss nor busy CPUs move an IP while all nodes are running. */
@@ -34,9 +33,7 @@ public final class FalseFailoverBenchmark implements Measurement {
             rows.accept(observe(cluster, LOSS_PERCENT + "% loss between all nodes", time, progress));
             segment.heal();
 
-            for (int i = 0; i < BUSY_PROCESSES_PER_CORE * Runtime.getRuntime().availableProcessors(); i++) {
-                cluster.lab().processes().start(Command.of("busy", List.of("sh", "-c", "while :; do :; done")));
-            }
+            BenchLab.keepCpusBusy(cluster.lab(), BUSY_PROCESSES_PER_CORE);
             rows.accept(observe(cluster, BUSY_PROCESSES_PER_CORE + " busy processes per core", time, progress));
         }
     }
