@@ -63,9 +63,17 @@ final class FaultInjector {
         };
     }
 
-    /** When a fault last began or ended. */
+    /** When a fault last began or ended. A reboot or replacement ends when the new speaker starts. */
     long lastChange() {
-        return lastChange;
+        long last = lastChange;
+        for (Node node : cluster.nodes()) {
+            last = Math.max(last, node.speakerStartedAt());
+        }
+        return last;
+    }
+
+    boolean isActive(FaultKind kind) {
+        return active.contains(kind);
     }
 
     /** Whether the history has contained a fault or an overlap that older speakers are not known to handle. */

@@ -10,7 +10,7 @@ enum Invariant {
     CORRECT_CACHES,
     /** In the end, an IP has left its node only if that node had a fault or the API asked for the move. */
     STABLE,
-    /** No speaker logs an error or throws an exception. */
+    /** No speaker logs an error, throws an exception or loops without sleeping. */
     NO_ERRORS,
     /** The additional expectation of a scripted scenario. */
     SCENARIO

@@ -118,7 +118,8 @@ final class InvariantChecker {
     }
 
     private void sample() {
-        if (lastSeenChange != faults.lastChange()) {
+        boolean faultsChanged = lastSeenChange != faults.lastChange();
+        if (faultsChanged) {
             lastSeenChange = faults.lastChange();
             reconnections.update();
         }
@@ -126,12 +127,13 @@ final class InvariantChecker {
         for (IpAddress ip : services.keySet()) {
             Observation seen = observe(ip);
             List<Observation.Reply> before = Objects.requireNonNullElse(lastReplies.put(ip, seen.replies()), List.of());
-            if (!seen.replies().equals(before)) {
-                before.stream()
-                        .map(Observation.Reply::node)
-                        .filter(node -> seen.replies().stream()
-                                .noneMatch(reply -> reply.node().equals(node)))
+            boolean repliesChanged = !seen.replies().equals(before);
+            if (repliesChanged || faultsChanged) {
+                cluster.nodes().stream()
+                        .filter(seen::mustClaimAgain)
                         .forEach(node -> node.servicePort().forgetClaim(ip));
+            }
+            if (repliesChanged) {
                 changes.computeIfAbsent(seen.toString(), _ -> new ArrayList<>()).add(ip);
             }
             if (!isExempt()) {
@@ -161,7 +163,7 @@ final class InvariantChecker {
                                 seen.isCutOff(candidate) ? Limits.AVAILABLE_WHEN_CUT_OFF : limits.available(),
                                 () -> candidate + " could serve " + ip + " to " + host + ", but it is announced by "
                                         + seen));
-            } else if (client.cached(ip).filter(mac -> seen.serves(mac, client)).isEmpty()) {
+            } else if (!hasCorrectCache(client, ip, seen)) {
                 track(
                         new Subject(Invariant.CORRECT_CACHES, ip, Optional.of(client)),
                         seen.isAnnouncedBlindlyTo(client, reconnections) ? Client.EXPIRY_TIME : limits.correctCaches(),
@@ -171,6 +173,11 @@ final class InvariantChecker {
                                         .orElse("no MAC address") + ", but it is announced by " + seen);
             }
         }
+    }
+
+    /** A client without an entry asks every second. If random loss defeats that, no speaker is at fault. */
+    private boolean hasCorrectCache(Client client, IpAddress ip, Observation seen) {
+        return client.cached(ip).map(mac -> seen.serves(mac, client)).orElseGet(() -> faults.isActive(FaultKind.LOSS));
     }
 
     private void track(Subject subject, long limit, Supplier<String> message) {

@@ -18,8 +18,10 @@ class Layer2SimulationTest {
      * Each found a distinct fault. A change to {@link RandomHistory} or {@link FaultKind} gives them other histories.
      */
     private static final List<Long> REGRESSION_SEEDS = List.of(
-            760L, 1088L, 1134L, 1157L, 1195L, 1338L, 1423L, 1428L, 1445L, 1466L, 2354L, 10556L, 11209L, 11231L, 11370L,
-            11551L, 11642L, 11750L, 11938L, 20062L, 20156L, 20321L, 21203L);
+            760L, 1088L, 1134L, 1157L, 1195L, 1338L, 1423L, 1428L, 1445L, 1466L, 2354L, 3285L, 5235L, 5249L, 6275L,
+            6836L, 8553L, 8793L, 10552L, 10556L, 11209L, 11231L, 11370L, 11458L, 11551L, 11642L, 11750L, 11938L, 12277L,
+            12929L, 13033L, 13408L, 13622L, 16503L, 16762L, 18135L, 19597L, 20062L, 20156L, 20321L, 21203L, 21812L,
+            22020L, 22783L, 28832L, 31710L, 50875L);
 
     @ParameterizedTest
     @EnumSource(Scenario.class)

@@ -68,15 +68,23 @@ final class Observation {
                 .findFirst();
     }
 
-    /** Silence counts only from an owner that has replied on that interface before, because ports may be isolated. */
+    /**
+     * Silence counts only from an owner that has replied on that interface before, because ports may be isolated. The
+     * node expects the owner to announce the IP, or another speaker that hears the owner and leaves the IP to it.
+     */
     private boolean mustTrustOwner(Node node, SpeakerProcess speaker, AudibleOwners audible) {
+        Predicate<Node> isTrusted = other -> !other.equals(node)
+                && other.servicePort().hasCarrier()
+                && !audible.couldKnow(speaker, other)
+                && !canHear(node, other)
+                && canGossip(node, other);
         return replies.stream()
                 .map(Reply::node)
-                .anyMatch(owner -> !owner.equals(node)
-                        && owner.servicePort().hasCarrier()
-                        && !audible.couldKnow(speaker, owner)
-                        && !canHear(node, owner)
-                        && canGossip(node, owner));
+                .anyMatch(owner -> isTrusted.test(owner)
+                        || !audible.couldKnow(speaker, owner)
+                                && cluster.nodes().stream()
+                                        .anyMatch(peer ->
+                                                isActive(peer) && isTrusted.test(peer) && canHear(peer, owner)));
     }
 
     /** Whether traffic that the client sends to this MAC address is served, as far as any speaker can know. */
@@ -107,6 +115,12 @@ final class Observation {
                         && fact.test(reply.node.speaker().orElseThrow().view()));
     }
 
+    /** Whether the node's earlier claims no longer count. They outlast a pause in which no other node replies. */
+    boolean mustClaimAgain(Node node) {
+        boolean isPaused = node.isPaused() && node.speaker().isPresent();
+        return isPaused ? !replies.isEmpty() : replies.stream().noneMatch(reply -> reply.node.equals(node));
+    }
+
     /** Whether two nodes that can hear each other both reply. */
     boolean hasDuplicate() {
         for (int i = 1; i < replies.size(); i++) {
@@ -124,7 +138,7 @@ final class Observation {
         List<Node> peers = cluster.nodes().stream()
                 .filter(peer -> !peer.equals(node) && peer.speaker().isPresent() && canGossip(node, peer))
                 .toList();
-        return peers.size() >= 2 && peers.stream().noneMatch(peer -> canHear(node, peer));
+        return peers.size() >= 2 && peers.stream().noneMatch(peer -> isActive(peer) && canHear(node, peer));
     }
 
     /**
@@ -140,10 +154,11 @@ final class Observation {
     }
 
     private boolean isAlone(Node node) {
-        return cluster.nodes().stream()
-                .noneMatch(peer -> !peer.equals(node)
-                        && peer.speaker().filter(SpeakerProcess::isActive).isPresent()
-                        && canHear(node, peer));
+        return cluster.nodes().stream().noneMatch(peer -> !peer.equals(node) && isActive(peer) && canHear(node, peer));
+    }
+
+    private static boolean isActive(Node node) {
+        return node.speaker().filter(SpeakerProcess::isActive).isPresent();
     }
 
     private boolean reaches(Node node, Client client) {

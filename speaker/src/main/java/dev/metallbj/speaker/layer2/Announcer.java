@@ -10,6 +10,7 @@ import dev.metallbj.speaker.layer2.members.LiveSpeakers;
 import dev.metallbj.speaker.layer2.members.OwnMetadataPublisher;
 import dev.metallbj.speaker.layer2.ownership.OpenInterfaces;
 import dev.metallbj.speaker.layer2.packet.Claim;
+import dev.metallbj.speaker.layer2.packet.LivenessProbe;
 import dev.metallbj.speaker.layer2.table.Announcements;
 import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
 import dev.metallbj.speaker.layer2.telemetry.AnnouncementLog;
@@ -50,6 +51,9 @@ public final class Announcer {
     /** How often a fenced speaker checks whether gossip has confirmed its membership. */
     private static final long FENCED_POLL_INTERVAL = Duration.ofMillis(20).toNanos();
 
+    /** If an iteration is this late, the process was paused for long enough to have missed a round of probes. */
+    private static final long LATE_ITERATION = Duration.ofMillis(150).toNanos();
+
     private final AnnouncerDependencies dependencies;
     private final Set<String> thisNode;
     private final AnnouncementLog log;
@@ -83,6 +87,7 @@ public final class Announcer {
 
     private String unreadyReason = "not started";
     private long nextIdleLog;
+    private long iterationDueAt = Long.MAX_VALUE;
 
     /**
      * Creates the announcer, which does nothing until the first {@link #iterate}.
@@ -119,7 +124,9 @@ public final class Announcer {
                 now);
         this.filter = new CaptureFilter(around.cluster(), around.open(), components.table());
         this.publisher = new AnnouncementPublisher(around, components, filter, published);
-        around.inbox().wakeFor(ip -> published.get().watches(ip));
+        around.inbox()
+                .wakeFor(
+                        ip -> ip.equals(LivenessProbe.TARGET) || published.get().watches(ip));
         this.nextIdleLog = now + IDLE_LOG_INTERVAL;
     }
 
@@ -147,6 +154,8 @@ public final class Announcer {
             nodesChanged = true;
             components.planner().resumed(now);
         }
+        // Nothing is fenced while gossip considers all other speakers dead, but they may be running.
+        refreshDue |= !group.hasLive() && !group.peers().isEmpty() && now - LATE_ITERATION > iterationDueAt;
         // Checked first, so that this iteration neither uses nor gossips state from before the caches synced.
         isSynced = dependencies.cluster().isSynced();
         IterationInputs before = inputs;
@@ -161,7 +170,8 @@ public final class Announcer {
         // A fenced speaker sends nothing, because other nodes may have taken over its IPs. It publishes and claims
         // everything when the fence opens.
         report(result);
-        return nextIteration();
+        iterationDueAt = nextIteration();
+        return iterationDueAt;
     }
 
     /**
@@ -254,7 +264,6 @@ public final class Announcer {
             components.listener().process(claim, inputs.links(), inputs.now());
         }
         components.listener().conclude(inputs.now()).forEach(due::addUrgent);
-        refreshDue |= components.planner().ownerships().takeRefresh();
     }
 
     private IterationResult decide(IterationInputs before) {

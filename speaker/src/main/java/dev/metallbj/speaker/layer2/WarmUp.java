@@ -22,6 +22,7 @@ import dev.metallbj.speaker.layer2.ownership.ClusterView;
 import dev.metallbj.speaker.layer2.ownership.ClusterView.Lookup;
 import dev.metallbj.speaker.layer2.ownership.OpenInterfaces;
 import dev.metallbj.speaker.layer2.packet.Claim;
+import dev.metallbj.speaker.layer2.packet.LivenessProbe;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.send.OpenLinks;
 import dev.metallbj.speaker.layer2.table.AddressTable.Change;
@@ -149,6 +150,7 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
             pause.take();
             iterate(Status.DEAD, diedAt, diedAt + STEP_INTERVAL);
             iterate(Status.ALIVE, diedAt + 2 * STEP_INTERVAL, diedAt + 2 * STEP_INTERVAL);
+            receiveReply(LivenessProbe.TARGET, diedAt + 2 * STEP_INTERVAL);
             pause.take();
         }
     }
@@ -166,6 +168,10 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
                     .listener()
                     .process(new Claim(ip, PEER_MAC, Claim.Form.GRATUITOUS_REPLY, LINK.name()), Links.NONE, now);
         }
+    }
+
+    private void receiveReply(IpAddress ip, long now) {
+        components.listener().process(new Claim(ip, PEER_MAC, Claim.Form.REPLY, LINK.name()), Links.NONE, now);
     }
 
     private void iterate(Status other, long since, long now) {
@@ -199,12 +205,7 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
             components.listener().conclude(now + i * PROBE_INTERVAL);
             components.probes().send(now + i * PROBE_INTERVAL);
             // Its kernel still replies.
-            components
-                    .listener()
-                    .process(
-                            new Claim(PEER_ADDRESS, PEER_MAC, Claim.Form.REPLY, LINK.name()),
-                            Links.NONE,
-                            now + i * PROBE_INTERVAL);
+            receiveReply(PEER_ADDRESS, now + i * PROBE_INTERVAL);
         }
         components.planner().standIns().spoofCheckAcknowledged(LINK.mac());
     }

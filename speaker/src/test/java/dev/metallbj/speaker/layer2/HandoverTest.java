@@ -11,6 +11,7 @@ import dev.metallbj.runtime.report.Move;
 import dev.metallbj.speaker.layer2.packet.ArpPacket;
 import dev.metallbj.speaker.layer2.packet.ArpView;
 import dev.metallbj.speaker.layer2.packet.Claim;
+import dev.metallbj.speaker.layer2.packet.LivenessProbe;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
@@ -189,20 +190,30 @@ class HandoverTest {
     }
 
     @Test
-    void defendsAgainstALowerRankedSpeakerOnceASecond() {
+    void defendsAgainstALowerRankedSpeakerAfterEachClaim() {
         bench.advance(Duration.ofSeconds(10));
         bench.sent.clear();
         for (int i = 0; i < 25; i++) {
             claim(OURS, FakeGossip.mac(3), GRATUITOUS);
             bench.advance(Duration.ofMillis(100));
         }
-        // Both gratuitous forms are sent at 0.3, 1.4 and 2.5 s.
-        assertEquals(6, bench.sent.size());
+        assertEquals(16, bench.sent.size(), "both gratuitous forms are sent every 300 ms");
         assertTrue(bench.announces(OURS));
         bench.advance(Duration.ofSeconds(5));
-        assertEquals(12, bench.sent.size(), "four rounds follow the last claim");
+        assertEquals(24, bench.sent.size(), "four rounds follow the last claim");
         bench.advance(Duration.ofSeconds(10));
-        assertEquals(12, bench.sent.size(), "the defense has ended");
+        assertEquals(24, bench.sent.size(), "the defense has ended");
+    }
+
+    @Test
+    void claimsItsIpsAgainOnRequest() {
+        bench.advance(Duration.ofSeconds(10));
+        bench.sent.clear();
+        claim(LivenessProbe.TARGET.toString(), FakeGossip.mac(3), GRATUITOUS);
+        bench.advance(Duration.ofSeconds(10));
+        assertEquals(8, bench.sent.size(), "four rounds of both forms");
+        assertTrue(bench.sent.stream()
+                .allMatch(frame -> frame.senderIp().toString().equals(OURS)));
     }
 
     @Test
@@ -217,9 +228,9 @@ class HandoverTest {
         claim(THEIRS, FakeGossip.mac(2), Claim.Form.REPLY);
         assertFalse(bench.announces(THEIRS), "node-2 is alive and ranks first");
         assertTrue(bench.announces(OURS), "other IPs are unaffected");
-        bench.advance(Duration.ofMillis(240));
-        assertFalse(bench.announces(THEIRS), "node-2 is alive and ranks first");
-        bench.advance(Duration.ofMillis(200));
+        bench.advance(Duration.ofMillis(640));
+        assertFalse(bench.announces(THEIRS), "without gossip, eight probes must get no reply");
+        bench.advance(Duration.ofMillis(50));
         assertTrue(bench.announces(THEIRS), "node-2 stopped replying");
     }
 

@@ -9,6 +9,7 @@ import dev.metallbj.election.NodeOrder;
 import dev.metallbj.speaker.layer2.packet.ArpPacket;
 import dev.metallbj.speaker.layer2.packet.ArpView;
 import dev.metallbj.speaker.layer2.packet.Claim;
+import dev.metallbj.speaker.layer2.packet.LivenessProbe;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
@@ -266,6 +267,7 @@ class OwnershipProbeTest {
         alone.inbox.offer(new Claim(IpAddress.parse(THEIRS), mac, Claim.Form.GRATUITOUS_REPLY, "eth0"));
         alone.iterate();
         assertFalse(alone.announces(THEIRS));
+        assertEquals(LivenessProbe.TARGET, alone.sent.removeFirst().senderIp(), "it is asked to claim its IPs again");
         alone.advance(Duration.ofMillis(240));
         assertEquals(List.of(), alone.sent);
         alone.advance(Duration.ofMillis(200));

@@ -47,6 +47,7 @@ public final class Node {
     private final List<Condition> conditions = new ArrayList<>();
     private Optional<SpeakerProcess> speaker = Optional.empty();
     private Links links = Links.NONE;
+    private long speakerStartedAt;
     private long watchLag;
     private long writeLag;
 
@@ -118,6 +119,11 @@ public final class Node {
         return () -> repairs.forEach(Runnable::run);
     }
 
+    /** When the latest speaker process started. */
+    public long speakerStartedAt() {
+        return speakerStartedAt;
+    }
+
     /** SIGKILL. */
     public Runnable killSpeaker() {
         Runnable restart = hold(Condition.SPEAKER_STOPPED);
@@ -173,6 +179,7 @@ public final class Node {
     void startSpeaker() {
         if (speaker.isEmpty() && !has(Condition.SPEAKER_STOPPED)) {
             cluster.timeline().add(name + " speaker starts");
+            speakerStartedAt = cluster.scheduler().now();
             speaker = Optional.of(new SpeakerProcess(cluster, this, newestRules, random.split()));
         }
     }
@@ -242,7 +249,7 @@ public final class Node {
         return kernel;
     }
 
-    boolean isPaused() {
+    public boolean isPaused() {
         return has(Condition.PAUSED);
     }
 

@@ -43,6 +43,7 @@ public final class SpeakerProcess {
     private static final long LEAVE_TIME = 100 * Scheduler.MILLISECOND;
     private static final long RUNNING = Long.MAX_VALUE;
     private static final int BACKLOG_LENGTH = 2_000;
+    private static final int MAX_BUSY_TURNS = 1_000;
 
     /** Compression is off because it costs most of the CPU time of gossip, and changes no decision. */
     private static final GossipSettings GOSSIP = new GossipSettings(
@@ -69,6 +70,7 @@ public final class SpeakerProcess {
     private final Queue<Runnable> backlog = new ArrayDeque<>();
     private long handOverUntil = RUNNING;
     private long lastWake;
+    private int busyTurns;
     private boolean terminating;
     private boolean announcerStopped;
     private boolean exited;
@@ -276,6 +278,10 @@ public final class SpeakerProcess {
         }
         timeline.enter(node.name());
         long due = announcer.iterate(scheduler.now());
+        busyTurns = due <= scheduler.now() ? busyTurns + 1 : 0;
+        if (busyTurns > MAX_BUSY_TURNS) {
+            throw new IllegalStateException("the announcer's loop on " + node.name() + " never sleeps");
+        }
         if (handOverUntil != RUNNING && (announcer.isDone() || scheduler.now() >= handOverUntil)) {
             announcerStopped = true;
             announcer.stop(scheduler.now());

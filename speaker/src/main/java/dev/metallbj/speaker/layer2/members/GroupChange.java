@@ -37,7 +37,8 @@ public record GroupChange(GroupSnapshot before, GroupSnapshot after) {
             boolean wasDead = was != null && was.status() == Status.DEAD;
             boolean metAlone = (was == null || !was.isLive())
                     && peer.meta().map(MemberMeta::announcedAlone).orElse(false);
-            if (peer.isLive() && (wasDead || metAlone)) {
+            boolean isNew = was == null && before.phase() == Phase.JOINED;
+            if (peer.isLive() && (wasDead || metAlone || isNew)) {
                 return true;
             }
         }

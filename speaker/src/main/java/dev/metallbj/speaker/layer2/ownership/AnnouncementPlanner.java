@@ -104,7 +104,12 @@ public final class AnnouncementPlanner {
                 plans.linkRecovered(now);
             }
             context.open = open;
+            Set<String> behind =
+                    context.group.live().stream().filter(context::hasOlderView).collect(Collectors.toSet());
             context.neighbors.follow(group);
+            behind.removeIf(context::hasOlderView);
+            table.evaluateAgain(behind);
+            table.newerViews.follow(before, group, context.cluster.revision(), now);
             context.follow(group);
             segments.follow(group, open);
             context.standIns.follow(before, group, segments.links(), watched, now);
@@ -151,7 +156,8 @@ public final class AnnouncementPlanner {
 
     /** Returns what this speaker gossips about its takeovers. */
     public MemberMeta.Takeovers takeovers() {
-        return new MemberMeta.Takeovers(plans.hasTakenOverIps(), context.contestRevision);
+        context.confirmReleases();
+        return new MemberMeta.Takeovers(plans.hasTakenOverIps(), context.contestRevision, context.releaseRevision);
     }
 
     /** Returns the digests of the Node addresses that a Service had first. */
@@ -247,7 +253,9 @@ public final class AnnouncementPlanner {
     }
 
     private ServiceView settled(String name, ServiceView view, long now) {
-        return elections.rules().readyEndpointsFirst() ? newEndpoints.settled(name, view, now) : view;
+        // Called under every rule set, because it also ends the delays that began under a newer one.
+        ServiceView settled = newEndpoints.settled(name, view, now);
+        return elections.rules().readyEndpointsFirst() ? settled : view;
     }
 
     private Optional<Situation> situation(ServiceState service, long now) {

@@ -7,7 +7,6 @@ import dev.metallbj.speaker.layer2.probe.Prober;
 import dev.metallbj.speaker.layer2.probe.Target;
 import dev.metallbj.speaker.layer2.standin.StandIns.Verdict;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -58,6 +57,7 @@ final class Ownership {
     /** If the higher-ranked node has not taken over by then, this speaker claims the IP again. */
     private static final long RELEASE_TIMEOUT = Duration.ofSeconds(2).toNanos();
 
+    private static final long VIEW_POLL_INTERVAL = Duration.ofSeconds(1).toNanos();
     private static final long CONTEST_TIMEOUT = Duration.ofMillis(1_500).toNanos();
     private static final long GOSSIP_DELAY = Duration.ofMillis(300).toNanos();
     private static final long NO_VIEW = -1;
@@ -140,11 +140,20 @@ final class Ownership {
                 probe(situation, probe);
                 boolean waits = probeAt != NEVER && heardAt == NOT_HEARD;
                 enter(situation, !probe.isEmpty() ? State.PROBING : waits ? State.WAITING : State.IDLE, "");
-                return unclaimed ? situation.now() + RECHECK_DELAY : probe.isEmpty() ? probeAt : NEVER;
+                return nextStep(situation);
             }
         }
         long next = hold(situation);
         return isHeld() ? next : situation.now();
+    }
+
+    private long nextStep(Situation situation) {
+        long now = situation.now();
+        // The view may become newer through an object that does not concern this Service.
+        boolean awaitsView = !deferring && situation.isLive(owner) && situation.isWinner();
+        long poll = unclaimed ? now + RECHECK_DELAY : awaitsView ? now + VIEW_POLL_INTERVAL : NEVER;
+        // A probe that is overdue is in progress, or waits until this node is a candidate.
+        return probeAt > now ? Math.min(poll, probeAt) : poll;
     }
 
     /** Steps while this speaker does not reply. Returns the node to probe, if any. */
@@ -192,7 +201,9 @@ final class Ownership {
         // A live owner does not keep an IP that it won only in a tie-break, or only on some of the interfaces.
         boolean disputed =
                 ranksFirst && situation.isLive(owner) && (lostWithView != NO_VIEW || situation.announces(ip));
-        boolean ownerKeepsIp = !disputed && situation.keeps(owner, replier, !ranksFirst || deferring);
+        // Without gossip, two speakers cannot compare their views, so neither starts a dispute.
+        boolean ownerKeepsIp =
+                !situation.isLive(replier) || !disputed && situation.keeps(owner, replier, !ranksFirst || deferring);
         if (ranksFirst && !ownerKeepsIp && situation.viewOf(replier) != lostWithView) {
             take(situation, first, "the owner ranks lower");
             return NO_NODE;
@@ -200,7 +211,7 @@ final class Ownership {
         if (ranksFirst && heardAt == NOT_HEARD) {
             return Neighbors.EVERYONE;
         }
-        deferring = ranksFirst && ownerKeepsIp && (deferring || situation.isLive(owner));
+        deferring = ranksFirst && ownerKeepsIp && (deferring || situation.holdsTakenOverIps(owner));
         if (ownerKeepsIp && heardAt != NOT_HEARD) {
             awaited = NO_NODE;
         } else if (!ownerKeepsIp && !ranksFirst && !first.equals(awaited)) {
@@ -256,6 +267,9 @@ final class Ownership {
         lostWithView = NO_VIEW;
         probeAt = NEVER;
         probe(situation, NO_NODE);
+        if (state == State.RELEASING) {
+            situation.defend(ip); // The release has canceled the claims that were still due.
+        }
         enter(situation, State.ANNOUNCING, reason);
     }
 
@@ -298,6 +312,7 @@ final class Ownership {
     private void release(Situation situation, String node) {
         awaited = node;
         releasedAt = situation.now();
+        situation.released();
         probe(situation, NO_NODE);
         enter(situation, State.RELEASING, "node " + node + " should take over");
     }
@@ -306,6 +321,7 @@ final class Ownership {
         long elapsed = situation.now() - releasedAt;
         if (elapsed >= limit) {
             situation.withdrawn(limit == 0 ? "notOwner" : "handedOverUnseen");
+            situation.gossipRevision();
             owner = awaited;
             presume(situation, awaited);
             probe(situation, NO_NODE);
@@ -347,14 +363,17 @@ final class Ownership {
         if (situation.isSelf(named) && state == State.ANNOUNCING) {
             situation.defend(ip); // This ends the other speaker's stand-in.
         } else if (node.equals(owner) || situation.isOutrankedBy(node) || endsRelease) {
-            boolean planned = gratuitous && state == State.RELEASING && node.equals(awaited);
+            boolean planned = state == State.RELEASING && node.equals(awaited);
+            if (!planned) {
+                situation.defend(ip); // This has an effect only if the next step takes the IP back.
+            }
+            if (!planned && !gratuitous) {
+                // Clients may have this node's MAC address, and the winner does not know that it should correct them.
+                situation.requestClaims(node, interfaceName);
+            }
             deferring = node.equals(owner);
             yieldTo(situation, node, situation.isSelf(named) ? node : named, "it announces the IP");
-            probeAt = planned ? NEVER : probeAt;
-            if (!gratuitous) {
-                // Clients may have this node's MAC address, and the winner does not know that it should correct them.
-                situation.notifyWinner(node, target());
-            }
+            probeAt = planned && gratuitous ? NEVER : probeAt;
         } else if (gratuitous || !situation.isLive(node)) {
             long now = situation.now();
             long since = currentContests(now)
@@ -366,7 +385,7 @@ final class Ownership {
                             currentContests(now).filter(contest -> !contest.node.equals(node)),
                             Stream.of(new Contest(node, since, now)))
                     .toList();
-            situation.contested();
+            situation.gossipRevision();
             situation.defend(ip);
         }
     }
@@ -396,11 +415,15 @@ final class Ownership {
         boolean changed =
                 namesSelf || state != State.IDLE || !node.equals(replier) || !named.equals(owner) || unclaimed;
         // Of several nodes that announce the IP at once, all but one will yield.
-        boolean ambiguous = !node.equals(replier) && heardAt > now - RECHECK_DELAY;
+        boolean isRecent = heardAt > now - RECHECK_DELAY;
+        if (isRecent && !node.equals(replier)) {
+            probeAt = now + RECHECK_DELAY;
+        } else if (!isRecent || probeAt <= now) {
+            probeAt = NEVER; // The second frame of a round does not replace the check after yielding.
+        }
         replier = node;
         owner = named;
         heardAt = now;
-        probeAt = ambiguous ? now + RECHECK_DELAY : NEVER;
         unclaimed = namesSelf;
         return changed;
     }
@@ -421,11 +444,9 @@ final class Ownership {
             unclaimed = true;
         } else if (situation.isLive(node)) {
             // The speaker runs but does not announce this IP. Another node may, so a broadcast probe follows.
-            List<String> others = new ArrayList<>(situation.order(interfaceName));
-            others.remove(node);
             heardAt = NOT_HEARD;
             // Several speakers may find this at the same moment, so higher ranks always get a head start.
-            int rank = Math.max(0, others.indexOf(situation.self()));
+            int rank = Math.max(0, situation.order(interfaceName).indexOf(situation.self()));
             probeAt = Math.clamp(
                     probeAt, situation.now() + rank * RECHECK_DELAY, situation.now() + rank * DELAY_PER_RANK);
         } else {
@@ -441,11 +462,9 @@ final class Ownership {
         probeAt = isHeld() ? probeAt : NEVER;
     }
 
-    /** Records that a node that was out of reach is heard again. It may have taken over the IP meanwhile. */
-    void reconnected(Situation situation, String node) {
-        if (state == State.ANNOUNCING && (node.equals(owner) || situation.isOutrankedBy(node))) {
-            release(situation, node);
-        }
+    /** Probes the replier at the given time unless it is heard before, because this speaker may have missed a change. */
+    void recheck(long at) {
+        probeAt = heardAt == NOT_HEARD ? probeAt : Math.min(probeAt, at);
     }
 
     /** Ends any probe. Call it before this object is discarded. */

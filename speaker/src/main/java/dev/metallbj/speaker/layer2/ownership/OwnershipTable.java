@@ -2,13 +2,16 @@ package dev.metallbj.speaker.layer2.ownership;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.layer2.packet.Claim;
+import dev.metallbj.speaker.layer2.packet.LivenessProbe;
 import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.layer2.probe.Auditor;
+import dev.metallbj.speaker.layer2.probe.ProbeRateLimiter;
 import dev.metallbj.speaker.layer2.probe.ProbeRequest;
 import dev.metallbj.speaker.layer2.probe.ProbeResult;
 import dev.metallbj.speaker.layer2.probe.Target;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -26,12 +29,16 @@ import java.util.function.Consumer;
  * Owned by the announcer's loop thread. Times are monotonic nanoseconds.
  */
 public final class OwnershipTable {
+    /** How long a speaker gets to claim its IPs again after a reconnection. */
+    private static final long RECLAIM_TIMEOUT = Duration.ofSeconds(1).toNanos();
+
     private record Timer(long at, String service) {}
 
     final Map<String, ServiceState> services = new HashMap<>();
     final SharedAddresses sharers = new SharedAddresses();
 
     final Auditor auditor;
+    final NewerViews newerViews = new NewerViews();
 
     private final PlanningContext context;
     private final BiFunction<ServiceState, Long, Optional<Situation>> situations;
@@ -44,8 +51,6 @@ public final class OwnershipTable {
 
     /** The dead speakers that were reported to reply, with their time of death. */
     private final Map<String, Long> splitBrainsReported = new HashMap<>();
-
-    private boolean refreshNeeded;
 
     /** @param situations returns a Service's situation at a given time; empty if it is no longer announced */
     OwnershipTable(PlanningContext context, BiFunction<ServiceState, Long, Optional<Situation>> situations) {
@@ -109,6 +114,9 @@ public final class OwnershipTable {
             context.defenses.add(claim.ip());
             return;
         }
+        if (claim.ip().equals(LivenessProbe.TARGET) && claim.form().isGratuitous()) {
+            resynchronize(node, claim.interfaceName(), now);
+        }
         for (String name : sharers.inOrder(claim.ip())) {
             ServiceState service = services.get(name);
             if (service != null) {
@@ -148,7 +156,10 @@ public final class OwnershipTable {
             }
             // Interfaces on which the node has never been heard, such as a local bridge, follow this one.
             for (Ownership other : ownerships) {
-                if (context.neighbors.mac(node, other.interfaceName).isPresent()) {
+                // Where other speakers are heard, an owner needs to hear its successor, unless it is releasing.
+                if (context.neighbors.mac(node, other.interfaceName).isPresent()
+                        || other.state() == Ownership.State.ANNOUNCING
+                                && context.neighbors.hasHeardAnySpeaker(other.interfaceName)) {
                     continue;
                 }
                 if (other.isHeld()) {
@@ -195,8 +206,10 @@ public final class OwnershipTable {
             switch (result) {
                 case ProbeResult.IpSilent(String node, Target target) -> silent(node, target, now);
                 case ProbeResult.NodeSilent(String node, String _) -> forEachInvolving(Set.of(node), due::add);
-                case ProbeResult.Reconnected(String node, String interfaceName) ->
-                    reconnected(node, interfaceName, now);
+                case ProbeResult.Reconnected(String node, String interfaceName) -> {
+                    resynchronize(node, interfaceName, now);
+                    context.requestClaims(node, interfaceName);
+                }
                 case ProbeResult.PathChanged(String interfaceName, List<String> silentNodes) -> {
                     context.notices.accept(new Notice.PathChanged(interfaceName, silentNodes));
                     forEachInvolving(Set.of(context.node), due::add);
@@ -204,6 +217,7 @@ public final class OwnershipTable {
             }
         }
         forEachInvolving(context.standIns.conclude(now), due::add);
+        newerViews.conclude(context.cluster.revision(), now).forEach(node -> recheck(node, now));
         while (!timers.isEmpty() && timers.peek().at <= now) {
             Timer timer = timers.remove();
             ServiceState service = services.get(timer.service);
@@ -229,18 +243,44 @@ public final class OwnershipTable {
         });
     }
 
-    private void reconnected(String node, String interfaceName, long now) {
+    /** While two speakers were out of touch, both or neither may have announced an IP. */
+    private void resynchronize(String node, String interfaceName, long now) {
         for (ServiceState service : services.values()) {
-            if (service.isHeld()) {
-                situations
-                        .apply(service, now)
-                        .ifPresent(situation -> service.ownerships.stream()
-                                .filter(ownership -> ownership.interfaceName.equals(interfaceName))
-                                .forEach(ownership -> ownership.reconnected(situation, node)));
-                due.add(service.name);
+            for (Ownership ownership : service.ownerships) {
+                if (!ownership.interfaceName.equals(interfaceName)) {
+                    continue;
+                }
+                if (ownership.isHeld()) {
+                    context.defenses.add(ownership.ip);
+                    due.add(service.name);
+                    // Probes are repeated more often than claims, so they end a duplicate sooner if frames are lost.
+                    if (situations
+                            .apply(service, now)
+                            .filter(current -> current.isOutrankedBy(node))
+                            .isPresent()) {
+                        context.prober.probe(node, ownership.target(), ProbeRateLimiter.Purpose.HAND_OVER);
+                    }
+                } else if (ownership.replier().equals(node)) {
+                    ownership.recheck(now + RECLAIM_TIMEOUT);
+                    due.add(service.name);
+                }
             }
         }
-        refreshNeeded = true;
+    }
+
+    private void recheck(String node, long now) {
+        for (ServiceState service : services.values()) {
+            for (Ownership ownership : service.ownerships) {
+                if (ownership.replier().equals(node)) {
+                    ownership.recheck(now);
+                    due.add(service.name);
+                }
+            }
+        }
+    }
+
+    void evaluateAgain(Set<String> nodes) {
+        forEachInvolving(nodes, due::add);
     }
 
     /** Starts the audits that are due. Call it after the Services have been evaluated. */
@@ -254,13 +294,6 @@ public final class OwnershipTable {
                 now);
     }
 
-    /** Returns whether all IPs should be claimed again, because clients may have learned another node's MAC address. */
-    public boolean takeRefresh() {
-        boolean needed = refreshNeeded;
-        refreshNeeded = false;
-        return needed;
-    }
-
     /** Returns the IPs to claim again because another speaker claims them. */
     public List<IpAddress> takeDefenses() {
         List<IpAddress> taken = List.copyOf(context.defenses);
@@ -268,10 +301,10 @@ public final class OwnershipTable {
         return taken;
     }
 
-    /** Returns the claims to send by unicast to speakers that have won an IP from this one. */
-    public List<ProbeRequest> takeNotifications() {
-        List<ProbeRequest> taken = List.copyOf(context.notifications);
-        context.notifications.clear();
+    /** Returns the unicast claims with which this speaker asks others to claim their IPs again. */
+    public List<ProbeRequest> takeClaimRequests() {
+        List<ProbeRequest> taken = List.copyOf(context.claimRequests);
+        context.claimRequests.clear();
         return taken;
     }
 
@@ -316,6 +349,7 @@ public final class OwnershipTable {
     public long nextDue(long now) {
         long next = Math.min(auditor.nextDue(), Math.min(context.prober.nextDue(now), context.standIns.nextDue(now)));
         next = context.elections.rules().standsIn() ? Math.min(next, context.standIns.nextSpoofCheck()) : next;
+        next = Math.min(next, newerViews.nextDue());
         return timers.isEmpty() ? next : Math.min(next, timers.peek().at);
     }
 }

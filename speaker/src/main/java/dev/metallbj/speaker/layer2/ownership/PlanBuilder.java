@@ -108,7 +108,14 @@ final class PlanBuilder {
                 service.origin,
                 isFromLiveNode(owner.equals(node) ? service.origin.from() : owner, view),
                 held.stream().anyMatch(ownership -> !context.prober.isCutOff(ownership.interfaceName)),
-                away);
+                away && !mayBeIsolatedFromHome(view, held));
+    }
+
+    /** A node that hears no other speaker cannot tell whether the home node has failed, until that is NotReady. */
+    private boolean mayBeIsolatedFromHome(ServiceView view, List<Ownership> held) {
+        boolean isAlone = context.group.phase() != GroupSnapshot.Phase.OFF && !context.group.hasLive();
+        return view.home().filter(home -> context.cluster.isReady(home.name())).isPresent()
+                && (isAlone || held.stream().anyMatch(each -> context.prober.hearsNoSpeaker(each.interfaceName)));
     }
 
     /** With the Local policy, an owner without an endpoint stops without waiting for a claim. */

@@ -1,15 +1,19 @@
 package dev.metallbj.speaker.layer2.ownership;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.layer2.packet.LivenessProbe;
 import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.layer2.probe.Neighbors;
+import dev.metallbj.speaker.layer2.probe.ProbeRateLimiter;
 import dev.metallbj.speaker.layer2.probe.ProbeRequest;
 import dev.metallbj.speaker.layer2.probe.Prober;
+import dev.metallbj.speaker.layer2.probe.Target;
 import dev.metallbj.speaker.layer2.standin.StandIns;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.SpeakerPod;
-import java.util.ArrayList;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,11 +33,14 @@ final class PlanningContext {
     /** IPs to claim again because another speaker claims them. */
     final Set<IpAddress> defenses = new HashSet<>();
 
-    /** Claims to send by unicast to the speaker that has won an IP, which makes it claim the IP again. */
-    final List<ProbeRequest> notifications = new ArrayList<>();
+    /** Unicast claims of the liveness address. Each asks another speaker to claim its IPs again. */
+    final Set<ProbeRequest> claimRequests = new LinkedHashSet<>();
 
-    /** This speaker's API revision at its latest contest. */
+    /** The API revision that this speaker gossips as read. */
     long contestRevision;
+
+    /** This speaker's API revision when it last released an IP on interfaces where it hears no speaker. */
+    long releaseRevision;
 
     GroupSnapshot group = GroupSnapshot.OFF;
     OpenInterfaces open = OpenInterfaces.NONE;
@@ -49,6 +56,7 @@ final class PlanningContext {
     /** The nodes that have a speaker Pod, other than this one. */
     Set<String> speakerNodes = Set.of();
 
+    private long newestRelease;
     private Optional<Boolean> mayHaveTakenOverIps = Optional.empty();
 
     PlanningContext(
@@ -67,9 +75,39 @@ final class PlanningContext {
         this.notices = notices;
     }
 
+    /** Asks the node's speaker to claim its IPs on the interface again. */
+    void requestClaims(String other, String interfaceName) {
+        neighbors
+                .mac(other, interfaceName)
+                .ifPresent(mac -> claimRequests.add(new ProbeRequest(
+                        new Target(LivenessProbe.TARGET, interfaceName),
+                        List.of(mac),
+                        ProbeRateLimiter.Purpose.HAND_OVER)));
+    }
+
+    /** Returns whether the node has yet to confirm that it has read the API up to {@link #releaseRevision}. */
+    boolean hasOlderView(String other) {
+        return takeovers(other).contestRevision() < releaseRevision;
+    }
+
+    /** Confirms the revisions at which other speakers have released IPs, as far as this one has read them. */
+    void confirmReleases() {
+        if (contestRevision < newestRelease) {
+            contestRevision = cluster.revision();
+        }
+    }
+
+    MemberMeta.Takeovers takeovers(String other) {
+        return neighbors.meta(other).map(MemberMeta::takeovers).orElse(MemberMeta.Takeovers.NONE);
+    }
+
     /** Applies a change of the group or of the speaker Pods. */
     void follow(GroupSnapshot current) {
         group = current;
+        newestRelease = group.live().stream()
+                .mapToLong(other -> takeovers(other).releaseRevision())
+                .max()
+                .orElse(0);
         speakerNodes = cluster.speakerPods().stream()
                 .map(SpeakerPod::node)
                 .filter(name -> !name.equals(node))

@@ -8,7 +8,6 @@ import dev.metallbj.election.ServiceView;
 import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.layer2.probe.Neighbors;
 import dev.metallbj.speaker.layer2.probe.ProbeRateLimiter;
-import dev.metallbj.speaker.layer2.probe.ProbeRequest;
 import dev.metallbj.speaker.layer2.probe.Prober;
 import dev.metallbj.speaker.layer2.probe.Target;
 import dev.metallbj.speaker.layer2.standin.StandIns.Verdict;
@@ -136,6 +135,16 @@ final class Situation {
         return context.elections.isLive(node);
     }
 
+    /** Returns whether this node is the first of the ranking. */
+    boolean isWinner() {
+        return isSelf(service.winner);
+    }
+
+    /** Returns whether the node's speaker is live, and gossips that it announces IPs that it took over. */
+    boolean holdsTakenOverIps(String node) {
+        return isLive(node) && context.takeovers(node).holdsIps();
+    }
+
     /** Returns whether traffic that reaches this node finds an endpoint. */
     boolean canServe() {
         return view.canServeFrom(self());
@@ -216,6 +225,11 @@ final class Situation {
         return service.ownerships.stream().anyMatch(ownership -> neighbors.isAudible(node, ownership.interfaceName));
     }
 
+    /** Returns whether claims are heard on any of the Service's interfaces, which is not so on isolated ports. */
+    private boolean hearsSpeakers() {
+        return service.ownerships.stream().anyMatch(each -> neighbors.hasHeardAnySpeaker(each.interfaceName));
+    }
+
     /** Probes the node on the other interfaces if it has never been heard on the target's, as on isolated ports. */
     void probeWhereAudible(String node, Target target) {
         if (neighbors.mac(node, target.interfaceName()).isPresent()) {
@@ -270,8 +284,7 @@ final class Situation {
         Optional<MemberMeta> meta = neighbors.isLive(node) ? neighbors.meta(node) : Optional.empty();
         long homes = context.cluster.homeRevision();
         long otherHomes = meta.map(other -> other.homes().seen()).orElse(0L);
-        long otherRevision =
-                meta.map(other -> other.takeovers().contestRevision()).orElse(0L);
+        long otherRevision = meta.isPresent() ? context.takeovers(node).contestRevision() : 0;
         return rules().homes() && otherHomes > homes
                 || duration >= PERSISTENT_CLAIM && otherRevision > revision()
                 || duration >= (meta.isPresent() ? DEADLOCKED_CLAIM : REPEATED_CLAIM)
@@ -295,7 +308,9 @@ final class Situation {
         if (context.leaving) {
             return context.replaced ? UNHEARD_RELEASE_LIMIT : LEAVING_RELEASE_LIMIT;
         }
-        return standsIn || isAudible(next) ? Ownership.NEVER : UNHEARD_RELEASE_LIMIT;
+        // Without the audit of rule set 4, two owners would go unnoticed.
+        boolean waits = rules().keepsTakenOverIps() && (standsIn || hearsSpeakers() || context.hasOlderView(next));
+        return waits ? Ownership.NEVER : UNHEARD_RELEASE_LIMIT;
     }
 
     /** Returns whether the speaker may be about to reply on behalf of the owner. */
@@ -330,15 +345,20 @@ final class Situation {
         context.defenses.add(ip);
     }
 
-    void contested() {
+    /** Lets the other speakers compare their view of the API with this one. */
+    void gossipRevision() {
         context.contestRevision = revision();
     }
 
-    void notifyWinner(String node, Target target) {
-        neighbors
-                .mac(node, target.interfaceName())
-                .ifPresent(mac -> context.notifications.add(
-                        new ProbeRequest(target, List.of(mac), ProbeRateLimiter.Purpose.HAND_OVER)));
+    /** Where no claim would be heard, the next owner has to confirm through gossip that its view is as new. */
+    void released() {
+        if (!hearsSpeakers()) {
+            context.releaseRevision = revision();
+        }
+    }
+
+    void requestClaims(String node, String interfaceName) {
+        context.requestClaims(node, interfaceName);
     }
 
     void transition(Target target, Ownership.State from, Ownership.State to, String reason) {

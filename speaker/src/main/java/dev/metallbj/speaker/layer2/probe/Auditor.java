@@ -75,10 +75,10 @@ public final class Auditor {
             for (Neighbor neighbor : neighbors.on(interfaceName)) {
                 if (neighbor.reachability == Reachability.REPLYING && !neighbors.isLive(neighbor.node)) {
                     auditClosely(neighbor, 1, now);
-                } else if (!auditLiveSpeakers
+                } else if ((!auditLiveSpeakers || neighbor.nextAudit == Neighbor.LONG_AGO)
                         && neighbor.reachability == Reachability.SILENT
                         && neighbors.isLive(neighbor.node)) {
-                    // Without the regular audit, it would stay silent forever.
+                    // It has just returned to gossip, or there is no regular audit that would end its silence.
                     if (now >= neighbor.nextAudit) {
                         audit(neighbor, now);
                     }

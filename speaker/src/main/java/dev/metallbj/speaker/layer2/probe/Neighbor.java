@@ -32,6 +32,9 @@ final class Neighbor {
 
     Reachability reachability = Reachability.UNKNOWN;
 
+    /** Whether it has ignored a round of probes, or gossip has lost or found it, since it was last heard. */
+    boolean wasOutOfReach;
+
     /** When any frame was last received from it. */
     long heardAt = LONG_AGO;
 
@@ -40,6 +43,9 @@ final class Neighbor {
 
     /** When it last replied to any probe. */
     long answeredAt = LONG_AGO;
+
+    /** When it first became {@link Reachability#MISSED} since it was last heard. */
+    long missedAt = Prober.NEVER;
 
     /** When it last claimed an IP that it had not claimed before. */
     long tookIpAt = LONG_AGO;

@@ -48,7 +48,7 @@ public final class Neighbors {
             for (Neighbor neighbor : neighbors.values()) {
                 Status status = status(current, neighbor.node);
                 if (status != status(neighbor.node)) {
-                    statusChanged(neighbor, status);
+                    statusChanged(neighbor, status, current);
                 }
             }
         }
@@ -62,12 +62,16 @@ public final class Neighbors {
                 && !neighbor.isBusy();
     }
 
-    private void statusChanged(Neighbor neighbor, Status status) {
+    private void statusChanged(Neighbor neighbor, Status status, GroupSnapshot current) {
         neighbor.nextAudit = Neighbor.LONG_AGO;
         neighbor.unansweredAudits = 0;
+        neighbor.wasOutOfReach |= status == Status.DEAD || status(neighbor.node) == Status.DEAD;
         if (neighbor.reachability == Reachability.MISSED) {
             neighbor.reachability = status == Status.ALIVE ? Reachability.UNKNOWN : Reachability.SILENT;
-        } else if (neighbor.reachability == Reachability.SILENT && !isLive(neighbor.node)) {
+        } else if (neighbor.reachability == Reachability.SILENT
+                && !isLive(neighbor.node)
+                && (neighbor.mac == null || !repliesToLivenessProbes(current, neighbor.node))) {
+            // It has returned to gossip, and cannot prove with a reply that it works.
             neighbor.reachability = Reachability.UNKNOWN;
         }
     }
@@ -92,8 +96,10 @@ public final class Neighbors {
         } else if (neighbor.reachability == Reachability.SILENT) {
             return false;
         }
-        boolean reconnected = neighbor.reachability == Reachability.SILENT
+        boolean reconnected = neighbor.wasOutOfReach
                 || neighbor.reachability == Reachability.UNKNOWN && status(neighbor.node) == Status.DEAD;
+        neighbor.wasOutOfReach = false;
+        neighbor.missedAt = Prober.NEVER;
         if (reconnected) {
             neighbor.nextAudit = now + FIRST_AUDIT_DELAY;
         }
@@ -129,9 +135,12 @@ public final class Neighbors {
     public boolean isAudible(String node, String interfaceName) {
         // An older speaker that announces nothing cannot be heard, so any other speaker serves as evidence.
         return mac(node, interfaceName).isPresent()
-                || meta(node).isPresent()
-                        && !repliesToLivenessProbes(node)
-                        && interfaceHeardAt.containsKey(interfaceName);
+                || meta(node).isPresent() && !repliesToLivenessProbes(node) && hasHeardAnySpeaker(interfaceName);
+    }
+
+    /** Returns whether the interface is on a segment where speakers hear each other. */
+    public boolean hasHeardAnySpeaker(String interfaceName) {
+        return interfaceHeardAt.containsKey(interfaceName);
     }
 
     /** Returns whether the node's speaker has stopped replying on the interface. */
@@ -143,11 +152,15 @@ public final class Neighbors {
     /** Returns the speakers that gossip considers dead, but that reply on the interface. */
     public List<String> replyingWithoutGossip(String interfaceName) {
         return on(interfaceName).stream()
-                .filter(neighbor -> neighbor.reachability == Reachability.REPLYING
-                        && status(neighbor.node) == Status.DEAD
-                        && neighbor.heardAt > statusSince(neighbor.node))
+                .filter(this::repliesWithoutGossip)
                 .map(neighbor -> neighbor.node)
                 .toList();
+    }
+
+    boolean repliesWithoutGossip(Neighbor neighbor) {
+        return neighbor.reachability == Reachability.REPLYING
+                && status(neighbor.node) == Status.DEAD
+                && neighbor.heardAt > statusSince(neighbor.node);
     }
 
     /** Returns whether the node's speaker is shutting down and wants other speakers to take its IPs. */
@@ -187,9 +200,15 @@ public final class Neighbors {
 
     /** Returns whether the node's speaker is new enough to reply to liveness probes. */
     public boolean repliesToLivenessProbes(String node) {
-        return meta(node)
-                .map(meta -> meta.newestRules() >= LIVENESS_PROBE_RULES)
-                .orElse(false);
+        return repliesToLivenessProbes(group, node);
+    }
+
+    private static boolean repliesToLivenessProbes(GroupSnapshot group, String node) {
+        Peer peer = group.peers().get(node);
+        return peer != null
+                && peer.meta()
+                        .filter(meta -> meta.newestRules() >= LIVENESS_PROBE_RULES)
+                        .isPresent();
     }
 
     /** Returns the MAC addresses to which a probe for the node is sent; empty if it cannot be probed. */

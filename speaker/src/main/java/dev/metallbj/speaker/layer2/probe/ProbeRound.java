@@ -9,10 +9,14 @@ import java.time.Duration;
 public final class ProbeRound {
     /** How many probes a round has, and how far apart they are. */
     enum Pace {
-        /** For a host that is not expected to reply. */
+        /** For a speaker that has never been heard on the interface. */
         SINGLE(1, 100),
+        /** For a speaker that is known to be silent. */
+        DOUBLE(2, 100),
         /** For a speaker that gossip suspects too. Clients are waiting for the result. */
         FAST(3, 50),
+        /** For a speaker that has replied although gossip considers it dead. The probes are then the only evidence. */
+        MEDIUM(8, 50),
         /** For a speaker that gossip considers alive. With 20% loss, fewer than one in a million rounds is silent. */
         SLOW(14, 100);
 
@@ -22,6 +26,10 @@ public final class ProbeRound {
         Pace(int probes, int intervalMillis) {
             this.probes = probes;
             this.interval = Duration.ofMillis(intervalMillis).toNanos();
+        }
+
+        long duration() {
+            return probes * interval;
         }
     }
 

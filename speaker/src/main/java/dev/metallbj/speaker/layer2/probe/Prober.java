@@ -32,6 +32,7 @@ public final class Prober {
 
     private static final int MAX_CONCURRENT_ROUNDS = 32;
     private static final long REPLY_VALIDITY = Duration.ofMillis(500).toNanos();
+    private static final long SLOW_ROUND = Pace.SLOW.duration();
     private static final long RATE_LIMIT_PAUSE = Duration.ofMillis(10).toNanos();
 
     /**
@@ -108,6 +109,13 @@ public final class Prober {
         return lostPaths.getOrDefault(interfaceName, List.of()).size() > 1;
     }
 
+    /** Returns whether all live speakers that were heard on the interface are silent now, even if that is only one. */
+    public boolean hearsNoSpeaker(String interfaceName) {
+        List<Neighbor> expected = neighbors.expectedOn(interfaceName);
+        return lostPaths.containsKey(interfaceName)
+                || !expected.isEmpty() && expected.stream().allMatch(each -> each.reachability == Reachability.SILENT);
+    }
+
     /** Ends the rounds that have timed out, and returns all conclusions since the last call. */
     public List<ProbeResult> conclude(long now) {
         for (Neighbor neighbor : busy) {
@@ -135,7 +143,7 @@ public final class Prober {
             if (!round.isOver(now)) {
                 continue;
             }
-            if (pace == Pace.SINGLE) {
+            if (pace == Pace.SINGLE || pace == Pace.DOUBLE) {
                 neighbor.cancel(ip);
             } else if (neighbor.answeredAt < round.startedAt() && isConclusiveForNode(neighbor)) {
                 nodeSilent(neighbor, round, now);
@@ -149,23 +157,36 @@ public final class Prober {
     }
 
     private Pace pace(Neighbor neighbor, IpAddress ip) {
-        boolean alive = neighbors.status(neighbor.node) == Status.ALIVE;
-        boolean expected = alive && neighbor.mac != null && neighbor.reachability != Reachability.SILENT;
-        if (ip.equals(LivenessProbe.TARGET) && !expected) {
+        if (ip.equals(LivenessProbe.TARGET) && neighbor.mac == null) {
             return Pace.SINGLE;
         }
-        return alive ? Pace.SLOW : Pace.FAST;
+        if (ip.equals(LivenessProbe.TARGET) && neighbor.reachability == Reachability.SILENT) {
+            return Pace.DOUBLE;
+        }
+        if (neighbors.repliesWithoutGossip(neighbor) && neighbor.answeredAt > neighbors.statusSince(neighbor.node)) {
+            return Pace.MEDIUM;
+        }
+        return neighbors.status(neighbor.node) == Status.ALIVE ? Pace.SLOW : Pace.FAST;
     }
 
     /** A live speaker may simply not announce the probed IP. It is silent only if it also ignores liveness probes. */
     private boolean isConclusiveForNode(Neighbor neighbor) {
         return neighbors.status(neighbor.node) == Status.ALIVE
-                ? neighbor.mac != null && neighbors.repliesToLivenessProbes(neighbor.node)
+                ? mustReplyWhileAlive(neighbor)
                 : !neighbor.node.equals(Neighbors.EVERYONE);
     }
 
+    private boolean mustReplyWhileAlive(Neighbor neighbor) {
+        return neighbor.mac != null && neighbors.repliesToLivenessProbes(neighbor.node);
+    }
+
     private void nodeSilent(Neighbor neighbor, ProbeRound round, long now) {
-        Status status = neighbors.status(neighbor.node);
+        // Frequent suspicions would otherwise interrupt every slow round. Each refutation shows that the speaker runs.
+        boolean hasRefuted = neighbors.isLive(neighbor.node)
+                && mustReplyWhileAlive(neighbor)
+                && neighbor.missedAt < Math.min(neighbors.statusSince(neighbor.node), now - SLOW_ROUND);
+        Status status = hasRefuted ? Status.ALIVE : neighbors.status(neighbor.node);
+        neighbor.wasOutOfReach |= status != Status.SUSPECT;
         if (status == Status.ALIVE && neighbors.heardAt(neighbor.interfaceName) < round.startedAt()) {
             List<Neighbor> expected = neighbors.expectedOn(neighbor.interfaceName);
             losePath(neighbor.interfaceName, expected);
@@ -182,6 +203,7 @@ public final class Prober {
         }
         if (status == Status.SUSPECT && neighbor.reachability != Reachability.SILENT) {
             neighbor.reachability = Reachability.MISSED;
+            neighbor.missedAt = Math.min(neighbor.missedAt, now);
         } else {
             neighbor.reachability = Reachability.SILENT;
         }
@@ -247,12 +269,12 @@ public final class Prober {
                     && pace == Pace.SLOW
                     && round.probesSent() % 3 == 1
                     && !entry.getKey().equals(LivenessProbe.TARGET)
-                    && isConclusiveForNode(neighbor);
+                    && neighbors.repliesToLivenessProbes(neighbor.node);
             first = false;
             int frames = Math.max(1, destinations.size()) + (withLivenessProbe ? 1 : 0);
             if (round.isProbeDue(now) && rateLimiter.take(neighbor.interfaceName, frames, urgency, now)) {
                 round.takeProbe(now);
-                Purpose purpose = pace == Pace.FAST ? Purpose.FAILOVER : neighbor.purpose;
+                Purpose purpose = pace == Pace.FAST || pace == Pace.MEDIUM ? Purpose.FAILOVER : neighbor.purpose;
                 probes.add(new ProbeRequest(new Target(entry.getKey(), neighbor.interfaceName), destinations, purpose));
                 if (withLivenessProbe) {
                     probes.add(new ProbeRequest(

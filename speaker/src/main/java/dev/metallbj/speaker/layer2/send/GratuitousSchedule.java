@@ -39,6 +39,7 @@ final class GratuitousSchedule {
     private static final int ROUNDS = 5;
     private static final int DEFENSE_ROUNDS = 4;
     private static final long DEFENSE_DELAY = 300_000_000L;
+    private static final long COLLISION_WINDOW = 50_000_000L;
     private static final RateLimit FIRST_ROUND = new RateLimit(250_000L, 5_000_000L);
     private static final RateLimit LATER_ROUNDS = new RateLimit(2_000_000L, 10_000_000L);
 
@@ -52,6 +53,10 @@ final class GratuitousSchedule {
         final long order;
         int roundsLeft;
         long due;
+
+        /** Whether another speaker claimed the IP just before this round, so that clients may get that claim last. */
+        boolean collided;
+
         Form next;
 
         Burst(Key key, long order, int roundsLeft, long due) {
@@ -104,7 +109,9 @@ final class GratuitousSchedule {
 
     /** Schedules one round at the lower rate, unless a burst is in progress. */
     void refresh(IpAddress ip, int interfaceIndex, long now) {
-        extend(ip, interfaceIndex, 1, now);
+        if (!live.containsKey(new Key(ip, interfaceIndex))) {
+            extend(ip, interfaceIndex, 1, now);
+        }
     }
 
     /**
@@ -112,16 +119,20 @@ final class GratuitousSchedule {
      * lags. Later rounds correct the clients that missed it, or that received a claim that this node missed.
      */
     void defend(IpAddress ip, int interfaceIndex, long now) {
-        extend(ip, interfaceIndex, DEFENSE_ROUNDS, now + DEFENSE_DELAY);
+        Burst burst = extend(ip, interfaceIndex, DEFENSE_ROUNDS, now + DEFENSE_DELAY);
+        burst.collided |= burst.due < now + COLLISION_WINDOW;
     }
 
-    private void extend(IpAddress ip, int interfaceIndex, int rounds, long due) {
-        Burst burst = live.computeIfAbsent(new Key(ip, interfaceIndex), key -> {
-            Burst created = new Burst(key, orders++, rounds, due);
-            lane(interfaceIndex).later.add(created);
-            return created;
-        });
+    private Burst extend(IpAddress ip, int interfaceIndex, int rounds, long due) {
+        Key key = new Key(ip, interfaceIndex);
+        Burst burst = live.get(key);
+        if (burst == null || burst.due > due) {
+            burst = new Burst(key, orders++, burst == null ? 0 : burst.roundsLeft, due);
+            live.put(key, burst);
+            lane(interfaceIndex).later.add(burst);
+        }
         burst.roundsLeft = Math.max(burst.roundsLeft, rounds);
+        return burst;
     }
 
     /** Cancels all frames for the IP on the interface. */
@@ -219,7 +230,8 @@ final class GratuitousSchedule {
             live.remove(burst.key);
             return;
         }
-        burst.due = Math.max(burst.due + ROUND_NANOS, now + ROUND_NANOS / 2);
+        burst.due = burst.collided ? now + DEFENSE_DELAY : Math.max(burst.due + ROUND_NANOS, now + ROUND_NANOS / 2);
+        burst.collided = false;
         lane.later.add(burst);
     }
 

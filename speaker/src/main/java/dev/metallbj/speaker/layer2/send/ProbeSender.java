@@ -51,8 +51,8 @@ public final class ProbeSender {
         }
         macs.takeProbes().forEach(this::send);
         foreign.collect(rateLimiter, now).forEach(this::send);
-        for (ProbeRequest notification : planner.ownerships().takeNotifications()) {
-            notification.to().forEach(mac -> sender.sendClaim(notification.target(), Optional.empty(), mac));
+        for (ProbeRequest request : planner.ownerships().takeClaimRequests()) {
+            request.to().forEach(mac -> sender.sendClaim(request.target(), Optional.empty(), mac));
         }
     }
 

@@ -49,6 +49,7 @@ public final class MemberMetaCodec {
     private static final int TAG_STANDS_IN = 6;
     private static final int TAG_CONTEST_REVISION = 7;
     private static final int TAG_ADDRESS = 8;
+    private static final int TAG_RELEASE_REVISION = 9;
 
     private static final int FLAG_ANNOUNCED_ALONE = 1;
     private static final int FLAG_TRUNCATED = 2;
@@ -90,7 +91,8 @@ public final class MemberMetaCodec {
         // The flags are known only at the end, but are placed first, where truncation cannot remove them.
         int end = writeHomes(buffer, HEADER_LENGTH + FLAGS_FIELD_LENGTH, meta.homes());
         end = writeStandsIn(buffer, end, meta.absence().standsInFor());
-        end = writeContestRevision(buffer, end, meta.takeovers().contestRevision());
+        end = writeRevision(buffer, end, TAG_CONTEST_REVISION, meta.takeovers().contestRevision());
+        end = writeRevision(buffer, end, TAG_RELEASE_REVISION, meta.takeovers().releaseRevision());
         boolean truncated = meta.truncated();
         List<Interface> listed = new ArrayList<>(meta.interfaces().size());
         for (Interface entry : meta.interfaces()) {
@@ -156,12 +158,12 @@ public final class MemberMetaCodec {
         return at + FIELD_HEADER_LENGTH + HOMES_LENGTH;
     }
 
-    private static int writeContestRevision(byte[] target, int at, long revision) {
+    private static int writeRevision(byte[] target, int at, int tag, long revision) {
         return revision == 0
                 ? at
                 : ByteBuffer.wrap(target)
                         .position(at)
-                        .put((byte) TAG_CONTEST_REVISION)
+                        .put((byte) tag)
                         .put((byte) Long.BYTES)
                         .putLong(revision)
                         .position();
@@ -271,6 +273,7 @@ public final class MemberMetaCodec {
         private boolean open;
         private boolean holdsIps;
         private long contestRevision;
+        private long releaseRevision;
         private final Map<Integer, IpAddress> addresses = new HashMap<>();
         private long homesSince;
         private long homesSeen;
@@ -305,7 +308,7 @@ public final class MemberMetaCodec {
                     servicesFirst,
                     new Homes(homesSince, open, homesSeen),
                     new StandInState(replaced, standsInFor),
-                    new MemberMeta.Takeovers(holdsIps, contestRevision));
+                    new MemberMeta.Takeovers(holdsIps, contestRevision, releaseRevision));
         }
 
         private int length(int at) {
@@ -323,6 +326,8 @@ public final class MemberMetaCodec {
                 holdsIps |= (bytes[at] & FLAG_HOLDS_IPS) != 0;
             } else if (tag == TAG_CONTEST_REVISION && length >= Long.BYTES) {
                 contestRevision = ByteBuffer.wrap(bytes).getLong(at);
+            } else if (tag == TAG_RELEASE_REVISION && length >= Long.BYTES) {
+                releaseRevision = ByteBuffer.wrap(bytes).getLong(at);
             } else if (tag == TAG_ADDRESS) {
                 readAddress(at, length);
             } else if (tag == TAG_REACH) {

@@ -33,7 +33,18 @@ class GratuitousScheduleTest {
         schedule.defend(ipv6(1), ETH0, now);
         runToEnd();
         assertEquals(
-                List.of(300L, 1400L, 2500L, 3600L, 4700L),
+                List.of(300L, 700L, 1800L, 2900L, 4000L),
+                sent.stream().map(Sent::millis).toList());
+    }
+
+    @Test
+    void aRoundThatCollidesWithAnotherSpeakersClaimIsRepeatedSoon() {
+        schedule.burst(ipv6(1), ETH0, now);
+        runUntil(1090 * MILLI);
+        schedule.defend(ipv6(1), ETH0, now);
+        runToEnd();
+        assertEquals(
+                List.of(0L, 1100L, 1400L, 2500L, 3600L),
                 sent.stream().map(Sent::millis).toList());
     }
 

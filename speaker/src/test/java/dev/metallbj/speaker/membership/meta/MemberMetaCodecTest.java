@@ -67,7 +67,8 @@ final class MemberMetaCodecTest {
                                 new StandInState(true, Map.of(StandInState.digest("node-1"), 120)),
                                 MemberMeta.Takeovers.NONE)),
                 Arguments.of(
-                        "6d6c6a 01 04 04  01 01 20  07 08 0000000000000506  02 0a 02005e005301 65746830  08 05 00 c6336407",
+                        "6d6c6a 01 04 04  01 01 20  07 08 0000000000000506  09 08 0000000000000708"
+                                + "  02 0a 02005e005301 65746830  08 05 00 c6336407",
                         new MemberMeta(
                                 4,
                                 4,
@@ -79,7 +80,7 @@ final class MemberMetaCodecTest {
                                 Set.of(),
                                 Homes.NONE,
                                 StandInState.NONE,
-                                new MemberMeta.Takeovers(true, 0x506))),
+                                new MemberMeta.Takeovers(true, 0x506, 0x708))),
                 Arguments.of(
                         "6d6c6a 01 02 02  01 01 00  04 08 01020304 c6336407",
                         new MemberMeta(2, 2, false, List.of(), false, false, Set.of(0x0102_0304, 0xc633_6407))),

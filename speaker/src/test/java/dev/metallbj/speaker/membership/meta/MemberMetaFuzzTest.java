@@ -136,7 +136,10 @@ final class MemberMetaFuzzTest {
                         ? Homes.NONE
                         : new Homes(random.nextLong(), random.nextBoolean(), random.nextLong()),
                 random.nextBoolean() ? StandInState.NONE : absence(),
-                new MemberMeta.Takeovers(random.nextBoolean(), random.nextBoolean() ? 0 : random.nextLong()));
+                new MemberMeta.Takeovers(
+                        random.nextBoolean(),
+                        random.nextBoolean() ? 0 : random.nextLong(),
+                        random.nextBoolean() ? 0 : random.nextLong()));
     }
 
     private Optional<IpAddress> address() {
