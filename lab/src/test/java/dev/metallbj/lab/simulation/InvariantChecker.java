@@ -130,7 +130,7 @@ final class InvariantChecker {
             boolean repliesChanged = !seen.replies().equals(before);
             if (repliesChanged || faultsChanged) {
                 cluster.nodes().stream()
-                        .filter(seen::mustClaimAgain)
+                        .filter(node -> seen.mustClaimAgain(node, before))
                         .forEach(node -> node.servicePort().forgetClaim(ip));
             }
             if (repliesChanged) {

@@ -115,10 +115,10 @@ final class Observation {
                         && fact.test(reply.node.speaker().orElseThrow().view()));
     }
 
-    /** Whether the node's earlier claims no longer count. They outlast a pause in which no other node replies. */
-    boolean mustClaimAgain(Node node) {
+    /** Whether the node's earlier claims no longer count. They outlast a pause in which no other node takes over. */
+    boolean mustClaimAgain(Node node, List<Reply> before) {
         boolean isPaused = node.isPaused() && node.speaker().isPresent();
-        return isPaused ? !replies.isEmpty() : replies.stream().noneMatch(reply -> reply.node.equals(node));
+        return isPaused ? !before.containsAll(replies) : replies.stream().noneMatch(reply -> reply.node.equals(node));
     }
 
     /** Whether two nodes that can hear each other both reply. */
