@@ -5,9 +5,11 @@ import dev.metallbj.speaker.layer2.probe.Auditor;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Selects the IPs that the {@link Auditor} probes, in rotation. Owned by the announcer's loop thread. */
 final class AuditSamples implements Auditor.Samples {
@@ -17,6 +19,7 @@ final class AuditSamples implements Auditor.Samples {
     private final Collection<ServiceState> services;
     private final Map<Key, List<IpAddress>> ips = new HashMap<>();
     private final Map<Key, Integer> positions = new HashMap<>();
+    private final Set<Key> passedOver = new HashSet<>();
     private boolean outdated = true;
 
     /** @param services a live view of all Services */
@@ -49,16 +52,28 @@ final class AuditSamples implements Auditor.Samples {
         return next(self, interfaceName, 1).stream().findFirst();
     }
 
+    @Override
+    public boolean isPassedOver(String node, String interfaceName) {
+        refresh();
+        return passedOver.contains(new Key(node, interfaceName));
+    }
+
     private void refresh() {
         if (!outdated) {
             return;
         }
         outdated = false;
         ips.clear();
+        passedOver.clear();
         for (ServiceState service : services) {
-            for (Ownership ownership : service.isCandidate ? service.ownerships : List.<Ownership>of()) {
-                ips.computeIfAbsent(new Key(ownership.replier(), ownership.interfaceName), _ -> new ArrayList<>())
-                        .add(ownership.ip);
+            for (Ownership ownership : service.ownerships) {
+                if (service.isCandidate) {
+                    ips.computeIfAbsent(new Key(ownership.replier(), ownership.interfaceName), _ -> new ArrayList<>())
+                            .add(ownership.ip);
+                }
+                if (ownership.isHeld()) {
+                    passedOver.add(new Key(service.winner, ownership.interfaceName));
+                }
             }
         }
         positions.keySet().retainAll(ips.keySet());

@@ -98,6 +98,9 @@ final class Ownership {
     /** Whether this node ranks first, but leaves the IP with the node that took it over. */
     private boolean deferring;
 
+    /** Whether this node could announce the IP at the previous step in which it did not. */
+    private boolean wasCandidate = true;
+
     /** The view with which this speaker lost a disagreement. It does not try again until that has changed. */
     private long lostWithView = NO_VIEW;
 
@@ -162,6 +165,11 @@ final class Ownership {
         String first = order.isEmpty() ? NO_NODE : order.getFirst();
         boolean ranksFirst = situation.isSelf(first);
         boolean isCandidate = order.contains(situation.self());
+        if (isCandidate && !wasCandidate && heardAt == NOT_HEARD && situation.canProbe(replier, interfaceName)) {
+            // Only candidates wait for a claim or audit an IP, so nothing has confirmed the presumed owner.
+            situation.prober().probe(replier, target(), ProbeRateLimiter.Purpose.BACKGROUND);
+        }
+        wasCandidate = isCandidate;
         deferring &= ranksFirst;
         lostWithView = ranksFirst ? lostWithView : NO_VIEW;
 

@@ -27,6 +27,9 @@ public final class Auditor {
 
         /** Returns an IP that this node announces on the interface. */
         Optional<IpAddress> own(String interfaceName);
+
+        /** Returns whether this node announces an IP on the interface for which the other node ranks first. */
+        boolean isPassedOver(String node, String interfaceName);
     }
 
     private static final long INTERVAL = Duration.ofSeconds(1).toNanos();
@@ -133,7 +136,7 @@ public final class Auditor {
             }
         });
         List<Neighbor> due = neighbors.on(interfaceName).stream()
-                .filter(neighbor -> now >= neighbor.nextAudit && !neighbor.isBusy() && isAudited(neighbor))
+                .filter(neighbor -> isDue(neighbor, now) && !neighbor.isBusy() && isAudited(neighbor))
                 .sorted(Comparator.comparingLong(neighbor -> neighbor.nextAudit))
                 .toList();
         int limit = SPEAKERS_PER_INTERVAL - (hasUnknownSpeakers ? 1 : 0);
@@ -149,6 +152,12 @@ public final class Auditor {
             // Its MAC address is unknown too. It replies to a broadcast if it announces the same IP.
             samples.own(interfaceName).ifPresent(ip -> probe(neighbors.get(Neighbors.EVERYONE, interfaceName), ip));
         }
+    }
+
+    /** A node that is passed over may announce the same IPs, so the backoff does not apply to it. */
+    private boolean isDue(Neighbor neighbor, long now) {
+        return now >= neighbor.nextAudit
+                || neighbor.mac == null && samples.isPassedOver(neighbor.node, neighbor.interfaceName);
     }
 
     private boolean isAudited(Neighbor neighbor) {

@@ -97,6 +97,7 @@ public final class Neighbors {
             return false;
         }
         boolean reconnected = neighbor.wasOutOfReach
+                || neighbor.unansweredAudits > 1
                 || neighbor.reachability == Reachability.UNKNOWN && status(neighbor.node) == Status.DEAD;
         neighbor.wasOutOfReach = false;
         neighbor.missedAt = Prober.NEVER;
