@@ -253,19 +253,26 @@ public final class OwnershipTable {
                 if (ownership.isHeld()) {
                     context.defenses.add(ownership.ip);
                     due.add(service.name);
-                    // Probes are repeated more often than claims, so they end a duplicate sooner if frames are lost.
-                    if (situations
-                            .apply(service, now)
-                            .filter(current -> current.isOutrankedBy(node))
-                            .isPresent()) {
-                        context.prober.probe(node, ownership.target(), ProbeRateLimiter.Purpose.HAND_OVER);
-                    }
+                    probeBetterNodes(service, ownership, node, now);
                 } else if (ownership.replier().equals(node)) {
                     ownership.recheck(now + RECLAIM_TIMEOUT);
                     due.add(service.name);
                 }
             }
         }
+    }
+
+    /** Claims alone may not end a duplicate in time: they can be lost, and a releasing speaker sends none. */
+    private void probeBetterNodes(ServiceState service, Ownership ownership, String reconnected, long now) {
+        situations.apply(service, now).ifPresent(situation -> {
+            for (String node : List.of(reconnected, service.winner)) {
+                boolean isHeard =
+                        context.neighbors.mac(node, ownership.interfaceName).isPresent();
+                if (isHeard && situation.isOutrankedBy(node)) {
+                    context.prober.probe(node, ownership.target(), ProbeRateLimiter.Purpose.HAND_OVER);
+                }
+            }
+        });
     }
 
     private void recheck(String node, long now) {
