@@ -74,6 +74,7 @@ public final class TimedExchange implements AsyncBody {
     /** Released at the end, because it may hold a whole list page while a pooled connection refers to this object. */
     private volatile AsyncBody.@Nullable Consumer<List<ByteBuffer>> consumer;
 
+    private volatile Future<?> pending = CompletableFuture.completedFuture(null);
     private volatile @Nullable AsyncBody source;
     private volatile Future<?> timer = CompletableFuture.completedFuture(null);
 
@@ -117,18 +118,17 @@ public final class TimedExchange implements AsyncBody {
             abort(e);
             return response;
         }
+        pending = sent;
+        if (ended.get()) {
+            sent.cancel(true);
+        }
         // This does not wait for the reader thread, so it also cancels a request that is still queued there.
         Future<?> deadline = schedule(Runnable::run, timeout.toNanos(), () -> {
             if (source == null) {
                 fail(new HttpTimeoutException("the API server did not respond within " + seconds(timeout)));
             }
         });
-        var _ = response.whenComplete((_, failure) -> {
-            deadline.cancel(true);
-            if (failure != null) {
-                sent.cancel(true);
-            }
-        });
+        var _ = response.whenComplete((_, _) -> deadline.cancel(true));
         var _ = sent.whenComplete((headers, failure) -> reader.execute(() -> {
             if (failure == null) {
                 beginBody(headers);
@@ -231,6 +231,8 @@ public final class TimedExchange implements AsyncBody {
     }
 
     private void end(Throwable cause) {
+        // Cancel first, so that nothing is sent after the caller has been told that the request failed.
+        pending.cancel(true);
         AsyncBody body = source;
         if (body != null) {
             reader.execute(body::cancel);
