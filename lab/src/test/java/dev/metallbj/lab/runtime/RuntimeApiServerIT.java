@@ -334,6 +334,20 @@ class RuntimeApiServerIT {
     }
 
     @Test
+    void theListRevisionCoversAnEarlierDeletion() {
+        var service = admin.services().inNamespace(NAMESPACE).withName(create());
+        long created = Long.parseLong(service.get().getMetadata().getResourceVersion());
+        service.delete();
+        try (Informers informers = new Informers(client)) {
+            informers.add(Selection.everywhere(Service.class), change -> {});
+            assertEquals(0, informers.listRevision());
+            informers.start();
+            assertTrue(Await.until(TIMEOUT, informers::synced));
+            assertTrue(informers.listRevision() > created, informers.listRevision() + " is not after " + created);
+        }
+    }
+
+    @Test
     void allPagesOfAListAreRead() {
         int before = admin.services().inAnyNamespace().list().getItems().size();
         IntStream.range(0, 300).parallel().forEach(i -> create());

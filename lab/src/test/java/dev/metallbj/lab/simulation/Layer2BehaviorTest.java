@@ -68,6 +68,16 @@ class Layer2BehaviorTest {
     }
 
     @Test
+    void onIsolatedPortsARestartedSpeakerConfirmsThatItHasItsIpsBack() {
+        run(family -> Layout.of(4, family, Layout.Option.TWO_NETWORKS, Layout.Option.ISOLATED_PORTS), history -> {
+            Runnable start = history.begin(FaultKind.KILL, 1);
+            history.runSeconds(5);
+            start.run();
+            history.runSeconds(10);
+        });
+    }
+
+    @Test
     void withTwoNodesTheOwnerKeepsItsIpsAfterItsUplinkHasRecovered() {
         run(family -> Layout.of(2, family, Layout.Option.TWO_NETWORKS), history -> {
             Runnable repair = history.begin(FaultKind.DEAD_PORT, 1);

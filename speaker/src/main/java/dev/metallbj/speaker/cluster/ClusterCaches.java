@@ -288,6 +288,11 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     }
 
     @Override
+    public long listRevision() {
+        return informers.listRevision();
+    }
+
+    @Override
     public boolean isReady(String node) {
         return nodes.isUp(node);
     }

@@ -262,6 +262,11 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
     }
 
     @Override
+    public long listRevision() {
+        return 0;
+    }
+
+    @Override
     public boolean isReady(String node) {
         return true;
     }

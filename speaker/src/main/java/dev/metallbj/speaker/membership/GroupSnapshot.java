@@ -69,6 +69,17 @@ public record GroupSnapshot(Phase phase, long joinedAt, Map<String, Peer> peers,
         peers = Map.copyOf(peers);
     }
 
+    /** Returns a peer's metadata; empty for a MetalLB speaker or an unknown node. */
+    public Optional<MemberMeta> meta(String node) {
+        Peer peer = peers.get(node);
+        return peer == null ? Optional.empty() : peer.meta();
+    }
+
+    /** Returns what a peer reports about its takeovers. */
+    public MemberMeta.Takeovers takeovers(String node) {
+        return meta(node).map(MemberMeta::takeovers).orElse(MemberMeta.Takeovers.NONE);
+    }
+
     /** Returns whether any peer is live. */
     public boolean hasLive() {
         for (Peer peer : peers.values()) {

@@ -70,6 +70,11 @@ public class FakeCluster implements ClusterView {
     }
 
     @Override
+    public long listRevision() {
+        return 0;
+    }
+
+    @Override
     public boolean isReady(String node) {
         return true;
     }

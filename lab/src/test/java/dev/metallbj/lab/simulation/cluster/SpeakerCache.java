@@ -26,6 +26,7 @@ final class SpeakerCache implements ClusterView {
     private final Runnable unwatch;
     private ApiState state = ApiState.EMPTY;
     private long requestedRevision;
+    private long listRevision;
     private long homeRevision;
     private boolean hasBeenReady;
     private boolean closed;
@@ -83,13 +84,20 @@ final class SpeakerCache implements ClusterView {
             inbox.clusterChanged();
         }
         if (before.revision() == 0) {
+            listRevision = next.revision();
             onFirstSync.run();
         }
     }
 
+    /** Assumes the worst case: the last change before the list was a deletion, which no listed object shows. */
     @Override
     public long revision() {
-        return state.revision();
+        return state.revision() == listRevision ? Math.max(0, listRevision - 1) : state.revision();
+    }
+
+    @Override
+    public long listRevision() {
+        return listRevision;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.metallbj.runtime.kubernetes.informer;
 
+import dev.metallbj.runtime.kubernetes.ResourceVersions;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import java.util.Optional;
@@ -35,7 +36,7 @@ record ChangeHandler<T extends HasMetadata>(
     /** fabric8 calls this after it has delivered all objects of a list. */
     @Override
     public void onList(String resourceVersion, boolean remainedEmpty) {
-        if (cache.markSynced()) {
+        if (cache.markSynced(ResourceVersions.number(resourceVersion))) {
             onSynced.run();
         }
     }

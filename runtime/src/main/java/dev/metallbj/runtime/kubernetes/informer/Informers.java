@@ -101,6 +101,14 @@ public final class Informers implements AutoCloseable {
         return true;
     }
 
+    /**
+     * Returns the resourceVersion of the newest list, or 0 before the first. Unlike the resourceVersions of the listed
+     * objects, it also covers deletions. Thread-safe once the caches are declared.
+     */
+    public long listRevision() {
+        return caches.stream().mapToLong(ObjectCache::listRevision).max().orElse(0);
+    }
+
     /** Stops all watches. The caches keep their objects. */
     @Override
     public void close() {

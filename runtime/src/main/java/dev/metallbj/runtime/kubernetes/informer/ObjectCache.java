@@ -13,6 +13,7 @@ public final class ObjectCache<T extends HasMetadata> {
     private final TrimmedStore<T> store;
     private final AtomicLong changes = new AtomicLong();
     private volatile boolean synced;
+    private volatile long listRevision;
 
     ObjectCache(TrimmedStore<T> store) {
         this.store = store;
@@ -54,8 +55,13 @@ public final class ObjectCache<T extends HasMetadata> {
         return synced;
     }
 
-    /** Returns true the first time that it is called. */
-    boolean markSynced() {
+    long listRevision() {
+        return listRevision;
+    }
+
+    /** Records that a list has been delivered. Returns true the first time that it is called. */
+    boolean markSynced(long revision) {
+        listRevision = revision;
         boolean first = !synced;
         synced = true;
         return first;

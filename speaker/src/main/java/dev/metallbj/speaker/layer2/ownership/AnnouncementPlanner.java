@@ -107,10 +107,10 @@ public final class AnnouncementPlanner {
             Set<String> behind =
                     context.group.live().stream().filter(context::hasOlderView).collect(Collectors.toSet());
             context.neighbors.follow(group);
+            context.follow(group);
             behind.removeIf(context::hasOlderView);
             table.evaluateAgain(behind);
             table.newerViews.follow(before, group, context.cluster.revision(), now);
-            context.follow(group);
             segments.follow(group, open);
             context.standIns.follow(before, group, segments.links(), watched, now);
         }
@@ -157,7 +157,7 @@ public final class AnnouncementPlanner {
     /** Returns what this speaker gossips about its takeovers. */
     public MemberMeta.Takeovers takeovers() {
         context.confirmReleases();
-        return new MemberMeta.Takeovers(plans.hasTakenOverIps(), context.contestRevision, context.releaseRevision);
+        return new MemberMeta.Takeovers(plans.hasTakenOverIps(), context.viewRevision, context.releaseRevision);
     }
 
     /** Returns the digests of the Node addresses that a Service had first. */

@@ -32,6 +32,12 @@ public interface ClusterView {
     /** Returns the highest resourceVersion that was read of any Service, Node or EndpointSlice. */
     long revision();
 
+    /**
+     * Returns the resourceVersion of the newest list. After a deletion, a speaker that has just started has a lower
+     * {@link #revision} than the others, and only this value shows that its view is as new.
+     */
+    long listRevision();
+
     /** Returns whether the Node exists and Kubernetes does not report it as NotReady. */
     boolean isReady(String node);
 

@@ -25,18 +25,11 @@ final class NewerViews {
     /** Records the revisions that have changed between two snapshots. */
     void follow(GroupSnapshot before, GroupSnapshot after, long ownRevision, long now) {
         for (String node : after.live()) {
-            long revision = revision(after, node);
-            if (revision > ownRevision && revision != revision(before, node)) {
+            long revision = after.takeovers(node).viewRevision();
+            if (revision > ownRevision && revision != before.takeovers(node).viewRevision()) {
                 pending.add(new Pending(node, revision, now + NORMAL_LAG));
             }
         }
-    }
-
-    private static long revision(GroupSnapshot group, String node) {
-        GroupSnapshot.Peer peer = group.peers().get(node);
-        return peer == null
-                ? 0
-                : peer.meta().map(meta -> meta.takeovers().contestRevision()).orElse(0L);
     }
 
     /** Returns the nodes whose revision this speaker has not reached in time, once for each revision. */

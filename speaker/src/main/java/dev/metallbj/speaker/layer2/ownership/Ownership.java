@@ -470,7 +470,7 @@ final class Ownership {
         probeAt = isHeld() ? probeAt : NEVER;
     }
 
-    /** Probes the replier at the given time unless it is heard before, because this speaker may have missed a change. */
+    /** Probes the replier at the given time unless it is heard before. This speaker may have missed a change. */
     void recheck(long at) {
         probeAt = heardAt == NOT_HEARD ? probeAt : Math.min(probeAt, at);
     }

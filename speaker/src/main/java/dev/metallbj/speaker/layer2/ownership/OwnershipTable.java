@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Holds the {@link Ownership} state machines of all Services, and delivers claims, probe results and timeouts to them.
@@ -217,7 +218,7 @@ public final class OwnershipTable {
             }
         }
         forEachInvolving(context.standIns.conclude(now), due::add);
-        newerViews.conclude(context.cluster.revision(), now).forEach(node -> recheck(node, now));
+        newerViews.conclude(context.cluster.revision(), now).forEach(node -> recheck(node, _ -> true, now));
         while (!timers.isEmpty() && timers.peek().at <= now) {
             Timer timer = timers.remove();
             ServiceState service = services.get(timer.service);
@@ -245,21 +246,14 @@ public final class OwnershipTable {
 
     /** While two speakers were out of touch, both or neither may have announced an IP. */
     private void resynchronize(String node, String interfaceName, long now) {
-        for (ServiceState service : services.values()) {
-            for (Ownership ownership : service.ownerships) {
-                if (!ownership.interfaceName.equals(interfaceName)) {
-                    continue;
-                }
-                if (ownership.isHeld()) {
-                    context.defenses.add(ownership.ip);
-                    due.add(service.name);
-                    probeBetterNodes(service, ownership, node, now);
-                } else if (ownership.replier().equals(node)) {
-                    ownership.recheck(now + RECLAIM_TIMEOUT);
-                    due.add(service.name);
-                }
+        recheck(node, interfaceName::equals, now + RECLAIM_TIMEOUT);
+        forEach((service, ownership) -> {
+            if (ownership.isHeld() && ownership.interfaceName.equals(interfaceName)) {
+                context.defenses.add(ownership.ip);
+                due.add(service.name);
+                probeBetterNodes(service, ownership, node, now);
             }
-        }
+        });
     }
 
     /** Claims alone may not end a duplicate in time: they can be lost, and a releasing speaker sends none. */
@@ -275,15 +269,14 @@ public final class OwnershipTable {
         });
     }
 
-    private void recheck(String node, long now) {
-        for (ServiceState service : services.values()) {
-            for (Ownership ownership : service.ownerships) {
-                if (ownership.replier().equals(node)) {
-                    ownership.recheck(now);
-                    due.add(service.name);
-                }
+    /** Probes the node at the given time for the IPs that it is believed to announce on the matching interfaces. */
+    private void recheck(String node, Predicate<String> interfaces, long at) {
+        forEach((service, ownership) -> {
+            if (ownership.replier().equals(node) && interfaces.test(ownership.interfaceName)) {
+                ownership.recheck(at);
+                due.add(service.name);
             }
-        }
+        });
     }
 
     void evaluateAgain(Set<String> nodes) {
@@ -341,6 +334,10 @@ public final class OwnershipTable {
     /** Passes on the name of every known Service. */
     public void forEachService(Consumer<String> action) {
         services.keySet().forEach(action);
+    }
+
+    private void forEach(BiConsumer<ServiceState, Ownership> action) {
+        services.values().forEach(service -> service.ownerships.forEach(each -> action.accept(service, each)));
     }
 
     private void forEach(IpAddress ip, BiConsumer<ServiceState, Ownership> action) {

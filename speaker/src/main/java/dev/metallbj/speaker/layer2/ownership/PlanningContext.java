@@ -11,7 +11,6 @@ import dev.metallbj.speaker.layer2.probe.Target;
 import dev.metallbj.speaker.layer2.standin.StandIns;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.SpeakerPod;
-import dev.metallbj.speaker.membership.meta.MemberMeta;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,7 +36,7 @@ final class PlanningContext {
     final Set<ProbeRequest> claimRequests = new LinkedHashSet<>();
 
     /** The API revision that this speaker gossips as read. */
-    long contestRevision;
+    long viewRevision;
 
     /** This speaker's API revision when it last released an IP on interfaces where it hears no speaker. */
     long releaseRevision;
@@ -87,25 +86,22 @@ final class PlanningContext {
 
     /** Returns whether the node has yet to confirm that it has read the API up to {@link #releaseRevision}. */
     boolean hasOlderView(String other) {
-        return takeovers(other).contestRevision() < releaseRevision;
+        return group.takeovers(other).viewRevision() < releaseRevision;
     }
 
     /** Confirms the revisions at which other speakers have released IPs, as far as this one has read them. */
     void confirmReleases() {
-        if (contestRevision < newestRelease) {
-            contestRevision = cluster.revision();
+        if (viewRevision < newestRelease) {
+            // Lists advance with every kind of object, so other speakers might never reach the list's own revision.
+            viewRevision = Math.max(cluster.revision(), Math.min(cluster.listRevision(), newestRelease));
         }
-    }
-
-    MemberMeta.Takeovers takeovers(String other) {
-        return neighbors.meta(other).map(MemberMeta::takeovers).orElse(MemberMeta.Takeovers.NONE);
     }
 
     /** Applies a change of the group or of the speaker Pods. */
     void follow(GroupSnapshot current) {
         group = current;
         newestRelease = group.live().stream()
-                .mapToLong(other -> takeovers(other).releaseRevision())
+                .mapToLong(other -> group.takeovers(other).releaseRevision())
                 .max()
                 .orElse(0);
         speakerNodes = cluster.speakerPods().stream()

@@ -142,7 +142,7 @@ final class Situation {
 
     /** Returns whether the node's speaker is live, and gossips that it announces IPs that it took over. */
     boolean holdsTakenOverIps(String node) {
-        return isLive(node) && context.takeovers(node).holdsIps();
+        return isLive(node) && context.group.takeovers(node).holdsIps();
     }
 
     /** Returns whether traffic that reaches this node finds an endpoint. */
@@ -284,7 +284,7 @@ final class Situation {
         Optional<MemberMeta> meta = neighbors.isLive(node) ? neighbors.meta(node) : Optional.empty();
         long homes = context.cluster.homeRevision();
         long otherHomes = meta.map(other -> other.homes().seen()).orElse(0L);
-        long otherRevision = meta.isPresent() ? context.takeovers(node).contestRevision() : 0;
+        long otherRevision = meta.map(other -> other.takeovers().viewRevision()).orElse(0L);
         return rules().homes() && otherHomes > homes
                 || duration >= PERSISTENT_CLAIM && otherRevision > revision()
                 || duration >= (meta.isPresent() ? DEADLOCKED_CLAIM : REPEATED_CLAIM)
@@ -347,7 +347,7 @@ final class Situation {
 
     /** Lets the other speakers compare their view of the API with this one. */
     void gossipRevision() {
-        context.contestRevision = revision();
+        context.viewRevision = revision();
     }
 
     /** Where no claim would be heard, the next owner has to confirm through gossip that its view is as new. */

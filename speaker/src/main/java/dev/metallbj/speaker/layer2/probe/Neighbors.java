@@ -195,8 +195,7 @@ public final class Neighbors {
 
     /** Returns the node's gossip metadata. A MetalLB speaker has none. */
     public Optional<MemberMeta> meta(String node) {
-        Peer peer = group.peers().get(node);
-        return peer == null ? Optional.empty() : peer.meta();
+        return group.meta(node);
     }
 
     /** Returns whether the node's speaker is new enough to reply to liveness probes. */
@@ -205,11 +204,9 @@ public final class Neighbors {
     }
 
     private static boolean repliesToLivenessProbes(GroupSnapshot group, String node) {
-        Peer peer = group.peers().get(node);
-        return peer != null
-                && peer.meta()
-                        .filter(meta -> meta.newestRules() >= LIVENESS_PROBE_RULES)
-                        .isPresent();
+        return group.meta(node)
+                .filter(meta -> meta.newestRules() >= LIVENESS_PROBE_RULES)
+                .isPresent();
     }
 
     /** Returns the MAC addresses to which a probe for the node is sent; empty if it cannot be probed. */

@@ -41,12 +41,12 @@ public record MemberMeta(
      * What a speaker of rule set 4 reports about the IPs that it has taken over (behaviour 5.9 and 7.3).
      *
      * @param holdsIps whether it announces IPs that it took over from a failed node, and whose home it is not yet
-     * @param contestRevision the newest resourceVersion that it had read when it last disputed an IP, withdrew one without a
-     *     successor's claim, or saw a higher {@code releaseRevision}
+     * @param viewRevision the newest resourceVersion that it had read when it last disputed an IP, withdrew one without
+     *     a successor's claim, or saw a higher {@code releaseRevision}
      * @param releaseRevision the newest resourceVersion that it had read when it last released an IP on interfaces
      *     where it hears no speaker
      */
-    public record Takeovers(boolean holdsIps, long contestRevision, long releaseRevision) {
+    public record Takeovers(boolean holdsIps, long viewRevision, long releaseRevision) {
         public static final Takeovers NONE = new Takeovers(false, 0, 0);
     }
 

@@ -47,7 +47,7 @@ public final class MemberMetaCodec {
     private static final int TAG_SERVICES_FIRST = 4;
     private static final int TAG_HOMES = 5;
     private static final int TAG_STANDS_IN = 6;
-    private static final int TAG_CONTEST_REVISION = 7;
+    private static final int TAG_VIEW_REVISION = 7;
     private static final int TAG_ADDRESS = 8;
     private static final int TAG_RELEASE_REVISION = 9;
 
@@ -91,7 +91,7 @@ public final class MemberMetaCodec {
         // The flags are known only at the end, but are placed first, where truncation cannot remove them.
         int end = writeHomes(buffer, HEADER_LENGTH + FLAGS_FIELD_LENGTH, meta.homes());
         end = writeStandsIn(buffer, end, meta.absence().standsInFor());
-        end = writeRevision(buffer, end, TAG_CONTEST_REVISION, meta.takeovers().contestRevision());
+        end = writeRevision(buffer, end, TAG_VIEW_REVISION, meta.takeovers().viewRevision());
         end = writeRevision(buffer, end, TAG_RELEASE_REVISION, meta.takeovers().releaseRevision());
         boolean truncated = meta.truncated();
         List<Interface> listed = new ArrayList<>(meta.interfaces().size());
@@ -272,7 +272,7 @@ public final class MemberMetaCodec {
         private boolean replaced;
         private boolean open;
         private boolean holdsIps;
-        private long contestRevision;
+        private long viewRevision;
         private long releaseRevision;
         private final Map<Integer, IpAddress> addresses = new HashMap<>();
         private long homesSince;
@@ -308,7 +308,7 @@ public final class MemberMetaCodec {
                     servicesFirst,
                     new Homes(homesSince, open, homesSeen),
                     new StandInState(replaced, standsInFor),
-                    new MemberMeta.Takeovers(holdsIps, contestRevision, releaseRevision));
+                    new MemberMeta.Takeovers(holdsIps, viewRevision, releaseRevision));
         }
 
         private int length(int at) {
@@ -324,8 +324,8 @@ public final class MemberMetaCodec {
                 replaced |= (bytes[at] & FLAG_REPLACED) != 0;
                 open |= (bytes[at] & FLAG_OPEN) != 0;
                 holdsIps |= (bytes[at] & FLAG_HOLDS_IPS) != 0;
-            } else if (tag == TAG_CONTEST_REVISION && length >= Long.BYTES) {
-                contestRevision = ByteBuffer.wrap(bytes).getLong(at);
+            } else if (tag == TAG_VIEW_REVISION && length >= Long.BYTES) {
+                viewRevision = ByteBuffer.wrap(bytes).getLong(at);
             } else if (tag == TAG_RELEASE_REVISION && length >= Long.BYTES) {
                 releaseRevision = ByteBuffer.wrap(bytes).getLong(at);
             } else if (tag == TAG_ADDRESS) {
