@@ -24,16 +24,14 @@ final class AudibleOwners {
     /** Called once a second with the nodes that announce any IP. */
     void countSecond(List<Node> nodes, Set<Node> owners) {
         for (Node node : nodes) {
-            node.speaker()
-                    .filter(speaker -> speaker.isActive() && speaker.view().revision() > 0)
-                    .ifPresent(speaker -> {
-                        for (Node owner : owners) {
-                            Port port = node.servicePort();
-                            if (port.segment().connects(port, owner.servicePort(), Traffic.CLIENT)) {
-                                audibleSeconds.merge(new Pair(speaker, owner), 1, Integer::sum);
-                            }
-                        }
-                    });
+            node.speaker().filter(SpeakerProcess::isActive).ifPresent(speaker -> {
+                for (Node owner : owners) {
+                    Port port = node.servicePort();
+                    if (port.segment().connects(port, owner.servicePort(), Traffic.CLIENT)) {
+                        audibleSeconds.merge(new Pair(speaker, owner), 1, Integer::sum);
+                    }
+                }
+            });
         }
     }
 

@@ -83,8 +83,9 @@ final class Observation {
                 .anyMatch(owner -> isTrusted.test(owner)
                         || !audible.couldKnow(speaker, owner)
                                 && cluster.nodes().stream()
-                                        .anyMatch(peer ->
-                                                isActive(peer) && isTrusted.test(peer) && canHear(peer, owner)));
+                                        .anyMatch(peer -> peer.hasActiveSpeaker()
+                                                && isTrusted.test(peer)
+                                                && canHear(peer, owner)));
     }
 
     /** Whether traffic that the client sends to this MAC address is served, as far as any speaker can know. */
@@ -138,13 +139,10 @@ final class Observation {
         List<Node> peers = cluster.nodes().stream()
                 .filter(peer -> !peer.equals(node) && peer.speaker().isPresent() && canGossip(node, peer))
                 .toList();
-        return peers.size() >= 2 && peers.stream().noneMatch(peer -> isActive(peer) && canHear(node, peer));
+        return peers.size() >= 2 && peers.stream().noneMatch(peer -> peer.hasActiveSpeaker() && canHear(node, peer));
     }
 
-    /**
-     * Whether the client's announcer has claimed the IP, but cannot notice that its claims
-     * were lost or contradicted.
-     */
+    /** Whether the client's announcer has claimed the IP, but cannot notice that its claims were lost or overridden. */
     boolean isAnnouncedBlindlyTo(Client client, UnnoticedReconnections reconnections) {
         return replies.stream()
                 .map(Reply::node)
@@ -154,11 +152,8 @@ final class Observation {
     }
 
     private boolean isAlone(Node node) {
-        return cluster.nodes().stream().noneMatch(peer -> !peer.equals(node) && isActive(peer) && canHear(node, peer));
-    }
-
-    private static boolean isActive(Node node) {
-        return node.speaker().filter(SpeakerProcess::isActive).isPresent();
+        return cluster.nodes().stream()
+                .noneMatch(peer -> !peer.equals(node) && peer.hasActiveSpeaker() && canHear(node, peer));
     }
 
     private boolean reaches(Node node, Client client) {

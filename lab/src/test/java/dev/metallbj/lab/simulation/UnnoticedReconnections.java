@@ -2,7 +2,6 @@ package dev.metallbj.lab.simulation;
 
 import dev.metallbj.lab.simulation.cluster.Cluster;
 import dev.metallbj.lab.simulation.cluster.Node;
-import dev.metallbj.lab.simulation.cluster.SpeakerProcess;
 import dev.metallbj.lab.simulation.network.Client;
 import dev.metallbj.lab.simulation.network.Port;
 import dev.metallbj.lab.simulation.network.Traffic;
@@ -15,8 +14,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Tracks clients that regained their path to a node while no additional speaker became audible to it for long enough to be probed. The node then has no
- * reason to repeat the claims that the client missed.
+ * Tracks clients that regained their path to a node while no additional speaker became audible to it for long enough to
+ * be probed. The node then has no reason to repeat the claims that the client missed.
  */
 final class UnnoticedReconnections {
     /** A speaker that was out of reach is probed once a second, at the next full audit interval. */
@@ -40,9 +39,7 @@ final class UnnoticedReconnections {
     void update() {
         for (Node node : cluster.nodes()) {
             Set<Node> peers = cluster.nodes().stream()
-                    .filter(peer -> !peer.equals(node)
-                            && peer.speaker().filter(SpeakerProcess::isActive).isPresent()
-                            && connects(node, peer.servicePort()))
+                    .filter(peer -> !peer.equals(node) && peer.hasActiveSpeaker() && connects(node, peer.servicePort()))
                     .collect(Collectors.toSet());
             Set<Node> newPeers = new HashSet<>(peers);
             newPeers.removeAll(audiblePeers.getOrDefault(node, Set.of()));

@@ -94,6 +94,10 @@ public final class Node {
         return speaker;
     }
 
+    public boolean hasActiveSpeaker() {
+        return speaker().filter(SpeakerProcess::isActive).isPresent();
+    }
+
     /** Whether packets for a Service that arrive here are forwarded to its endpoints. */
     public boolean isForwarding() {
         return !has(Condition.POWER_OFF) && !has(Condition.NOT_FORWARDING);

@@ -147,9 +147,9 @@ public final class SpeakerProcess {
         return cache.state();
     }
 
-    /** Whether the process is neither paused nor shutting down. */
+    /** Whether the speaker has read the API and so uses the network, and is neither paused nor shutting down. */
     public boolean isActive() {
-        return !node.isPaused() && !terminating;
+        return cache.isSynced() && !node.isPaused() && !terminating;
     }
 
     /** The MAC address with which the speaker would reply to a request for the IP now. */
