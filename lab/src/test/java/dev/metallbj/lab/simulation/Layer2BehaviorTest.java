@@ -78,6 +78,17 @@ class Layer2BehaviorTest {
     }
 
     @Test
+    void aSpeakerWithAFrozenViewTakesTheIpsThatAnotherWithdrawsForLackOfCandidates() {
+        run(family -> new Layout(2, 20, 0, List.of(family), Set.of(), 0, 0), history -> {
+            history.begin(FaultKind.API_BLOCKED, 2);
+            history.begin(FaultKind.LABEL, 2);
+            history.runSeconds(5);
+            history.begin(FaultKind.LABEL, 1);
+            history.runSeconds(10);
+        });
+    }
+
+    @Test
     void withTwoNodesTheOwnerKeepsItsIpsAfterItsUplinkHasRecovered() {
         run(family -> Layout.of(2, family, Layout.Option.TWO_NETWORKS), history -> {
             Runnable repair = history.begin(FaultKind.DEAD_PORT, 1);

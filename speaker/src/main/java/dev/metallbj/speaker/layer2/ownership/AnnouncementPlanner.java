@@ -235,6 +235,9 @@ public final class AnnouncementPlanner {
         // While this speaker finds no candidate, a node that it cannot reach may still announce the Service.
         List<IpAddress> knownIps = service.wasAnnounceable ? previousIps : List.of();
         service.wasAnnounceable = isElected || lacksCandidate;
+        if (lacksCandidate && !announceable && service.isHeld()) {
+            situation.gossipRevision(); // A speaker with an older view may still be a candidate.
+        }
         table.replace(
                 service, announceable ? ownerships(service, situation, view, allowed, current, knownIps) : List.of());
         if (context.mayTakeOver) {
