@@ -326,12 +326,13 @@ class ApiHttpClientTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void theSecondAddressOfANameIsUsedIfItsCertificateHasTheName(boolean hasName) throws Exception {
-        InetAddress second = InetAddress.ofLiteral("127.0.0.2");
-        server.close();
-        server = new TlsServer(second, hasName ? List.of("localhost") : List.of());
+        // No other socket uses this address, so a port that is free on localhost is also free here.
+        InetAddress second = InetAddress.ofLiteral("127.0.2.1");
         // A bound socket that does not listen refuses connections.
         try (Socket first = new Socket()) {
-            first.bind(new InetSocketAddress(InetAddress.getByName("localhost"), server.port()));
+            first.bind(new InetSocketAddress(InetAddress.getByName("localhost"), 0));
+            server.close();
+            server = new TlsServer(second, first.getLocalPort(), hasName ? List.of("localhost") : List.of());
             Config config = config().withMasterUrl("https://localhost:" + server.port())
                     .withRequestRetryBackoffLimit(0)
                     .withHttp2Disable(true)

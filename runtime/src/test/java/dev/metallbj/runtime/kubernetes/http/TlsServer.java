@@ -38,11 +38,11 @@ final class TlsServer implements AutoCloseable {
 
     /** Listens on 127.0.0.1, with a self-signed certificate for that address. */
     TlsServer() throws IOException, GeneralSecurityException {
-        this(InetAddress.ofLiteral("127.0.0.1"), List.of());
+        this(InetAddress.ofLiteral("127.0.0.1"), 0, List.of());
     }
 
     /** Listens on a loopback address, with a self-signed certificate for that address and the given names. */
-    TlsServer(InetAddress address, List<String> names) throws IOException, GeneralSecurityException {
+    TlsServer(InetAddress address, int port, List<String> names) throws IOException, GeneralSecurityException {
         KeyPair pair = CertificateWriter.newKey();
         X500Principal name = new X500Principal("CN=api");
         certificate = CertificateWriter.write(
@@ -61,7 +61,7 @@ final class TlsServer implements AutoCloseable {
         keys.init(store, new char[0]);
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(keys.getKeyManagers(), null, null);
-        socket = (SSLServerSocket) context.getServerSocketFactory().createServerSocket(0, 10, address);
+        socket = (SSLServerSocket) context.getServerSocketFactory().createServerSocket(port, 10, address);
         socket.setSoTimeout(TIMEOUT_MILLIS);
         // Like a server written in Go, follow the client's order of cipher suites.
         SSLParameters parameters = socket.getSSLParameters();
