@@ -10,15 +10,13 @@ import dev.metallbj.lab.apiserver.LocalApiServer;
 import dev.metallbj.lab.cluster.Kubectl;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
+import dev.metallbj.runtime.http.FreePorts;
 import dev.metallbj.runtime.kubernetes.Clients;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -176,7 +174,7 @@ final class ChartCluster implements AutoCloseable {
         environment.put("METALLB_POD_NAME", "metallb-controller-0");
         List<String> arguments = new ArrayList<>(container.getArgs());
         arguments.removeIf(argument -> argument.startsWith("--port="));
-        arguments.addAll(List.of("--port=0", "--health-probe-port=0", "--webhook-port=" + freePort()));
+        arguments.addAll(List.of("--port=0", "--health-probe-port=0", "--webhook-port=" + FreePorts.next()));
         try {
             Config config = Config.fromKubeconfig(Files.readString(server.kubeconfig()));
             Controller controller = new Controller(
@@ -251,14 +249,6 @@ final class ChartCluster implements AutoCloseable {
     static void await(java.util.function.Supplier<String> what, BooleanSupplier condition) {
         if (!Await.until(TIMEOUT, condition)) {
             fail("timed out after " + TIMEOUT.toSeconds() + " s: " + what.get());
-        }
-    }
-
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException("no free port", e);
         }
     }
 

@@ -12,6 +12,7 @@ import dev.metallbj.lab.apiserver.ServiceAddresses;
 import dev.metallbj.lab.apiserver.SharedApiServer;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
+import dev.metallbj.runtime.http.FreePorts;
 import dev.metallbj.runtime.kubernetes.Clients;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -121,7 +122,7 @@ final class ControllerCluster implements AutoCloseable {
     Controller startReplica(String pod, KubernetesClient client, String... flags) {
         List<String> arguments = new ArrayList<>(List.of(
                 "--namespace=" + SYSTEM,
-                "--port=" + freePort(),
+                "--port=" + FreePorts.next(),
                 "--health-probe-port=0",
                 "--status-page-port=0",
                 "--pod-name=" + pod,
@@ -420,15 +421,6 @@ final class ControllerCluster implements AutoCloseable {
     public void close() {
         stopController();
         releaseServer.run();
-    }
-
-    /** Returns an unused TCP port. */
-    static int freePort() {
-        try (java.net.ServerSocket socket = new java.net.ServerSocket(0)) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException("no free port", e);
-        }
     }
 
     private static String quoted(String... addresses) {

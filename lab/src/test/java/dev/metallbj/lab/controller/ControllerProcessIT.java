@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.lab.run.Await;
+import dev.metallbj.runtime.http.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +70,7 @@ class ControllerProcessIT {
                 users: [{name: absent, user: {token: none}}]
                 contexts: [{name: absent, context: {cluster: absent, user: absent}}]
                 current-context: absent
-                """.formatted(ControllerCluster.freePort()));
+                """.formatted(FreePorts.next()));
     }
 
     private void assertExitsInTime(ControllerProcess controller) throws InterruptedException {

@@ -1,7 +1,6 @@
 package dev.metallbj.lab.controller;
 
 import static dev.metallbj.lab.controller.ControllerCluster.SYSTEM;
-import static dev.metallbj.lab.controller.ControllerCluster.freePort;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -12,6 +11,7 @@ import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.lab.apiserver.LocalApiServer;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
+import dev.metallbj.runtime.http.FreePorts;
 import dev.metallbj.runtime.kubernetes.Causes;
 import dev.metallbj.runtime.kubernetes.Clients;
 import dev.metallbj.runtime.kubernetes.informer.Informers;
@@ -54,8 +54,8 @@ class IncompleteInstallationIT {
     void missingCrdsAndRolesAreLoggedAndAwaited() throws Exception {
         try (LocalApiServer server = LocalApiServer.builder().user(ACCOUNT).startOnLoopback()) {
             server.manifests().createNamespace(SYSTEM);
-            int firstPort = freePort();
-            int secondPort = freePort();
+            int firstPort = FreePorts.next();
+            int secondPort = FreePorts.next();
             try (ControllerProcess withoutCrds = run(server.kubeconfig(), "undefined.log", firstPort);
                     ControllerProcess withoutRoles = run(
                             Files.copy(server.kubeconfig(ACCOUNT), directory.resolve("kubeconfig")),

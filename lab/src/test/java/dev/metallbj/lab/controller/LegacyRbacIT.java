@@ -9,6 +9,7 @@ import dev.metallbj.lab.apiserver.LocalApiServer;
 import dev.metallbj.lab.apiserver.ServiceAddresses;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
+import dev.metallbj.runtime.http.FreePorts;
 import io.fabric8.kubernetes.api.model.Service;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -73,7 +74,7 @@ class LegacyRbacIT {
 
     @Test
     void assignsIpsWithoutHomeNodes() throws Exception {
-        int page = ControllerCluster.freePort();
+        int page = FreePorts.next();
         try (LocalApiServer server = LocalApiServer.builder().user(ACCOUNT).startOnLoopback()) {
             server.manifests().installCrds(ProjectFiles.get("crds/manifests"));
             server.manifests().createNamespace(SYSTEM);

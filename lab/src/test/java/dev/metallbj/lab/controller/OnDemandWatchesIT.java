@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.metallbj.controller.Controller;
 import dev.metallbj.lab.Alone;
 import dev.metallbj.lab.run.Await;
+import dev.metallbj.runtime.http.FreePorts;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
@@ -31,7 +32,7 @@ class OnDemandWatchesIT {
 
     @Test
     void watchesStopSomeTimeAfterTheLastRequest() throws Exception {
-        int port = ControllerCluster.freePort();
+        int port = FreePorts.next();
         try (ControllerCluster cluster = ControllerCluster.startDedicated();
                 HttpClient http = HttpClient.newHttpClient()) {
             cluster.shortenTimers(Duration.ofSeconds(15));

@@ -17,6 +17,7 @@ import dev.metallbj.lab.SeedManifests;
 import dev.metallbj.lab.controller.RawApiClient.Response;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
+import dev.metallbj.runtime.http.FreePorts;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -384,7 +385,7 @@ class WebhookIT {
 
     @Test
     void thePackagedControllerCreatesCertificates() throws Exception {
-        int port = ControllerCluster.freePort();
+        int port = FreePorts.next();
         registration.create(port);
         ProcessBuilder builder = new ProcessBuilder(
                         ProjectFiles.dist()

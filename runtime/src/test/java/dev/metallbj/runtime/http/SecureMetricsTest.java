@@ -13,8 +13,6 @@ import dev.metallbj.runtime.tls.SelfSignedCertificate;
 import dev.metallbj.runtime.tls.ServerTls;
 import dev.metallbj.runtime.tls.TlsIdentity;
 import dev.metallbj.runtime.tls.TlsSettings;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -103,14 +101,14 @@ class SecureMetricsTest {
     @Test
     void secureRequiresAuthorizationAndFalseServesPlainHttp() throws Exception {
         try (HttpPort port = MetricsHttp.start(
-                        arguments("--metrics-secure", "--port=" + freePort()),
+                        arguments("--metrics-secure", "--port=" + FreePorts.next()),
                         metrics,
                         () -> _ -> new Decision.Denied(403, "want another"));
                 HttpClient client = client()) {
             assertEquals(403, get(client, "127.0.0.1", port.port()).statusCode());
         }
-        try (HttpPort port =
-                        MetricsHttp.start(arguments("--metrics-secure=false", "--port=" + freePort()), metrics, () -> {
+        try (HttpPort port = MetricsHttp.start(
+                        arguments("--metrics-secure=false", "--port=" + FreePorts.next()), metrics, () -> {
                             throw new AssertionError("plain HTTP needs no authorization");
                         });
                 HttpClient client = HttpClient.newHttpClient()) {
@@ -123,19 +121,14 @@ class SecureMetricsTest {
     }
 
     private HttpPort startWith(Path directory) throws Exception {
-        Arguments arguments = arguments("--metrics-secure", "--metrics-cert-dir=" + directory, "--port=" + freePort());
+        Arguments arguments =
+                arguments("--metrics-secure", "--metrics-cert-dir=" + directory, "--port=" + FreePorts.next());
         return MetricsHttp.start(arguments, metrics, () -> _ -> new Decision.Allowed());
     }
 
     private static void writeBrokenCertificate(Path directory) throws Exception {
         Files.writeString(directory.resolve("tls.crt"), "broken");
         Files.writeString(directory.resolve("tls.key"), "broken");
-    }
-
-    private static int freePort() throws Exception {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     private static Arguments arguments(String... flags) throws Exception {
