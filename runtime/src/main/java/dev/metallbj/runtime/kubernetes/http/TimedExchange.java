@@ -120,7 +120,7 @@ public final class TimedExchange implements AsyncBody {
         }
         pending = sent;
         if (ended.get()) {
-            sent.cancel(true);
+            sent.cancel(true); // A concurrent abort may have run before the field was set.
         }
         // This does not wait for the reader thread, so it also cancels a request that is still queued there.
         Future<?> deadline = schedule(Runnable::run, timeout.toNanos(), () -> {
@@ -231,7 +231,7 @@ public final class TimedExchange implements AsyncBody {
     }
 
     private void end(Throwable cause) {
-        // Cancel first, so that nothing is sent after the caller has been told that the request failed.
+        // Cancel the request before reporting the failure. Otherwise a failed request could still be sent.
         pending.cancel(true);
         AsyncBody body = source;
         if (body != null) {

@@ -235,7 +235,7 @@ public final class AnnouncementPlanner {
         // While this speaker finds no candidate, a node that it cannot reach may still announce the Service.
         List<IpAddress> knownIps = service.wasAnnounceable ? previousIps : List.of();
         service.wasAnnounceable = isElected || lacksCandidate;
-        if (lacksCandidate && !announceable && service.isHeld()) {
+        if (lacksCandidate && context.mayTakeOver && service.isHeld()) {
             situation.gossipRevision(); // A speaker with an older view may still be a candidate.
         }
         table.replace(

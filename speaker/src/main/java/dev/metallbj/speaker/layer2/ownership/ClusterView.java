@@ -33,8 +33,8 @@ public interface ClusterView {
     long revision();
 
     /**
-     * Returns the resourceVersion of the newest list. After a deletion, a speaker that has just started has a lower
-     * {@link #revision} than the others, and only this value shows that its view is as new.
+     * Returns the resourceVersion of the newest list. Unlike {@link #revision}, it includes deletions that happened
+     * before this speaker started.
      */
     long listRevision();
 
