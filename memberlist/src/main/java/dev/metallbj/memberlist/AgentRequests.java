@@ -11,17 +11,18 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Holds other threads' requests to the gossip thread. Apart from messages, only the latest request of each kind is
- * kept, so no limit is needed. Thread-safe.
+ * Holds other threads' requests to the gossip thread. Apart from messages and kernel checks, only the latest request of
+ * each kind is kept, so no limit is needed. Thread-safe.
  */
 final class AgentRequests {
     /** Further messages are dropped, which is allowed because delivery is best-effort. */
-    private static final int MAX_MESSAGES = 64;
+    private static final int MAX_MESSAGES = 256;
 
     private final AtomicReference<Optional<Bytes>> meta = new AtomicReference<>(Optional.empty());
     private final AtomicReference<Optional<Set<String>>> successions = new AtomicReference<>(Optional.empty());
     private final AtomicReference<OptionalLong> confirm = new AtomicReference<>(OptionalLong.empty());
     private final ArrayBlockingQueue<Input.Tell> messages = new ArrayBlockingQueue<>(MAX_MESSAGES);
+    private final ArrayBlockingQueue<String> kernelChecks = new ArrayBlockingQueue<>(MAX_MESSAGES);
     /** Whether any request is pending. Set after the request, and cleared before it is read. */
     private volatile boolean pending;
 
@@ -91,6 +92,11 @@ final class AgentRequests {
         pending = true;
     }
 
+    void checkKernel(String node) {
+        kernelChecks.offer(node);
+        pending = true;
+    }
+
     /** Returns whether a request has arrived since the last call, or this member is leaving. */
     boolean takeAny() {
         if (!pending) {
@@ -155,5 +161,11 @@ final class AgentRequests {
 
     OptionalLong takeConfirm() {
         return confirm.getAndSet(OptionalLong.empty());
+    }
+
+    List<String> takeKernelChecks() {
+        List<String> taken = new ArrayList<>();
+        kernelChecks.drainTo(taken);
+        return taken;
     }
 }

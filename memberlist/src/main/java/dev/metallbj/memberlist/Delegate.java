@@ -4,6 +4,7 @@ import dev.metallbj.memberlist.state.Member;
 import dev.metallbj.memberlist.state.Parameters;
 import dev.metallbj.memberlist.wire.Bytes;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,6 +40,14 @@ public interface Delegate {
         return false;
     }
 
+    /**
+     * Returns how long a member with this metadata may be silent before it is declared dead, if that is longer than the
+     * {@link Parameters} allow. A member whose port refuses connections is still declared dead at once.
+     */
+    default Duration allowedSilence(Bytes meta) {
+        return Duration.ZERO;
+    }
+
     /** Called after a new {@link MemberlistAgent#view} is published. */
     default void changed() {}
 
@@ -52,6 +61,9 @@ public interface Delegate {
     default void messageReceived(Bytes content) {
         told(content);
     }
+
+    /** Called when a connection of {@link MemberlistAgent#checkKernel} was accepted or refused. */
+    default void kernelResponded(String node) {}
 
     /** @deprecated Override {@link #messageReceived}, which calls this method by default. */
     @Deprecated

@@ -279,6 +279,12 @@ final class GossipEngine {
             ifOpen(current -> current.setWatchedMembers(nodes));
         });
         requests.takeMessages().forEach(message -> ifOpen(current -> current.step(message)));
+        for (String node : requests.takeKernelChecks()) {
+            Member member = view().peers().get(node);
+            if (member != null) {
+                ifOpen(current -> current.checkKernel(member));
+            }
+        }
         if (requests.takeNodesChanged()) {
             readNodes();
         }

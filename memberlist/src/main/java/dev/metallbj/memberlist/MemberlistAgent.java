@@ -119,6 +119,16 @@ public final class MemberlistAgent implements AutoCloseable {
         sendMessage(node, content);
     }
 
+    /**
+     * Opens one TCP connection to a member's gossip port, even if that member is dead or has left. If the connection is
+     * accepted or refused within 500 ms, the member's machine is running, and {@link Delegate#kernelResponded} is
+     * called.
+     */
+    public void checkKernel(String node) {
+        requests.checkKernel(node);
+        host.wake();
+    }
+
     /** Sets the members from which this one would take over. They are probed more closely when they fall silent. */
     public void setWatchedMembers(Set<String> nodes) {
         requests.successions(nodes);

@@ -32,6 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 final class MembershipDriver implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MemberlistAgent.class);
+    private static final long KERNEL_CHECK_TIMEOUT = Duration.ofMillis(500).toNanos();
 
     /**
      * A connection to a peer that is not a live member times out before the next attempt, so that the attempt does not
@@ -116,6 +117,7 @@ final class MembershipDriver implements AutoCloseable {
                 new Self(settings.node(), settings.endpoint(), meta, Versions.MEMBERLIST),
                 settings.parameters(),
                 delegate::isOurs,
+                delegate::allowedSilence,
                 udp.overhead(),
                 random,
                 clock.now());
@@ -228,6 +230,16 @@ final class MembershipDriver implements AutoCloseable {
             }
             case Output.Answered(String node, long nanos, Output.Way way) -> handleAck(node, nanos, way);
         }
+    }
+
+    /** Connects to the member's gossip port, whatever its status. */
+    void checkKernel(Member member) {
+        long giveUpAt = clock.now() + KERNEL_CHECK_TIMEOUT;
+        streams.dial(member.endpoint(), new Stream.Task.KernelCheck(member.name()), giveUpAt, giveUpAt);
+    }
+
+    void reportKernelResponse(String node) {
+        delegate.kernelResponded(node);
     }
 
     private void handleJoin(Member member) {

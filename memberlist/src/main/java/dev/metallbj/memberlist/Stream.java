@@ -13,6 +13,9 @@ class Stream {
         /** Pings a member. */
         record TcpPing(Message.Ping ping) implements Task {}
 
+        /** Checks whether a member's kernel accepts or refuses a connection. */
+        record KernelCheck(String node) implements Task {}
+
         /** Performs a push/pull sync. */
         record PushPullSync(boolean join) implements Task {}
     }

@@ -5,6 +5,7 @@ import dev.metallbj.memberlist.state.Input;
 import dev.metallbj.memberlist.wire.Bytes;
 import dev.metallbj.memberlist.wire.DropReason;
 import dev.metallbj.memberlist.wire.Message;
+import dev.metallbj.memberlist.wire.ReplyTo;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,10 @@ final class StreamHandler implements StreamListener {
                 membership.step(new Input.StreamConnected(ping.sequence()));
                 yield ping;
             }
+            case Stream.Task.KernelCheck(String node) -> {
+                membership.reportKernelResponse(node);
+                yield new Message.Ping(0, node, ReplyTo.SENDER);
+            }
             case Stream.Task.PushPullSync(boolean join) -> membership.state().localState(join);
             case Stream.Task.Serve() -> throw new IllegalStateException("an inbound stream cannot send a request");
         };
@@ -40,7 +45,7 @@ final class StreamHandler implements StreamListener {
                 }
             }
             case Stream.Task.PushPullSync exchange -> handleSyncResponse(stream, answer);
-            case Stream.Task.Serve() -> {}
+            case Stream.Task.Serve _, Stream.Task.KernelCheck _ -> {}
         }
     }
 
@@ -74,6 +79,11 @@ final class StreamHandler implements StreamListener {
             case Stream.Task.TcpPing(Message.Ping ping) -> {
                 if (failure == Failure.REFUSED) {
                     membership.step(new Input.StreamRefused(ping.sequence()));
+                }
+            }
+            case Stream.Task.KernelCheck(String node) -> {
+                if (failure == Failure.REFUSED) {
+                    membership.reportKernelResponse(node);
                 }
             }
             case Stream.Task.PushPullSync exchange -> membership.recordSyncFailure(stream, failure);

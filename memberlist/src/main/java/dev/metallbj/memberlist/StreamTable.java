@@ -2,7 +2,6 @@ package dev.metallbj.memberlist;
 
 import dev.metallbj.memberlist.StreamListener.Failure;
 import dev.metallbj.memberlist.state.Endpoint;
-import dev.metallbj.memberlist.wire.Message;
 import java.io.Closeable;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -158,7 +157,7 @@ abstract class StreamTable<S extends Stream> implements Closeable {
     private void count(S stream, int change) {
         switch (stream.task) {
             case Stream.Task.Serve() -> inbound += change;
-            case Stream.Task.TcpPing(Message.Ping ping) -> pings += change;
+            case Stream.Task.TcpPing _, Stream.Task.KernelCheck _ -> pings += change;
             case Stream.Task.PushPullSync(boolean join) -> exchanges += change;
         }
     }

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
@@ -69,7 +70,23 @@ public final class Membership {
             int packetOverhead,
             RandomGenerator random,
             long now) {
-        ParameterSelector profiles = new ParameterSelector(parameters, isOurs);
+        this(self, parameters, isOurs, _ -> Duration.ZERO, packetOverhead, random, now);
+    }
+
+    /**
+     * Starts a group of one, in which some members get more time before they are declared dead.
+     *
+     * @param allowedSilence returns that time from a member's metadata
+     */
+    public Membership(
+            Self self,
+            Parameters parameters,
+            Predicate<Bytes> isOurs,
+            Function<Bytes, Duration> allowedSilence,
+            int packetOverhead,
+            RandomGenerator random,
+            long now) {
+        ParameterSelector profiles = new ParameterSelector(parameters, isOurs, allowedSilence);
         SequenceGenerator sequence = new SequenceGenerator(random.nextLong());
         this.nodes = new NodeTable(self.name(), listing, random);
         this.queue = new BroadcastQueue(parameters.retransmitMult());

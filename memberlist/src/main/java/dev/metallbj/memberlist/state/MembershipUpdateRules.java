@@ -177,6 +177,7 @@ final class MembershipUpdateRules {
         outbox.broadcast(update.node(), update);
         Suspicion suspicion =
                 Suspicion.of(update.from(), profiles.of(node), profiles.isOurs(node), nodes.known(), now, silence);
+        suspicion.lastAtLeast(profiles.requestedSuspicion(node));
         node.suspect(suspicion, update.incarnation(), now);
     }
 

@@ -1,6 +1,8 @@
 package dev.metallbj.memberlist.state;
 
 import dev.metallbj.memberlist.wire.Bytes;
+import java.time.Duration;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -9,8 +11,9 @@ import java.util.function.Predicate;
  *
  * @param own the parameters for this node's timers, and for members of this implementation
  * @param isOurs recognizes this implementation's metadata
+ * @param allowedSilence returns the time that a member asks for in its metadata
  */
-record ParameterSelector(Parameters own, Predicate<Bytes> isOurs) {
+record ParameterSelector(Parameters own, Predicate<Bytes> isOurs, Function<Bytes, Duration> allowedSilence) {
     /** Ignores the metadata of unknown members, because members of this implementation cost more probes. */
     boolean isOurs(Node node) {
         return !node.isUnknown() && isOurs.test(node.meta());
@@ -19,5 +22,12 @@ record ParameterSelector(Parameters own, Predicate<Bytes> isOurs) {
     Parameters of(Node node) {
         boolean isFast = own.probeInterval().compareTo(Parameters.LAN.probeInterval()) < 0;
         return isFast && !isOurs(node) ? Parameters.LAN : own;
+    }
+
+    /** Returns the shortest suspicion that the member has asked for, in nanoseconds. One probe has failed before it. */
+    long requestedSuspicion(Node node) {
+        return isOurs(node)
+                ? allowedSilence.apply(node.meta()).minus(own.probeInterval()).toNanos()
+                : 0;
     }
 }

@@ -45,6 +45,7 @@ final class Suspicion {
     private int rechecks;
     private long rechecksDoneAt;
     private long postponed;
+    private long requested;
 
     /**
      * Starts a suspicion. Times are in nanoseconds.
@@ -165,6 +166,11 @@ final class Suspicion {
         return silence;
     }
 
+    /** Sets a minimum duration that applies whatever the evidence is. */
+    void lastAtLeast(long nanos) {
+        requested = nanos;
+    }
+
     /** Extends the deadline by a pause during which this node could not hear a refutation. */
     void postpone(long nanos) {
         postponed += nanos;
@@ -182,7 +188,7 @@ final class Suspicion {
         long slowDeadline = startedAt + Math.max(timeout(), UNVERIFIED_TIMEOUT) + postponed;
         long byFormula =
                 silence == FailureEvidence.SECOND_HAND ? slowDeadline : Math.min(slowDeadline, quickDeadline());
-        return Math.max(byFormula, provenAt + min);
+        return Math.max(Math.max(byFormula, startedAt + requested), provenAt + Math.max(min, requested));
     }
 
     private long quickDeadline() {
