@@ -9,13 +9,18 @@ export REGISTRY PLAIN_HTTP TAG
 
 # Maven also runs on this JDK, because the formatter parses sources with Maven's own compiler.
 JDK = $(shell lab/setup/jdk.sh)
-MVN = JAVA_HOME='$(JDK)' mvn -B -ntp $(MAVEN_ARGS)
-# Builds the components without tests, Error Prone or NullAway.
-NO_CHECKS := -DskipTests -Dmaven.test.skip=true -Danalysis=-Xdiags:compact
+# Without these options, Maven's own libraries print JVM warnings, and color codes even in batch mode.
+QUIET_MAVEN := --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Djansi.noreset=true
+MVN = JAVA_HOME='$(JDK)' MAVEN_OPTS='$(QUIET_MAVEN) $(MAVEN_OPTS)' mvn -B -ntp $(MAVEN_ARGS)
+# Error Prone, NullAway and the format check take five times as long as the compiler. `make lint` runs them.
+NO_LINT := -Danalysis=-Xdiags:compact -Dspotless.check.skip=true
+NO_CHECKS := -DskipTests -Dmaven.test.skip=true $(NO_LINT)
 PACKAGE = $(MVN) -q package $(NO_CHECKS)
+VERIFY = $(MVN) verify $(NO_LINT)
 PACKAGES := lab/setup/packages.sh
 LAB_JAVA = '$(JDK)/bin/java' --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC \
 	-cp 'lab/target/metallb-lab-$(shell lab/setup/version.sh).jar:lab/target/lab/lib/*'
+QUICK_TESTS := $(CURDIR)/lab/quick-tests.txt
 comma := ,
 
 .PHONY: help
@@ -35,46 +40,61 @@ cluster: cluster-parts image ## Install the image and chart on a local three-nod
 	@$(LAB_JAVA) dev.metallbj.lab.cluster.product.ClusterDemo $(if $(KEEP),--keep)
 
 ##@ Test
-.PHONY: check test e2e e2e-cluster e2e-k3s test-release test-kubernetes fuzz simulation soak bench bench-quick lint-workflows
+.PHONY: lint check test test-remaining test-all coverage e2e e2e-cluster e2e-k3s test-release test-kubernetes fuzz simulation soak bench bench-quick lint-workflows
 
-check: toolchain ## Run the unit tests and linters. Needs only a JDK and Maven.
-	@$(MVN) verify
+lint: toolchain ## Run Error Prone, NullAway and the format check. Can run at the same time as the tests.
+	@$(MVN) -Plint test-compile spotless:check
 
-test: toolchain apiserver helm ## Run the unit and integration tests. The network namespace tests need root.
-	@$(PACKAGES) --optional network gossip monitoring browser routers
-	@$(MVN) verify -Pintegration -Dtraining.skip=false
+check: lint ## Run the linters and the unit tests. Needs only a JDK and Maven.
+	@$(VERIFY)
+
+test: toolchain apiserver helm ## Run the unit tests and the integration tests in lab/quick-tests.txt. The network namespace tests need root.
+	@$(PACKAGES) --optional network browser routers lint
+	@$(VERIFY) -Pintegration -Dtraining.skip=false -Dfailsafe.includesFile='$(QUICK_TESTS)'
+
+test-remaining: toolchain apiserver helm ## Run the integration tests that make test omits.
+	@$(PACKAGES) --optional network gossip monitoring browser routers proxy lint
+	@$(VERIFY) -Pintegration -Dtraining.skip=false -Dfailsafe.excludesFile='$(QUICK_TESTS)' \
+		-DskipUnitTests -Djapicmp.skip=true
+
+test-all: lint test test-remaining ## Run the linters, the unit tests and the integration tests.
+
+coverage: toolchain ## Run the unit tests and write a coverage report to lab/target/site/jacoco-aggregate.
+	@$(VERIFY) -Pcoverage
 
 e2e: ## Test the image and chart with real kubelets: as root on a local cluster, otherwise on k3s in Docker.
 	@$(MAKE) $(if $(filter 0,$(shell id -u)),e2e-cluster,e2e-k3s)
 
 e2e-cluster: cluster-parts routers image previous
 	@$(PACKAGES) emulation
-	@$(MVN) verify -Pe2e -DskipUnitTests
+	@$(VERIFY) -Pe2e -DskipUnitTests
 
 e2e-k3s: docker helm sbom
 	@image/build.sh --context
 	@version=$$(lab/setup/version.sh) \
 		&& docker build --tag "localhost/metallb-java:$$version" --file image/Containerfile target/image/context \
 		&& docker save --output "target/image/metallb-java-$$version.tar" "localhost/metallb-java:$$version"
-	@$(MVN) verify -Pe2e -DskipUnitTests -Dit.test=K3sE2eIT
+	@$(VERIFY) -Pe2e -DskipUnitTests -Dit.test=K3sE2eIT
 
-test-release: cluster-parts routers release-images ## Test the arm64 image, publishing, and the upgrade from the oldest release.
+test-release: cluster-parts routers release-images ## Test the arm64 image, publishing, upgrades from older releases, and the variants that are too slow for CI.
+	@$(PACKAGES) gossip monitoring browser proxy
+	@lab/previous/build.sh f5da388b >/dev/null
 	@lab/previous/build.sh 65ebaca >/dev/null
-	@$(MVN) verify -Prelease-tests -DskipUnitTests -Dtraining.skip=false
+	@$(VERIFY) -Prelease-tests -DskipUnitTests -Dtraining.skip=false
 
 test-kubernetes: toolchain apiserver helm ## Run the tests that depend on the API server's version. KUBERNETES=1.30.14 selects it.
 	@$(PACKAGES) --optional network
-	@$(MVN) verify -Pintegration -DskipUnitTests -Dtraining.skip=false -Danalysis=-Xdiags:compact \
+	@$(VERIFY) -Pintegration -DskipUnitTests -Dtraining.skip=false \
 		-Dfailsafe.includesFile='$(CURDIR)/lab/apiserver/tests.txt'
 
 fuzz: toolchain ## Run each seeded fuzz test with two million inputs.
-	@$(MVN) -q -pl memberlist,crds,runtime,controller,speaker test -Dtest='*Fuzz*' -Dfuzz.inputs=2000000
+	@$(MVN) -q -pl memberlist,crds,runtime,controller,speaker test -Dtest='*Fuzz*' -Dfuzz.inputs=2000000 -Dtest.jit.level=4
 
-simulation: toolchain ## Simulate gossip in virtual time. ONLY=name,name selects tables; DOCS=1 updates the manual. ONLY=layer2 simulates layer 2 faults for MINUTES=30; SEED=n replays a history.
+simulation: toolchain ## Simulate gossip in virtual time. ONLY=name,name selects tables; DOCS=1 updates the manual. ONLY=layer2 simulates layer 2 faults for MINUTES=30; SEED=n or PLAN='...' replays a history.
 ifeq ($(ONLY),layer2)
 	@$(MVN) -q package -DskipTests -Danalysis=-Xdiags:compact
 	@'$(JDK)/bin/java' -XX:+UseSerialGC -cp 'lab/target/test-classes:lab/target/classes:lab/target/lab/lib/*' \
-		'-Dsimulation.minutes=$(MINUTES)' '-Dsimulation.seed=$(SEED)' $(OPTIONS) dev.metallbj.lab.simulation.Layer2Simulation
+		'-Dsimulation.minutes=$(MINUTES)' '-Dsimulation.seed=$(SEED)' '-Dsimulation.plan=$(PLAN)' $(OPTIONS) dev.metallbj.lab.simulation.Layer2Simulation
 else
 	@$(MVN) -q -pl memberlist process-test-classes -Dsimulation.skip=false \
 		'-Dsimulation.args=$(if $(DOCS),$(CURDIR)/docs/development/gossip.md,-) $(subst $(comma), ,$(ONLY))'
@@ -197,7 +217,7 @@ helm:
 # The release that the upgrade and rollback test starts from.
 previous: toolchain
 	@$(PACKAGES) image
-	@lab/previous/build.sh f5da388b >/dev/null
+	@lab/previous/build.sh >/dev/null
 
 cluster-parts: network helm
 	@$(PACKAGES) cluster release

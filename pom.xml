@@ -41,6 +41,7 @@
     <josdk.version>5.2.3</josdk.version>
     <pcap4j.version>1.8.2</pcap4j.version>
     <tls-channel.version>0.9.1</tls-channel.version>
+    <re2j.version>1.8</re2j.version>
     <jna.version>5.19.1</jna.version>
     <micrometer.version>1.17.2</micrometer.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -48,6 +49,7 @@
     <bouncycastle.version>1.86</bouncycastle.version>
     <jspecify.version>1.0.1</jspecify.version>
     <testcontainers.version>2.0.5</testcontainers.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <junit.version>5.14.0</junit.version>
     <archunit.version>1.5.0</archunit.version>
     <jmh.version>1.37</jmh.version>
@@ -55,7 +57,7 @@
     <nullaway.version>0.14.3</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
 
-    <!-- The analysis takes more than half of the compile time. To skip it, pass -Danalysis=-Xdiags:compact. -->
+    <!-- The analysis takes four fifths of the compile time. To skip it, pass -Danalysis=-Xdiags:compact. -->
     <analysis>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:StringSplitter:OFF -Xep:OperatorPrecedence:OFF -Xep:AddNullMarkedToPackageInfo:OFF -Xep:AddNullMarkedToClass:OFF</analysis>
 
     <dist.dir>${maven.multiModuleProjectDirectory}/target/dist/${dist.name}</dist.dir>
@@ -70,7 +72,9 @@
     <java.launcher>${java.home}/bin/java</java.launcher>
 
     <!-- The components and the tests call native code: JNA for libpcap, and java.lang.foreign for the rest. -->
-    <test.jvm.flags>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -Xmx1g</test.jvm.flags>
+    <test.jvm.flags>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -Xmx1g -XX:TieredStopAtLevel=${test.jit.level}</test.jvm.flags>
+    <!-- The C2 compiler would take almost half of the tests' CPU time. Only long runs, such as `make fuzz`, gain from it. -->
+    <test.jit.level>1</test.jit.level>
   </properties>
 
   <dependencyManagement>
@@ -138,6 +142,11 @@
         <groupId>org.pcap4j</groupId>
         <artifactId>pcap4j-core</artifactId>
         <version>${pcap4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.re2j</groupId>
+        <artifactId>re2j</artifactId>
+        <version>${re2j.version}</version>
       </dependency>
       <dependency>
         <groupId>net.java.dev.jna</groupId>
@@ -340,13 +349,15 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>${test.jvm.flags} -XX:TieredStopAtLevel=1</argLine>
+            <argLine>${test.jvm.flags}</argLine>
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <environmentVariables>
               <!-- Helm, kubectl and etcd have small heaps here, and spend much of their CPU time collecting them. -->
               <GOGC>400</GOGC>
             </environmentVariables>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+            <!-- The classes of a package can reuse one kind of API server, and the last packages have short tests. -->
+            <runOrder>alphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <vectors>${vectors}</vectors>
@@ -405,6 +416,8 @@
             <!-- The compiler exits before C2 would pay off. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
+            <!-- The compiler's launcher would start with an 8 MB heap. -->
+            <arg>-J-Xms512m</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -489,7 +502,17 @@
   </build>
 
   <profiles>
-    <!-- `make test`. The lab module adds its timing-sensitive tests. -->
+    <!--
+      `make lint`. The compiler skips classes that are up to date, even if they were built without the analysis, so this
+      profile has its own output directory.
+    -->
+    <profile>
+      <id>lint</id>
+      <build>
+        <directory>${project.basedir}/target/lint</directory>
+      </build>
+    </profile>
+    <!-- `make test` and `make test-remaining`. The lab module adds its timing-sensitive tests. -->
     <profile>
       <id>integration</id>
       <build>
@@ -509,6 +532,40 @@
                 </configuration>
               </execution>
             </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- `make coverage`. The lab module merges the results of all modules. -->
+    <profile>
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.version}</version>
+            <executions>
+              <execution>
+                <id>agent</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <append>false</append>
+                  <includes>
+                    <include>dev.metallbj.*</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <argLine>@{argLine} ${test.jvm.flags}</argLine>
+            </configuration>
           </plugin>
         </plugins>
       </build>

@@ -62,6 +62,8 @@ data:
     - ^kube-ipvs.*
     - ^nodelocaldns.*
     - ^lxc.*
+    - ^vxlan\.calico$
+    - ^vxlan-v6\.calico$
 ---
 # Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` regenerates it.
 apiVersion: apiextensions.k8s.io/v1
@@ -1737,15 +1739,16 @@ rules:
 - apiGroups: [""]
   resources: [services, namespaces, nodes]
   verbs: [list, watch]
+# During a migration, MetalLB's controller runs with this role until its replacement is ready. It uses update.
 - apiGroups: [""]
   resources: [services/status]
-  verbs: [patch]
+  verbs: [patch, update]
 - apiGroups: [""]
   resources: [events]
   verbs: [create, patch, list, watch]
 - apiGroups: [discovery.k8s.io]
   resources: [endpointslices]
-  verbs: [list]
+  verbs: [list, watch]
 - apiGroups: [admissionregistration.k8s.io]
   resources: [validatingwebhookconfigurations]
   resourceNames: [metallb-webhook-configuration]
@@ -2260,12 +2263,10 @@ spec:
   replicas: 1
   revisionHistoryLimit: 3
   strategy:
-    # Replaces the Pod without a surge, much like Recreate. Recreate cannot be applied over MetalLB's Deployment:
-    # server-side apply cannot remove the defaulted rollingUpdate field, and the API server rejects the combination.
     type: RollingUpdate
     rollingUpdate:
-      maxSurge: 0
-      maxUnavailable: 1
+      maxSurge: 25%
+      maxUnavailable: 25%
   selector:
     matchLabels:
       app.kubernetes.io/name: metallb

@@ -65,6 +65,14 @@
           </annotationProcessorPaths>
         </configuration>
       </plugin>
+      <!-- No other module is being built by now, so the unit tests can use both cores of a small machine. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <forkCount>2</forkCount>
+        </configuration>
+      </plugin>
       <!-- The class path of the demo and the benchmarks. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -163,7 +171,7 @@
     </plugins>
   </build>
   <profiles>
-    <!-- `make test`. Timing-sensitive tests run last, one at a time. -->
+    <!-- `make test` and `make test-remaining`. Timing-sensitive tests run last, one at a time. -->
     <profile>
       <id>integration</id>
       <properties>
@@ -193,6 +201,42 @@
                   <excludedGroups>e2e,release</excludedGroups>
                   <summaryFile>${project.build.directory}/failsafe-reports/summary-alone.xml</summaryFile>
                 </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- `make coverage` -->
+    <profile>
+      <id>coverage</id>
+      <!-- The report covers only direct dependencies. -->
+      <dependencies>
+        <dependency>
+          <groupId>dev.metallbj</groupId>
+          <artifactId>metallb-memberlist</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>dev.metallbj</groupId>
+          <artifactId>metallb-crds</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>dev.metallbj</groupId>
+          <artifactId>metallb-runtime</artifactId>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>report</id>
+                <goals>
+                  <goal>report-aggregate</goal>
+                </goals>
+                <phase>verify</phase>
               </execution>
             </executions>
           </plugin>

@@ -65,7 +65,7 @@
     <profile>
       <id>integration</id>
       <properties>
-        <api.baseline.commit>f5da388bab771ab56f6781489748289f419f9f84</api.baseline.commit>
+        <api.baseline.commit>b63cc2cbbf5fd7b691e136582560a2a9da3b155b</api.baseline.commit>
         <api.baseline.jar>${project.build.directory}/api-baseline/${api.baseline.commit}.jar</api.baseline.jar>
       </properties>
       <build>

@@ -103,8 +103,12 @@ fi
 record_digest "$chart"
 
 kubectl=$(lab/apiserver/build.sh)/kubectl
-"$kubectl" kustomize deploy | sed "s|localhost/metallb-java:$version|$image:$version|" >"$files/install.yaml"
-grep -q "image: $image:$version" "$files/install.yaml" || { log "install.yaml does not refer to $image:$version"; exit 1; }
+write_manifest() { # write_manifest BASE FILE
+  "$kubectl" kustomize "$1" | sed "s|localhost/metallb-java:$version|$image:$version|" >"$files/$2"
+  grep -q "image: $image:$version" "$files/$2" || { log "$2 does not refer to $image:$version"; exit 1; }
+}
+write_manifest deploy install.yaml
+write_manifest deploy/native metallb-native.yaml
 for architecture in "${architectures[@]}"; do
   [ ! -e "$work/images/$architecture.cdx.json" ] \
     || cp "$work/images/$architecture.cdx.json" "$files/metallb-java-$version-$architecture.cdx.json"

@@ -38,8 +38,9 @@ controller:
   image: {}
   command: ""
   extraArgs: []
-  # Defaults to RollingUpdate. With one replica, the old Pod is terminated without waiting for the new one.
+  # Defaults to RollingUpdate. With one replica, the old Pod keeps running until the new one is ready.
   strategy: {}
+  revisionHistoryLimit: 3
   serviceAccount:
     create: true
     name: ""
@@ -88,9 +89,18 @@ speaker:
     mlSecretKeyPath: /etc/ml_secret_key
   excludeInterfaces:
     enabled: true
+    # Further interfaces on which IPs are not announced, as Go regular expressions such as ^wg[0-9]+$.
+    extraPatterns: []
   ignoreExcludeLB: false
   wanConfig: false
+  # How long a node may be silent before its IPs move, from 300ms to 10s. Raise it for virtual machines and Wi-Fi.
+  failoverTime: 300ms
   standIn: 2m
+  # Interval in seconds for repeating gratuitous ARP for every announced IP. 0 disables the repetition.
+  gratuitousARPInterval: 0
+  layer2:
+    # If false, the speakers send only the ARP and NDP frames that MetalLB sends.
+    probes: true
   bgp:
     # If false, the speakers ignore BGPPeers and all other BGP objects.
     enabled: true
@@ -104,6 +114,7 @@ speaker:
   extraArgs: []
   updateStrategy:
     type: RollingUpdate
+  revisionHistoryLimit: 3
   serviceAccount:
     create: true
     name: ""
@@ -176,6 +187,8 @@ prometheus:
     controller:
       additionalLabels: {}
       annotations: {}
+      # Overrides jobLabel for the controller. With "name", the job has the same name as with MetalLB's chart.
+      jobLabel: ""
       tlsConfig:
         insecureSkipVerify: true
     jobLabel: app.kubernetes.io/name
@@ -242,6 +255,16 @@ prometheus:
       enabled: true
       labels:
         severity: critical
+    noController:
+      enabled: true
+      labels:
+        severity: critical
+    ipNotAnnounced:
+      enabled: true
+      labels:
+        severity: critical
+      # Regular expression that matches the pools whose IPs are not meant to be announced by the speakers.
+      excludePools: ""
     # Additional alerting rules, in Prometheus rule format.
     extraAlerts: []
 

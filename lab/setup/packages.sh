@@ -13,6 +13,8 @@ network    nftables                     nft                  nftables
 network    libpcap0.8                   libpcap.so           libpcap
 gossip     serf                         serf                 HashiCorp Serf
 monitoring prometheus                   promtool             Prometheus
+proxy      tinyproxy-bin                tinyproxy            Tinyproxy
+lint       shellcheck                   shellcheck           ShellCheck
 browser    chromium                     chromium             Chromium
 routers    frr                          vtysh                FRRouting
 routers    bird2                        birdc                BIRD 2

@@ -38,6 +38,7 @@ controller.readinessProbe.successThreshold: used
 controller.readinessProbe.timeoutSeconds: used
 controller.replicas: used
 controller.resources: used
+controller.revisionHistoryLimit: used
 controller.runtimeClassName: used
 controller.securityContext: used
 controller.serviceAccount: group
@@ -116,6 +117,13 @@ prometheus.prometheusRule.configNotLoaded.enabled: used
 prometheus.prometheusRule.configNotLoaded.labels: used
 prometheus.prometheusRule.enabled: used
 prometheus.prometheusRule.extraAlerts: used
+prometheus.prometheusRule.ipNotAnnounced: group
+prometheus.prometheusRule.ipNotAnnounced.enabled: used
+prometheus.prometheusRule.ipNotAnnounced.excludePools: used
+prometheus.prometheusRule.ipNotAnnounced.labels: used
+prometheus.prometheusRule.noController: group
+prometheus.prometheusRule.noController.enabled: used
+prometheus.prometheusRule.noController.labels: used
 prometheus.prometheusRule.noSpeaker: group
 prometheus.prometheusRule.noSpeaker.enabled: used
 prometheus.prometheusRule.noSpeaker.labels: used
@@ -147,6 +155,7 @@ prometheus.serviceMonitor: group
 prometheus.serviceMonitor.controller: group
 prometheus.serviceMonitor.controller.additionalLabels: used
 prometheus.serviceMonitor.controller.annotations: used
+prometheus.serviceMonitor.controller.jobLabel: used
 prometheus.serviceMonitor.controller.tlsConfig: used
 prometheus.serviceMonitor.enabled: used
 prometheus.serviceMonitor.interval: used
@@ -173,10 +182,13 @@ speaker.command: used
 speaker.enabled: used
 speaker.excludeInterfaces: group
 speaker.excludeInterfaces.enabled: used
+speaker.excludeInterfaces.extraPatterns: used
 speaker.extraArgs: used
 speaker.extraContainers: used
+speaker.failoverTime: used
 speaker.frr: none
 speaker.frrMetrics: none
+speaker.gratuitousARPInterval: used
 speaker.ignoreExcludeLB: used
 speaker.image: group
 speaker.image.pullPolicy: used
@@ -184,6 +196,8 @@ speaker.image.repository: used
 speaker.image.tag: used
 speaker.initContainers: none
 speaker.labels: used
+speaker.layer2: group
+speaker.layer2.probes: used
 speaker.livenessProbe: group
 speaker.livenessProbe.enabled: used
 speaker.livenessProbe.failureThreshold: used
@@ -211,6 +225,7 @@ speaker.readinessProbe.successThreshold: used
 speaker.readinessProbe.timeoutSeconds: used
 speaker.reloader: none
 speaker.resources: used
+speaker.revisionHistoryLimit: used
 speaker.runtimeClassName: used
 speaker.secretName: used
 speaker.securityContext: used

@@ -48,21 +48,22 @@ repository is set. "original" describes the value that was ignored.
 {{- end -}}
 
 {{/*
-Returns "yes" if {repository, tag, certain} is a MetalLB image: an official or repackaged image in a public registry, or
-a mirror of one. A name that resembles a mirror could also be a renamed metallb-java image. It therefore counts as
-MetalLB only if it has a MetalLB version tag, or if it has a generic tag and "certain" (the image is known to be
-metallb-java) is false.
+Returns "yes" if {repository, tag, certain, version} is a MetalLB image: an official or repackaged image in a public
+registry, a mirror, or a distribution's build. A name that resembles those could also be a renamed metallb-java image,
+so the tag decides. A version of metallb-java is accepted, and a version of MetalLB is not. Any other version or a
+generic tag counts as MetalLB unless "certain" (the image is known to be metallb-java) is true.
 */}}
 {{- define "metallb.isMetalLB" -}}
 {{- $reference := regexReplaceAll "@.*$" .repository "" -}}
 {{- $name := regexReplaceAll ":[^/]*$" (lower $reference) "" -}}
 {{- $tag := .tag | default (regexFind ":[^/]*$" $reference | trimPrefix ":") -}}
-{{- $public := "^((index\\.|registry-1\\.)?docker\\.io/)?(metallb|bitnami[a-z]*)/(metallb-)?(controller|speaker)$|^quay\\.io/metallb/" -}}
-{{- $mirror := "(^|[/_-])metallb(/v?[0-9][^/]*)?[/_-](controller|speaker)$" -}}
+{{- $public := "^((index\\.|registry-1\\.)?docker\\.io/)?(metallb|bitnami[a-z]*)/(metallb-)?(controller|speaker)$|^quay\\.io/metallb/|/metallb-rhel[0-9]+$" -}}
+{{- $mirror := "(^|[/_-])metallb(/v?[0-9][^/]*)?[/_-](controller|speaker)(-fips)?$" -}}
+{{- $ownVersion := printf "^(v?0\\.[12]\\.[0-9]+|%s)([-+_@]|$)" (regexQuoteMeta .version) -}}
 {{- if regexMatch $public $name -}}
 yes
-{{- else if regexMatch $mirror $name -}}
-{{- if or (regexMatch "^v?0\\.([3-9]|1[0-9])([.-]|$)" $tag) (and (not .certain) (regexMatch "^((latest|main|stable)(-.*)?)?$" $tag)) -}}
+{{- else if and (regexMatch $mirror $name) (not (regexMatch $ownVersion $tag)) -}}
+{{- if or (regexMatch "^v?0\\.([3-9]|1[0-9])([.-]|$)" $tag) (and (not .certain) (regexMatch "^((latest|main|stable)([-@].*)?|v?[0-9]+\\.[0-9].*)?$" $tag)) -}}
 yes
 {{- end -}}
 {{- end -}}

@@ -39,9 +39,10 @@ command: [{{ (index .root.Values .component).command | default (printf "/%s" .co
 {{- end }}
 {{- end -}}
 
-{{/* MetalLB's charts up to 0.15 set these two values under "controller". */}}
+{{/* MetalLB's charts up to 0.15 set these two values under "controller", and default to TLS 1.2. */}}
 {{- define "metallb.tlsMinVersion" -}}
-{{- .root.Values.tls.minVersion | default .root.Values.controller.tlsMinVersion | default "" -}}
+{{- $old := .root.Values.controller -}}
+{{- .root.Values.tls.minVersion | default $old.tlsMinVersion | default (empty $old.tlsCipherSuites | ternary "" "VersionTLS12") -}}
 {{- end -}}
 
 {{- define "metallb.tlsCipherSuites" -}}

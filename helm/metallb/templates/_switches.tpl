@@ -57,10 +57,7 @@ close the sessions. Layer 2 alone needs 5 s.
 {{- define "metallb.speakerGracePeriod" -}}
 {{- $millis := 0 -}}
 {{- if include "metallb.bgpEnabled" . -}}
-{{- $units := dict "ms" 1 "s" 1000 "m" 60000 "h" 3600000 -}}
-{{- range regexFindAll "[0-9.]+[a-z]+" (toString (.Values.speaker.bgp | default dict).drainTime) -1 -}}
-{{- $millis = addf $millis (mulf (regexFind "[0-9.]+" .) (get $units (regexFind "[a-z]+" .))) -}}
-{{- end -}}
+{{- $millis = include "metallb.millis" .Values.speaker.bgp.drainTime -}}
 {{- end -}}
 {{- max 5 (add (ceil (divf $millis 1000) | int) 3) -}}
 {{- end -}}

@@ -2,7 +2,11 @@
 {{- define "metallb.validate" -}}
 {{- include "metallb.validateImages" . -}}
 {{- include "metallb.validatePorts" . -}}
+{{- include "metallb.validateExcludes" . -}}
 {{- include "metallb.validateInline" . -}}
+{{- range $component := list "controller" "speaker" -}}
+{{- if (index $.Values $component).enabled }}{{ include "metallb.checkStartup" (dict "root" $ "component" $component) }}{{ end -}}
+{{- end -}}
 {{- end -}}
 
 {{/* Reports all MetalLB images in one error. MetalLB's chart defaults are exempt; see metallb.imageOverride. */}}
@@ -13,7 +17,7 @@
 {{- $found := list -}}
 {{- range $where, $image := dict "image" $both "controller.image" $controller "speaker.image" $speaker -}}
 {{- $certain := or (eq $image.repository $both.repository) (eq $controller.repository $speaker.repository) -}}
-{{- if include "metallb.isMetalLB" (dict "repository" $image.repository "tag" $image.tag "certain" $certain) -}}
+{{- if include "metallb.isMetalLB" (dict "repository" $image.repository "tag" $image.tag "certain" $certain "version" $.Chart.AppVersion) -}}
 {{- $found = append $found (printf "  %s.repository: %s%s" $where $image.repository (empty $image.tag | ternary "" (printf "   (and %s.tag: %s)" $where $image.tag))) -}}
 {{- end -}}
 {{- end -}}
@@ -36,6 +40,15 @@ If an image listed above is a renamed metallb-java image, set image.repository t
 {{- $settings := list -}}
 {{- range $probe, $port := $ports -}}{{- $settings = append $settings (printf "%s.%s.port is %v" $component $probe $port) -}}{{- end -}}
 {{- fail (printf "%s: the %s serves all probes on one port. Set the same port for every probe, or leave the ports unset to use 17472" (join ", " $settings) $component) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* With an empty alternative, every valid expression matches. regexMatch returns false for an invalid one. */}}
+{{- define "metallb.validateExcludes" -}}
+{{- range .Values.speaker.excludeInterfaces.extraPatterns -}}
+{{- if not (regexMatch (printf "|%s" .) "") -}}
+{{- fail (printf "speaker.excludeInterfaces.extraPatterns: %q is not a regular expression. Use Go's syntax, such as ^wg[0-9]+$" .) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}

@@ -12,16 +12,21 @@ metadata:
     {{- with include "metallb.userLabels" $pod | trim }}{{ . | nindent 4 }}{{ end }}
 spec:
   replicas: {{ $replicas }}
-  revisionHistoryLimit: 3
+  revisionHistoryLimit: {{ int .Values.controller.revisionHistoryLimit }}
   strategy:
     {{- $strategy := .Values.controller.strategy | default (dict "type" "RollingUpdate") }}
-    {{- if and (le $replicas 1) (eq (toJson $strategy) `{"type":"RollingUpdate"}`) }}
-    # Replaces the Pod without a surge, much like Recreate. Recreate cannot be applied over MetalLB's Deployment:
-    # server-side apply cannot remove the defaulted rollingUpdate field, and the API server rejects the combination.
+    {{- if eq (toJson $strategy) `{"type":"RollingUpdate"}` }}
+    {{- /*
+    A required anti-affinity rule may leave no node for a second Pod, so a single replica then gets no surge. Recreate
+    would not do: server-side apply cannot remove a rollingUpdate field that the API server has defaulted. For the same
+    reason, the defaults are explicit.
+    */}}
+    {{- $antiAffinity := (.Values.controller.affinity.podAntiAffinity | default dict).requiredDuringSchedulingIgnoredDuringExecution }}
+    {{- $noSurge := and (le $replicas 1) (not (empty $antiAffinity)) }}
     type: RollingUpdate
     rollingUpdate:
-      maxSurge: 0
-      maxUnavailable: 1
+      maxSurge: {{ ternary 0 "25%" $noSurge }}
+      maxUnavailable: {{ ternary 1 "25%" $noSurge }}
     {{- else }}
     {{- toYaml $strategy | nindent 4 }}
     {{- end }}

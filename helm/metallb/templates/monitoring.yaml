@@ -47,7 +47,7 @@ metadata:
     {{- toYaml . | nindent 4 }}
   {{- end }}
 spec:
-  jobLabel: {{ $monitor.jobLabel | quote }}
+  jobLabel: {{ (index $monitor $component).jobLabel | default $monitor.jobLabel | quote }}
   namespaceSelector:
     matchNames: [{{ $.Release.Namespace }}]
   selector:

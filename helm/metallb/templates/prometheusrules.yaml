@@ -14,7 +14,16 @@ template for each configured threshold.
       "MetalLBSplitBrainAvoided" "splitBrainAvoided"
       "MetalLBStaleCache" "staleCache"
       "MetalLBProblem" "problem"
-      "MetalLBNoSpeaker" "noSpeaker" }}
+      "MetalLBNoSpeaker" "noSpeaker"
+      "MetalLBNoController" "noController"
+      "MetalLBIPNotAnnounced" "ipNotAnnounced" }}
+{{- /* These alerts would fire forever without the component. */}}
+{{- if not .Values.controller.enabled }}
+{{- $switches = omit $switches "MetalLBNoController" }}
+{{- end }}
+{{- if not .Values.speaker.enabled }}
+{{- $switches = omit $switches "MetalLBNoSpeaker" "MetalLBIPNotAnnounced" }}
+{{- end }}
 {{- $usage := $own.addressPoolUsage | default dict }}
 {{- $rules := list }}
 {{- range (first (.Files.Get "files/prometheus/rules.yaml" | fromYaml).groups).rules }}

@@ -12,17 +12,16 @@ rules:
 - apiGroups: [""]
   resources: [services, namespaces, nodes]
   verbs: [list, watch]
+# During a migration, MetalLB's controller runs with this role until its replacement is ready. It uses update.
 - apiGroups: [""]
   resources: [services/status]
-  verbs: [patch]
+  verbs: [patch, update]
 - apiGroups: [""]
   resources: [events]
   verbs: [create, patch{{ if include "metallb.hasStatusPage" . }}, list, watch{{ end }}]
-{{- if include "metallb.hasStatusPage" . }}
 - apiGroups: [discovery.k8s.io]
   resources: [endpointslices]
-  verbs: [list]
-{{- end }}
+  verbs: [list, watch]
 {{- if include "metallb.webhooks" . }}
 - apiGroups: [admissionregistration.k8s.io]
   resources: [validatingwebhookconfigurations]

@@ -2,10 +2,14 @@
 {{- $pod := dict "root" . "component" "speaker" }}
 {{- $memberlist := .Values.speaker.memberlist }}
 {{- /*
-Speakers read the exclusion file only at startup, so changing the setting renames the ConfigMap to restart them. The
+Speakers read the exclusion file only at startup, so changing the settings renames the ConfigMap to restart them. The
 file is always mounted, because speakers fall back to a built-in list without it.
 */}}
 {{- $excludes := ternary "metallb-excludel2" "metallb-excludel2-none" .Values.speaker.excludeInterfaces.enabled }}
+{{- $extraPatterns := .Values.speaker.excludeInterfaces.extraPatterns }}
+{{- with $extraPatterns }}
+{{- $excludes = printf "%s-%s" $excludes (toJson . | sha256sum | trunc 8) }}
+{{- end }}
 apiVersion: apps/v1
 kind: DaemonSet
 metadata:
@@ -16,7 +20,7 @@ metadata:
     app.kubernetes.io/component: speaker
     {{- with include "metallb.userLabels" $pod | trim }}{{ . | nindent 4 }}{{ end }}
 spec:
-  revisionHistoryLimit: 3
+  revisionHistoryLimit: {{ int .Values.speaker.revisionHistoryLimit }}
   {{- with .Values.speaker.updateStrategy }}
   updateStrategy:
     {{- toYaml . | nindent 4 }}
@@ -70,6 +74,16 @@ spec:
         {{- $standIn := toString .Values.speaker.standIn }}
         {{- if not (has $standIn (list "2m" "" "<nil>")) }}
         - --stand-in={{ $standIn }}
+        {{- end }}
+        {{- $failoverTime := toString .Values.speaker.failoverTime }}
+        {{- if not (has $failoverTime (list "300ms" "" "<nil>")) }}
+        - --failover-time={{ $failoverTime }}
+        {{- end }}
+        {{- with int .Values.speaker.gratuitousARPInterval }}
+        - --garp-interval={{ . }}s
+        {{- end }}
+        {{- if not .Values.speaker.layer2.probes }}
+        - --layer2-probes=false
         {{- end }}
         {{- with .Values.speaker.bgp }}
         {{- if not .enabled }}
@@ -192,8 +206,8 @@ metadata:
     app.kubernetes.io/component: speaker
 data:
   excludel2.yaml: |
+    announcedInterfacesToExclude:{{ if not (or .Values.speaker.excludeInterfaces.enabled $extraPatterns) }} []{{ end }}
     {{- if .Values.speaker.excludeInterfaces.enabled }}
-    announcedInterfacesToExclude:
     - ^lo$
     - ^docker.*
     - ^cbr.*
@@ -208,7 +222,10 @@ data:
     - ^kube-ipvs.*
     - ^nodelocaldns.*
     - ^lxc.*
-    {{- else }}
-    announcedInterfacesToExclude: []
+    - ^vxlan\.calico$
+    - ^vxlan-v6\.calico$
+    {{- end }}
+    {{- range $extraPatterns }}
+    - {{ toJson . }}
     {{- end }}
 {{- end }}

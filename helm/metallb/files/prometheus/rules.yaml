@@ -20,37 +20,49 @@ groups:
       summary: No configuration has been loaded
       message: '{{ $labels.pod }} has not loaded any configuration for more than a minute. Check its log and the output of kubectl get configurationstates -A.'
   - alert: MetalLBAddressPoolExhausted
-    expr: metallb_allocator_addresses_in_use_total{pool!~""} >= metallb_allocator_addresses_total > 0
+    expr: |-
+      label_replace(metallb_allocator_ipv4_addresses_in_use_total{pool!~""} >= metallb_allocator_ipv4_addresses_total > 0, "family", "IPv4", "", "")
+      or
+      label_replace(metallb_allocator_ipv6_addresses_in_use_total{pool!~""} >= metallb_allocator_ipv6_addresses_total > 0, "family", "IPv6", "", "")
     for: 1m
     labels:
       severity: critical
     annotations:
       summary: 'Pool {{ $labels.pool }} is exhausted'
-      message: 'All addresses in pool {{ $labels.pool }} are in use, so new Services that need one will stay pending. Add addresses to the pool, or delete unused Services.'
+      message: 'All {{ $labels.family }} addresses in pool {{ $labels.pool }} are in use, so new Services that need one will stay pending. Add addresses to the pool, or delete unused Services.'
   - alert: MetalLBAddressPoolUsage75Percent
-    expr: metallb_allocator_addresses_in_use_total{pool!~""} / metallb_allocator_addresses_total * 100 > 75
+    expr: |-
+      label_replace(metallb_allocator_ipv4_addresses_in_use_total{pool!~""} / metallb_allocator_ipv4_addresses_total * 100 > 75, "family", "IPv4", "", "")
+      or
+      label_replace(metallb_allocator_ipv6_addresses_in_use_total{pool!~""} / metallb_allocator_ipv6_addresses_total * 100 > 75, "family", "IPv6", "", "")
     for: 1m
     labels:
       severity: warning
     annotations:
       summary: 'Pool {{ $labels.pool }} is more than 75% full'
-      message: '{{ $value | printf "%.0f" }}% of the addresses in pool {{ $labels.pool }} are in use.'
+      message: '{{ $value | printf "%.0f" }}% of the {{ $labels.family }} addresses in pool {{ $labels.pool }} are in use.'
   - alert: MetalLBAddressPoolUsage85Percent
-    expr: metallb_allocator_addresses_in_use_total{pool!~""} / metallb_allocator_addresses_total * 100 > 85
+    expr: |-
+      label_replace(metallb_allocator_ipv4_addresses_in_use_total{pool!~""} / metallb_allocator_ipv4_addresses_total * 100 > 85, "family", "IPv4", "", "")
+      or
+      label_replace(metallb_allocator_ipv6_addresses_in_use_total{pool!~""} / metallb_allocator_ipv6_addresses_total * 100 > 85, "family", "IPv6", "", "")
     for: 1m
     labels:
       severity: warning
     annotations:
       summary: 'Pool {{ $labels.pool }} is more than 85% full'
-      message: '{{ $value | printf "%.0f" }}% of the addresses in pool {{ $labels.pool }} are in use.'
+      message: '{{ $value | printf "%.0f" }}% of the {{ $labels.family }} addresses in pool {{ $labels.pool }} are in use.'
   - alert: MetalLBAddressPoolUsage95Percent
-    expr: metallb_allocator_addresses_in_use_total{pool!~""} / metallb_allocator_addresses_total * 100 > 95
+    expr: |-
+      label_replace(metallb_allocator_ipv4_addresses_in_use_total{pool!~""} / metallb_allocator_ipv4_addresses_total * 100 > 95, "family", "IPv4", "", "")
+      or
+      label_replace(metallb_allocator_ipv6_addresses_in_use_total{pool!~""} / metallb_allocator_ipv6_addresses_total * 100 > 95, "family", "IPv6", "", "")
     for: 1m
     labels:
       severity: critical
     annotations:
       summary: 'Pool {{ $labels.pool }} is more than 95% full'
-      message: '{{ $value | printf "%.0f" }}% of the addresses in pool {{ $labels.pool }} are in use.'
+      message: '{{ $value | printf "%.0f" }}% of the {{ $labels.family }} addresses in pool {{ $labels.pool }} are in use.'
   - alert: MetalLBBGPSessionDown
     expr: metallb_bgp_session_up == 0
     for: 1m
@@ -105,3 +117,22 @@ groups:
     annotations:
       summary: Prometheus is not scraping any speaker
       message: 'No speaker has been scraped for more than 5 minutes. If no speaker is running, no IP is announced. To check, run: kubectl get daemonset,pods -A -l app.kubernetes.io/component=speaker'
+  - alert: MetalLBNoController
+    expr: absent(metallb_build_info{component="controller"})
+    for: 2m
+    labels:
+      severity: critical
+    annotations:
+      summary: Prometheus is not scraping any controller
+      message: 'No controller has been scraped for more than 2 minutes. Without a controller, new Services get no IP, and the alerts for unannounced IPs and pools cannot fire. To check, run: kubectl get deployment,pods -A -l app.kubernetes.io/component=controller'
+  - alert: MetalLBIPNotAnnounced
+    expr: |-
+      max by (namespace, pool, service, ip) (metallb_controller_ip_has_endpoints{pool!~""}) == 1
+      unless on (ip)
+      (metallb_speaker_announced unless on (ip, node, protocol) metallb_speaker_route_unsent)
+    for: 1m
+    labels:
+      severity: critical
+    annotations:
+      summary: 'No speaker announces {{ $labels.ip }}'
+      message: 'The Service with the IP {{ $labels.ip }} has a ready endpoint, but no speaker that Prometheus scrapes has announced the IP for more than a minute. To see the cause and a suggested fix, run: kubectl metallb why {{ $labels.ip }}'

@@ -58,54 +58,54 @@ tests:
         summary: No configuration has been loaded
         message: speaker-1 has not loaded any configuration for more than a minute. Check its log and the output of kubectl get configurationstates -A.
 
-- name: pools fill up, one of them wholly; one has no addresses at all, one has thousands
+- name: the IPv4 range of a dual-stack pool fills up; another pool has no addresses at all
   interval: 30s
   input_series:
-  - series: metallb_allocator_addresses_total{pool="green"}
+  - series: metallb_allocator_ipv4_addresses_total{pool="green"}
     values: 20x8
-  - series: metallb_allocator_addresses_in_use_total{pool="green"}
+  - series: metallb_allocator_ipv4_addresses_in_use_total{pool="green"}
     values: 15 16 18 20 20 20 20 19 19
-  - series: metallb_allocator_addresses_total{pool="none"}
+  - series: metallb_allocator_ipv4_addresses_total{pool="none"}
     values: 0x8
-  - series: metallb_allocator_addresses_in_use_total{pool="none"}
+  - series: metallb_allocator_ipv4_addresses_in_use_total{pool="none"}
     values: 0x8
-  - series: metallb_allocator_addresses_total{pool="large"}
+  - series: metallb_allocator_ipv6_addresses_total{pool="green"}
     values: 9223372036854775807x8
-  - series: metallb_allocator_addresses_in_use_total{pool="large"}
+  - series: metallb_allocator_ipv6_addresses_in_use_total{pool="green"}
     values: 1000x8
   alert_rule_test:
   - {eval_time: 1m, alertname: MetalLBAddressPoolUsage75Percent, exp_alerts: []}
   - eval_time: 90s
     alertname: MetalLBAddressPoolUsage75Percent
     exp_alerts:
-    - exp_labels: {severity: warning, pool: green}
+    - exp_labels: {severity: warning, pool: green, family: IPv4}
       exp_annotations:
         summary: Pool green is more than 75% full
-        message: 100% of the addresses in pool green are in use.
+        message: 100% of the IPv4 addresses in pool green are in use.
   - {eval_time: 90s, alertname: MetalLBAddressPoolUsage85Percent, exp_alerts: []}
   - eval_time: 2m
     alertname: MetalLBAddressPoolUsage85Percent
     exp_alerts:
-    - exp_labels: {severity: warning, pool: green}
+    - exp_labels: {severity: warning, pool: green, family: IPv4}
       exp_annotations:
         summary: Pool green is more than 85% full
-        message: 100% of the addresses in pool green are in use.
+        message: 100% of the IPv4 addresses in pool green are in use.
   - {eval_time: 2m, alertname: MetalLBAddressPoolUsage95Percent, exp_alerts: []}
   - eval_time: 150s
     alertname: MetalLBAddressPoolUsage95Percent
     exp_alerts:
-    - exp_labels: {severity: critical, pool: green}
+    - exp_labels: {severity: critical, pool: green, family: IPv4}
       exp_annotations:
         summary: Pool green is more than 95% full
-        message: 100% of the addresses in pool green are in use.
+        message: 100% of the IPv4 addresses in pool green are in use.
   - {eval_time: 2m, alertname: MetalLBAddressPoolExhausted, exp_alerts: []}
   - eval_time: 150s
     alertname: MetalLBAddressPoolExhausted
     exp_alerts:
-    - exp_labels: {severity: critical, pool: green}
+    - exp_labels: {severity: critical, pool: green, family: IPv4}
       exp_annotations:
         summary: Pool green is exhausted
-        message: 'All addresses in pool green are in use, so new Services that need one will stay pending. Add addresses to the pool, or delete unused Services.'
+        message: 'All IPv4 addresses in pool green are in use, so new Services that need one will stay pending. Add addresses to the pool, or delete unused Services.'
   - {eval_time: 4m, alertname: MetalLBAddressPoolExhausted, exp_alerts: []}
 
 - name: A lasting error fires once for all controller replicas, and a warning does not fire
@@ -215,3 +215,114 @@ tests:
         summary: A BGP session to 192.0.2.1:179 is down
         message: 'speaker-1 has had no BGP session to 192.0.2.1:179 for more than a minute. To see the cause and a suggested fix, run: kubectl get bgpsessionstates -A'
   - {eval_time: 4m, alertname: MetalLBBGPSessionDown, exp_alerts: []}
+
+- name: the IPv6 range of a pool is exhausted
+  interval: 30s
+  input_series:
+  - series: metallb_allocator_ipv6_addresses_total{pool="small"}
+    values: 4x4
+  - series: metallb_allocator_ipv6_addresses_in_use_total{pool="small"}
+    values: 4x4
+  alert_rule_test:
+  - eval_time: 1m
+    alertname: MetalLBAddressPoolExhausted
+    exp_alerts:
+    - exp_labels: {severity: critical, pool: small, family: IPv6}
+      exp_annotations:
+        summary: Pool small is exhausted
+        message: 'All IPv6 addresses in pool small are in use, so new Services that need one will stay pending. Add addresses to the pool, or delete unused Services.'
+
+- name: the controller is replaced within 90 seconds, and later stops; a speaker alone is not enough
+  interval: 30s
+  input_series:
+  - series: metallb_build_info{component="controller", pod="controller-1", job="metallb"}
+    values: 1 stale
+  - series: metallb_build_info{component="controller", pod="controller-2", job="metallb-controller-monitor-service"}
+    values: _x4 1 1 stale
+  - series: metallb_build_info{component="speaker", pod="speaker-1", job="metallb"}
+    values: 1x12
+  alert_rule_test:
+  - {eval_time: 90s, alertname: MetalLBNoController, exp_alerts: []}
+  - {eval_time: 150s, alertname: MetalLBNoController, exp_alerts: []}
+  - eval_time: 5m
+    alertname: MetalLBNoController
+    exp_alerts:
+    - exp_labels: {severity: critical, component: controller}
+      exp_annotations:
+        summary: Prometheus is not scraping any controller
+        message: 'No controller has been scraped for more than 2 minutes. Without a controller, new Services get no IP, and the alerts for unannounced IPs and pools cannot fire. To check, run: kubectl get deployment,pods -A -l app.kubernetes.io/component=controller'
+
+- name: all speakers stop; one alert covers both controller replicas and both job names
+  interval: 30s
+  input_series:
+  - series: metallb_controller_ip_has_endpoints{namespace="lb", pool="lan", service="shop/web", ip="192.0.2.1", job="metallb"}
+    values: 1x8
+  - series: metallb_controller_ip_has_endpoints{namespace="lb", pool="lan", service="shop/web", ip="192.0.2.1", job="metallb-controller-monitor-service"}
+    values: 1x8
+  - series: metallb_controller_ip_has_endpoints{namespace="lb", pool="lan", service="shop/idle", ip="192.0.2.2", job="metallb"}
+    values: 0x8
+  - series: metallb_speaker_announced{ip="192.0.2.1", node="a", protocol="layer2", job="metallb", pod="speaker-a"}
+    values: 1 stale _x3 1x3
+  alert_rule_test:
+  - {eval_time: 1m, alertname: MetalLBIPNotAnnounced, exp_alerts: []}
+  - eval_time: 90s
+    alertname: MetalLBIPNotAnnounced
+    exp_alerts:
+    - exp_labels: {severity: critical, namespace: lb, pool: lan, service: shop/web, ip: "192.0.2.1"}
+      exp_annotations:
+        summary: 'No speaker announces 192.0.2.1'
+        message: 'The Service with the IP 192.0.2.1 has a ready endpoint, but no speaker that Prometheus scrapes has announced the IP for more than a minute. To see the cause and a suggested fix, run: kubectl metallb why 192.0.2.1'
+  - {eval_time: 150s, alertname: MetalLBIPNotAnnounced, exp_alerts: []}
+
+- name: one IP of a dual-stack Service has no BGP route on any node, and the other has one on a single node
+  interval: 30s
+  input_series:
+  - series: metallb_controller_ip_has_endpoints{namespace="lb", pool="lan", service="shop/web", ip="192.0.2.1", job="metallb"}
+    values: 1x4
+  - series: metallb_controller_ip_has_endpoints{namespace="lb", pool="lan", service="shop/web", ip="2001:db8::1", job="metallb"}
+    values: 1x4
+  - series: metallb_speaker_announced{ip="192.0.2.1", node="a", protocol="bgp", job="metallb", pod="speaker-a"}
+    values: 1x4
+  - series: metallb_speaker_announced{ip="192.0.2.1", node="b", protocol="bgp", job="metallb", pod="speaker-b"}
+    values: 1x4
+  - series: metallb_speaker_route_unsent{ip="192.0.2.1", node="b", protocol="bgp", job="metallb", pod="speaker-b"}
+    values: 1x4
+  - series: metallb_speaker_announced{ip="2001:db8::1", node="a", protocol="bgp", job="metallb", pod="speaker-a"}
+    values: 1x4
+  - series: metallb_speaker_route_unsent{ip="2001:db8::1", node="a", protocol="bgp", job="metallb", pod="speaker-a"}
+    values: 1x4
+  alert_rule_test:
+  - eval_time: 1m
+    alertname: MetalLBIPNotAnnounced
+    exp_alerts:
+    - exp_labels: {severity: critical, namespace: lb, pool: lan, service: shop/web, ip: "2001:db8::1"}
+      exp_annotations:
+        summary: 'No speaker announces 2001:db8::1'
+        message: 'The Service with the IP 2001:db8::1 has a ready endpoint, but no speaker that Prometheus scrapes has announced the IP for more than a minute. To see the cause and a suggested fix, run: kubectl metallb why 2001:db8::1'
+
+- name: a rolling update, a drain and scaling to zero each leave short gaps between scrapes, one after another
+  interval: 30s
+  input_series:
+  - series: metallb_controller_ip_has_endpoints{namespace="lb", pool="lan", service="shop/upgraded", ip="192.0.2.1", job="metallb"}
+    values: 1x8
+  - series: metallb_speaker_announced{ip="192.0.2.1", node="a", protocol="layer2", job="metallb", pod="speaker-a"}
+    values: 1 stale _ _ _ 1x3
+  - series: metallb_speaker_announced{ip="192.0.2.1", node="a", protocol="layer2", job="metallb", pod="speaker-b"}
+    values: _ _ 1 1 stale
+  - series: metallb_controller_ip_has_endpoints{namespace="lb", pool="lan", service="shop/drained", ip="192.0.2.2", job="metallb"}
+    values: 1x8
+  - series: metallb_speaker_announced{ip="192.0.2.2", node="b", protocol="layer2", job="metallb", pod="speaker-b"}
+    values: 1 1 stale
+  - series: metallb_speaker_announced{ip="192.0.2.2", node="c", protocol="layer2", job="metallb", pod="speaker-c"}
+    values: _x4 1x4
+  - series: metallb_controller_ip_has_endpoints{namespace="lb", pool="lan", service="shop/scaled", ip="192.0.2.3", job="metallb"}
+    values: 1 1 1 1 0x4
+  - series: metallb_speaker_announced{ip="192.0.2.3", node="c", protocol="layer2", job="metallb", pod="speaker-c"}
+    values: 1 1 1 stale
+  promql_expr_test:
+  - expr: count(max_over_time(ALERTS{alertname="MetalLBIPNotAnnounced", alertstate="pending"}[5m]))
+    eval_time: 4m
+    exp_samples: [{value: 3}]
+  - expr: max_over_time(ALERTS{alertname="MetalLBIPNotAnnounced", alertstate="firing"}[5m])
+    eval_time: 4m
+    exp_samples: []

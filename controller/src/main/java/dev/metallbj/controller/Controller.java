@@ -18,6 +18,7 @@ import dev.metallbj.controller.service.thread.ReconcilerThread;
 import dev.metallbj.controller.service.watch.NodeAddresses;
 import dev.metallbj.controller.status.ProblemMetrics;
 import dev.metallbj.controller.status.collect.ControllerCaches;
+import dev.metallbj.controller.status.collect.EndpointWatch;
 import dev.metallbj.controller.status.collect.SnapshotCollector;
 import dev.metallbj.runtime.access.ClusterAccess;
 import dev.metallbj.runtime.cli.Arguments;
@@ -36,6 +37,7 @@ import dev.metallbj.runtime.kubernetes.events.EventRecorder;
 import dev.metallbj.runtime.kubernetes.informer.WatchPermissions;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import dev.metallbj.runtime.log.JsonLogging;
+import dev.metallbj.runtime.log.LogEvent;
 import dev.metallbj.runtime.metrics.ClientMetrics;
 import dev.metallbj.runtime.metrics.Metrics;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -84,6 +86,8 @@ public final class Controller implements AutoCloseable {
     private final SpeakerWatch speakers;
     private final UnsupportedNodeReporter withoutImage;
     private final NodeAddresses nodes;
+    private final EndpointWatch endpoints;
+    private final AssignedIpMetrics assignedIps;
     private final Leadership leadership;
     private final ServiceOperator operator;
     private final Optional<GossipSecretCreator> memberlistSecret;
@@ -178,7 +182,15 @@ public final class Controller implements AutoCloseable {
                 speakers,
                 configuration,
                 health));
+        endpoints = new EndpointWatch(client);
+        assignedIps = new AssignedIpMetrics(
+                endpoints,
+                rights,
+                arguments.get(CommonFlags.LB_CLASS),
+                reconciler::services,
+                configuration::effectiveConfig);
         if (mode != WebhookMode.ONLYWEBHOOK) {
+            assignedIps.register(metrics);
             metrics.beforeScrape(new ProblemMetrics(collector, metrics)::refresh);
         }
         metricsPort = MetricsHttp.start(arguments, metrics, () -> new ClusterAccess(client, MetricsHttp.PATH));
@@ -188,6 +200,7 @@ public final class Controller implements AutoCloseable {
                         arguments,
                         client,
                         collector,
+                        endpoints,
                         rights,
                         replicaIdentity(arguments, namespace),
                         timers.statusPageLinger()));
@@ -285,7 +298,7 @@ public final class Controller implements AutoCloseable {
 
     private static void logStart(Arguments arguments) {
         LOG.atInfo()
-                .addKeyValue("event", "started")
+                .addKeyValue("event", LogEvent.STARTED)
                 .addKeyValue("version", version())
                 .addKeyValue("lbClass", arguments.get(CommonFlags.LB_CLASS))
                 .addKeyValue("namespace", arguments.get(CommonFlags.NAMESPACE))
@@ -316,6 +329,7 @@ public final class Controller implements AutoCloseable {
             heap.collectIfBurstEnded();
         });
         operator.start(() -> reconciler.begin(() -> {
+            assignedIps.start();
             cachesSynced.holds();
             leadership.start();
         }));
@@ -354,6 +368,7 @@ public final class Controller implements AutoCloseable {
         cachesSynced.fails("stopping");
         statusPage.ifPresent(StatusPageServer::close);
         rights.close();
+        endpoints.close();
         nodes.close();
         speakers.close();
         valuesReconciler.ifPresent(ValuesReconciler::close);

@@ -5,6 +5,7 @@ import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.runtime.kubernetes.Causes;
 import dev.metallbj.runtime.kubernetes.model.Namespace;
 import dev.metallbj.runtime.kubernetes.model.Service;
+import dev.metallbj.runtime.log.LogEvent;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -53,7 +54,7 @@ final class StartupDiagnostics {
         }
         find().filter(cause -> !stopped && !scheduler.isClosed())
                 .ifPresent(cause -> LOG.atWarn()
-                        .addKeyValue("event", "waiting")
+                        .addKeyValue("event", LogEvent.WAITING)
                         .addKeyValue("cause", cause)
                         .log("cannot read from the API server yet, trying again"));
         return Optional.of(CHECK_INTERVAL);

@@ -3,6 +3,7 @@ package dev.metallbj.controller;
 import dev.metallbj.controller.bootstrap.conflict.ConflictGuard;
 import dev.metallbj.controller.status.OnDemandStatus;
 import dev.metallbj.controller.status.StatusHandler;
+import dev.metallbj.controller.status.collect.EndpointWatch;
 import dev.metallbj.controller.status.collect.InstallationPoller;
 import dev.metallbj.controller.status.collect.OnDemandWatches;
 import dev.metallbj.controller.status.collect.SnapshotCollector;
@@ -12,6 +13,7 @@ import dev.metallbj.runtime.cli.Arguments;
 import dev.metallbj.runtime.cli.StartupException;
 import dev.metallbj.runtime.http.HttpPort;
 import dev.metallbj.runtime.kubernetes.informer.WatchPermissions;
+import dev.metallbj.runtime.log.LogEvent;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.Optional;
@@ -34,6 +36,7 @@ final class StatusPageServer implements AutoCloseable {
             Arguments arguments,
             KubernetesClient client,
             SnapshotCollector collector,
+            EndpointWatch endpoints,
             WatchPermissions rights,
             ConflictGuard.ControllerIdentity own,
             Duration linger) {
@@ -48,7 +51,7 @@ final class StatusPageServer implements AutoCloseable {
                 client,
                 collector,
                 () -> new OnDemandWatches(
-                        client, own.namespace(), rights, new InstallationPoller(client, own, webhookCa)),
+                        client, own.namespace(), rights, new InstallationPoller(client, own, webhookCa), endpoints),
                 portForwardCommand(own, number),
                 linger);
         port = open(number, new StatusHandler(status));
@@ -63,7 +66,9 @@ final class StatusPageServer implements AutoCloseable {
         try {
             return HttpPort.openOnLoopback(ControllerFlags.STATUS_PAGE_PORT, number, handler::at);
         } catch (StartupException e) {
-            LOG.atWarn().addKeyValue("event", "noStatusPage").log("the status page is unavailable: " + e.getMessage());
+            LOG.atWarn()
+                    .addKeyValue("event", LogEvent.NO_STATUS_PAGE)
+                    .log("the status page is unavailable: " + e.getMessage());
             return HttpPort.off();
         }
     }

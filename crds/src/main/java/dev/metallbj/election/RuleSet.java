@@ -22,8 +22,10 @@ public enum RuleSet {
 
     /** Rule set 3: an IP moves only when its node can no longer announce it. */
     SET_3,
-    /** Rule set 4: ownership is checked continuously on the network. */
-    SET_4;
+    /** Rule set 4: the ranking of set 3, without the seniority of members. */
+    SET_4,
+    /** Rule set 5: speakers report through gossip which IPs they announce, and which of their interfaces have failed. */
+    SET_5;
 
     /** Returns the last constant, which a group uses if all its speakers have this version. */
     public static RuleSet newest() {
@@ -92,7 +94,15 @@ public enum RuleSet {
         return compareTo(SET_3) >= 0;
     }
 
-    /** Speakers audit each other, and a node that returns leaves its IPs with the node that took them over. */
+    /**
+     * An IP stays on the node that announces it unless the API or a failed interface asks for a move. That requires
+     * every speaker to report its IPs.
+     */
+    public boolean reportsHoldings() {
+        return compareTo(SET_5) >= 0;
+    }
+
+    /** A node that returns leaves its IPs with the node that took them over. */
     public boolean keepsTakenOverIps() {
         return compareTo(SET_4) >= 0;
     }
@@ -102,7 +112,7 @@ public enum RuleSet {
         return compareTo(SET_3) >= 0;
     }
 
-    /** Speakers probe an IP before they take it over from a dead node, and probe for conflicts (behaviour 7). */
+    /** Speakers probe for address conflicts (behaviour 7.4). */
     public boolean wireCheck() {
         return compareTo(SET_1) >= 0;
     }

@@ -1,6 +1,6 @@
 package dev.metallbj.crd;
 
-import static dev.metallbj.crd.VectorFile.objects;
+import static dev.metallbj.crd.VectorResources.objects;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -21,7 +21,7 @@ import dev.metallbj.config.LabelSelector;
 import dev.metallbj.config.Pool;
 import dev.metallbj.config.ServiceAllocation;
 import dev.metallbj.config.address.AddressEntry;
-import java.io.IOException;
+import dev.metallbj.vectors.Vectors;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -54,9 +54,9 @@ class PoolsVectorsTest {
     }
 
     @Test
-    void parsesAddressEntriesLikeMetalLb() throws IOException {
+    void parsesAddressEntriesLikeMetalLb() {
         int cases = 0;
-        for (JsonNode entry : VectorFile.read("pools.json").get("addresses")) {
+        for (JsonNode entry : Vectors.list("pools.json", "addresses")) {
             String text = entry.get("address").asText();
             Optional<Rule> error = addressRule(entry);
             if (error.equals(Optional.of(Rule.BAD_CIDR)) && isValidWhenTrimmed(text)) {
@@ -77,9 +77,9 @@ class PoolsVectorsTest {
     }
 
     @Test
-    void validatesConfigurationsLikeMetalLb() throws IOException {
+    void validatesConfigurationsLikeMetalLb() {
         int cases = 0;
-        for (JsonNode configuration : VectorFile.read("pools.json").get("configurations")) {
+        for (JsonNode configuration : Vectors.list("pools.json", "configurations")) {
             String id = configuration.get("id").asText();
             ParsedConfig parsed = ConfigParser.parse(
                     objects(configuration, "pools", IPAddressPool.class),

@@ -371,6 +371,16 @@ public final class Lab implements AutoCloseable {
     /** Like {@link #startSpeaker(Node, String...)}, with environment variables and resource limits. */
     public ComponentProcess startSpeaker(
             LabNode node, List<String> flags, Map<String, String> environment, Optional<Cgroup> limits) {
+        return startSpeaker(dist, node, flags, environment, limits);
+    }
+
+    /** Like {@link #startSpeaker(LabNode, String...)}, for another build with the layout of {@code target/dist}. */
+    public ComponentProcess startSpeakerOf(Path build, LabNode node) {
+        return startSpeaker(build, node, List.of(), Map.of(), Optional.empty());
+    }
+
+    private ComponentProcess startSpeaker(
+            Path build, LabNode node, List<String> flags, Map<String, String> environment, Optional<Cgroup> limits) {
         node.deleteSpeakerPod(namespace);
         node.addSpeakerPod(namespace);
         Map<String, String> all = componentEnvironment(user(ComponentProcess.Kind.SPEAKER), node.speakerPod());
@@ -386,7 +396,7 @@ public final class Lab implements AutoCloseable {
                         flags,
                         all,
                         limits),
-                dist);
+                build);
     }
 
     private Map<String, String> componentEnvironment(String user, String pod) {

@@ -57,6 +57,7 @@ class ArchitectureTest {
         "dev.metallbj.speaker.layer2.plan..",
         "dev.metallbj.speaker.layer2.probe..",
         "dev.metallbj.speaker.layer2.standin..",
+        "dev.metallbj.speaker.layer2.sync..",
         "dev.metallbj.speaker.membership.meta..",
     };
 

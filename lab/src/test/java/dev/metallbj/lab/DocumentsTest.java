@@ -9,7 +9,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import dev.metallbj.controller.Controller;
 import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.runtime.log.LogEvent;
 import dev.metallbj.speaker.Speaker;
+import dev.metallbj.text.EventReason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -50,20 +53,6 @@ class DocumentsTest {
             "lab/manifests/README.md",
             "lab/soak/results.md");
 
-    /** Matches Event reasons in the source: string literals in calls, and constants. */
-    private static final List<Pattern> EVENTS = List.of(
-            Pattern.compile("\\b(?:normal|warning)\\(\\s*\"([^\"]+)\""),
-            Pattern.compile("events\\.(?:normal|warning)\\(\\s*[a-z.()]+,\\s*\"([^\"]+)\""),
-            Pattern.compile("EventRecorder\\.Type\\.(?:NORMAL|WARNING),\\s*\"([^\"]+)\""),
-            Pattern.compile("events\\.(?:speaker|node)\\(\\s*\"([^\"]+)\""),
-            Pattern.compile("String (?:ANNOUNCE_FAILED|[A-Z_]*REASON) = \"([^\"]+)\""),
-            Pattern.compile("\\(\\s*\"(Gossip[A-Za-z]+)\",\\s*Severity"));
-
-    private static final List<Pattern> LOG_EVENTS = List.of(
-            Pattern.compile("addKeyValue\\(\\s*\"event\",\\s*\"([^\"]+)\""),
-            Pattern.compile("String ANNOUNCE_FAILED = \"([^\"]+)\""),
-            Pattern.compile("BAD_CONFIG\\(\\s*\"([^\"]+)\""));
-
     private static final Pattern FLAG = Pattern.compile(
             "  --([a-z0-9-]+)(=\\S+)?(?:  \\(default (.*?)\\))?(?:  \\(environment (.*?)\\))?\\n {8}(.+)");
     private static final Pattern IGNORED = Pattern.compile("  --([a-z0-9-]+)  (.+)");
@@ -76,8 +65,11 @@ class DocumentsTest {
         String speaker = help(Speaker.class);
         Path file = ProjectFiles.get(FLAGS_PAGE);
         String page = Files.readString(file);
-        String wanted = replace(page, "flags controller", flags(controller));
-        wanted = replace(wanted, "flags speaker", flags(speaker));
+        List<String> common =
+                flags(controller).stream().filter(flags(speaker)::contains).toList();
+        String wanted = replace(page, "flags common", common);
+        wanted = replace(wanted, "flags controller", withoutRows(flags(controller), common));
+        wanted = replace(wanted, "flags speaker", withoutRows(flags(speaker), common));
         assertEquals(ignored(controller), ignored(speaker));
         wanted = replace(wanted, "flags ignored", ignored(controller));
         if (Boolean.getBoolean("docs.update")) {
@@ -89,12 +81,12 @@ class DocumentsTest {
 
     @Test
     void everyKubernetesEventIsDocumented() throws IOException {
-        assertEquals(findInSources(EVENTS), documentedNames("<!-- events -->"));
+        assertEquals(names(EventReason.values()), documentedNames("<!-- events -->"));
     }
 
     @Test
     void everyLogEventIsDocumented() throws IOException {
-        assertEquals(findInSources(LOG_EVENTS), documentedNames("<!-- log events -->"));
+        assertEquals(names(LogEvent.values()), documentedNames("<!-- log events -->"));
     }
 
     @Test
@@ -195,18 +187,8 @@ class DocumentsTest {
         return names;
     }
 
-    private static Set<String> findInSources(List<Pattern> patterns) throws IOException {
-        Set<String> found = new TreeSet<>();
-        for (String module : List.of("runtime", "controller", "speaker")) {
-            try (Stream<Path> files = Files.walk(ProjectFiles.get(module + "/src/main/java"))) {
-                for (Path file :
-                        files.filter(one -> one.toString().endsWith(".java")).toList()) {
-                    String source = Files.readString(file);
-                    patterns.forEach(pattern -> found.addAll(matches(pattern, source)));
-                }
-            }
-        }
-        return found;
+    private static Set<String> names(Enum<?>[] values) {
+        return Stream.of(values).map(Object::toString).collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static List<String> flags(String help) {
@@ -223,6 +205,13 @@ class DocumentsTest {
                 rows.size() - 2 + 1 + ignored(help).size() - 2,
                 help);
         return rows;
+    }
+
+    /** Removes the flags of another table, and keeps the header. */
+    private static List<String> withoutRows(List<String> table, List<String> other) {
+        return table.stream()
+                .filter(row -> !row.startsWith("| `--") || !other.contains(row))
+                .toList();
     }
 
     private static String code(String text) {

@@ -22,10 +22,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the next run cleans up after a killed lab, but leaves a running lab alone. */
 @NeedsLab
+@Tag("release")
 class LeftoverCleanupIT {
     @Test
     void theNextRunCleansUpAfterAKilledLab() throws IOException, InterruptedException {

@@ -1,10 +1,13 @@
 package dev.metallbj.lab;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.project.ProjectFiles;
+import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MakefileIT {
 
     @ParameterizedTest
-    @ValueSource(strings = {"demo", "test", "bench"})
+    @ValueSource(strings = {"demo", "test", "test-remaining", "bench"})
     void apiServerIsInstalledBeforeTheTrainingRun(String target) {
         String steps = steps(target);
         int apiServer = steps.indexOf("lab/apiserver/build.sh");
@@ -26,6 +29,18 @@ class MakefileIT {
         String steps = steps(target);
         assertTrue(steps.contains("mvn -B"), steps);
         assertFalse(steps.contains("packages.sh") || steps.contains("build.sh"), steps);
+    }
+
+    @Test
+    void testAllRunsTheListedClassesAndThenTheOthers() {
+        String steps = steps("test-all");
+        List<String> selections = Pattern.compile("-Dfailsafe\\.(\\w+)='.*/(lab/.*?)'")
+                .matcher(steps)
+                .results()
+                .map(option -> option.group(1) + " " + option.group(2))
+                .toList();
+        assertEquals(
+                List.of("includesFile lab/quick-tests.txt", "excludesFile lab/quick-tests.txt"), selections, steps);
     }
 
     @Test

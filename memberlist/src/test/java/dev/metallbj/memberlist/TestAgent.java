@@ -26,6 +26,7 @@ final class TestAgent implements AutoCloseable {
     final MemberlistAgent agent;
     final List<Problem> problems = new CopyOnWriteArrayList<>();
     final List<String> messages = new CopyOnWriteArrayList<>();
+    final List<String> kernelResponses = new CopyOnWriteArrayList<>();
     final AtomicInteger changes = new AtomicInteger();
     private final TestMeter meter = new TestMeter();
 
@@ -60,6 +61,11 @@ final class TestAgent implements AutoCloseable {
         public void problem(Problem problem, String text) {
             problems.add(problem);
             messages.add(text);
+        }
+
+        @Override
+        public void kernelResponded(String node) {
+            kernelResponses.add(node);
         }
 
         @Override

@@ -4,6 +4,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.runtime.cli.Arguments;
 import dev.metallbj.runtime.cli.StartupException;
 import dev.metallbj.runtime.http.Health;
+import dev.metallbj.runtime.log.LogEvent;
 import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.runtime.report.NodeReport;
 import dev.metallbj.speaker.cluster.ClusterCaches;
@@ -48,6 +49,7 @@ final class GossipFactory {
             byte[] key = GossipSecretReader.await(client, namespace, secret);
             settings = GossipSettings.read(file, wan, key, fileProblems::add);
         }
+        settings.contradiction(flags.get(SpeakerFlags.FAILOVER_TIME)).ifPresent(fileProblems::add);
     }
 
     /** Returns the gossip, not yet started. It is notified of the speaker Pods and nodes in {@code cluster}. */
@@ -61,7 +63,7 @@ final class GossipFactory {
             Health health) {
         MemberlistMetrics gossipMetrics = new MemberlistMetrics(metrics);
         for (String problem : fileProblems) {
-            LOG.atWarn().addKeyValue("event", GossipProblem.BAD_CONFIG.reason()).log(problem);
+            LOG.atWarn().addKeyValue("event", LogEvent.GOSSIP_BAD_CONFIG).log(problem);
             gossipMetrics.problem(GossipProblem.BAD_CONFIG);
             cluster.warnOwnPod(GossipProblem.BAD_CONFIG.reason(), problem);
         }
@@ -88,7 +90,7 @@ final class GossipFactory {
                         cluster::isNodeUp,
                         inbox::wake,
                         health.loop("gossip")::heartbeat,
-                        inbox::spoofCheckAcknowledged,
+                        inbox,
                         gossipMetrics,
                         new GossipProblemListener() {
                             @Override

@@ -2,6 +2,7 @@ package dev.metallbj.speaker;
 
 import dev.metallbj.runtime.cli.StartupException;
 import dev.metallbj.runtime.kubernetes.Causes;
+import dev.metallbj.runtime.log.LogEvent;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -53,7 +54,7 @@ final class GossipSecretReader {
                 problem = "Secret " + namespace + "/" + name + " cannot be read: " + Causes.line(e);
             }
             if (!problem.equals(lastLogged)) {
-                LOG.atInfo().addKeyValue("event", "waitingForSecret").log("waiting: {}", problem);
+                LOG.atInfo().addKeyValue("event", LogEvent.WAITING_FOR_SECRET).log("waiting: {}", problem);
                 lastLogged = problem;
             }
             if (System.nanoTime() - end > 0) {

@@ -15,6 +15,7 @@ import dev.metallbj.runtime.jvm.JvmSetup;
 import dev.metallbj.runtime.kubernetes.Clients;
 import dev.metallbj.runtime.kubernetes.events.EventRecorder;
 import dev.metallbj.runtime.log.JsonLogging;
+import dev.metallbj.runtime.log.LogEvent;
 import dev.metallbj.runtime.metrics.ClientMetrics;
 import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.speaker.SpeakerFlags.OnConflict;
@@ -22,6 +23,7 @@ import dev.metallbj.speaker.bgp.BgpAnnouncer;
 import dev.metallbj.speaker.cluster.ClusterCaches;
 import dev.metallbj.speaker.cluster.PodMembers;
 import dev.metallbj.speaker.datapath.DataPathCheck;
+import dev.metallbj.speaker.datapath.ProcReader;
 import dev.metallbj.speaker.layer2.Announcer;
 import dev.metallbj.speaker.layer2.AnnouncerDependencies;
 import dev.metallbj.speaker.layer2.AnnouncerLoop;
@@ -40,7 +42,6 @@ import dev.metallbj.speaker.membership.agent.MemberlistGossip;
 import dev.metallbj.speaker.netlink.Carrier;
 import dev.metallbj.speaker.netlink.CarrierPoller;
 import dev.metallbj.speaker.netlink.ExcludeFile;
-import dev.metallbj.speaker.netlink.InterfaceExcludes;
 import dev.metallbj.speaker.netlink.LinkMonitor;
 import dev.metallbj.speaker.netlink.NeighborTableReader;
 import dev.metallbj.speaker.status.GossipReporter;
@@ -81,7 +82,71 @@ public final class Speaker {
     /** The shutdown timeout. Together with the later steps, it fits the chart's termination grace period of 5 s. */
     private static final long STOP_TIMEOUT_MILLIS = 3_500;
 
-    private Speaker() {}
+    private final Arguments flags;
+    private final String node;
+    private final String namespace;
+    private final Optional<IpAddress> bindAddress;
+    private final Metrics metrics = new Metrics();
+    private final Health health = new Health();
+    private final Health.Condition ready = health.condition("announcer", "not started");
+    private final StartupReadiness startup = new StartupReadiness(health);
+    private final Inbox inbox = new Inbox();
+    private final BgpLauncher bgp = new BgpLauncher();
+    private final NeighborTableReader neighbors = new NeighborTableReader();
+    private final KubernetesClient client;
+    private final EventRecorder events;
+    private final ClusterCaches cluster;
+    private final StatusReporter reports;
+    private final Optional<MemberlistGossip> agent;
+    private final Gossip gossip;
+    private final LinkMonitor links;
+    private final AnnounceMetrics announced;
+    private final AnnouncerLoop loop;
+
+    /** Creates the parts and opens the health port. */
+    private Speaker(Arguments flags, String node, String namespace) throws UsageException, StartupException {
+        this.flags = flags;
+        this.node = node;
+        this.namespace = namespace;
+        bindAddress = flags.get(SpeakerFlags.ML_BIND_ADDRESS);
+        metrics.withProcess("speaker", version());
+        // Health checks start first. With a low CPU limit, the rest of startup takes longer than the kubelet waits.
+        HealthHttp.start(flags, health);
+
+        client = Clients.connect(COMPONENT);
+        Clients.exportMetrics(client, metrics);
+        events = new EventRecorder(client, COMPONENT, node, metrics, Clock.systemUTC());
+        ClientMetrics clientMetrics = new ClientMetrics(metrics);
+        cluster = newCaches(clientMetrics);
+        reports = new StatusReporter(
+                client,
+                namespace,
+                node,
+                flags.get(CommonFlags.POD_NAME),
+                cluster::ownPodUid,
+                cluster::ownNodeUid,
+                version(),
+                clientMetrics);
+        cluster.onConfig(reports::configParsed);
+
+        agent = bindAddress.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new GossipFactory(flags, client, namespace)
+                        .create(flags, bindAddress.get(), cluster, reports, inbox, metrics, health));
+        GossipReporter election = reports.reportElection(
+                flags.get(SpeakerFlags.IGNORE_EXCLUDE_LB),
+                flags.get(SpeakerFlags.ML_BIND_PORT),
+                cluster::countSpeakersOnUpNodes);
+        agent.ifPresent(member -> member.observe(election::changed));
+        gossip = agent.<Gossip>map(Function.identity()).orElse(Gossip.OFF);
+
+        links = new LinkMonitor(ExcludeFile.read(ExcludeFile.DEFAULT_PATH, LOG::warn), () -> {
+            inbox.wake();
+            bgp.linksChanged();
+        });
+        announced = new AnnounceMetrics(metrics, node);
+        loop = new AnnouncerLoop(newAnnouncer(), inbox, health.loop("announcer"), ready);
+    }
 
     /** Exits with 0 after SIGTERM, 1 if the speaker cannot start, and 2 if the command line is invalid. */
     public static void main(String[] args) {
@@ -93,22 +158,22 @@ public final class Speaker {
         String namespace = CommonFlags.namespace(flags, CommonFlags.SERVICE_ACCOUNT_NAMESPACE);
         JsonLogging.start(flags.get(CommonFlags.LOG_LEVEL));
         logStartup(flags, node, namespace);
+        Speaker speaker = new Speaker(flags, node, namespace);
+        speaker.start();
+        onTermination(speaker::close);
+        try {
+            speaker.startup.finish(
+                    speaker.loop,
+                    () -> speaker.usesStandIns() && speaker.gossip.group().hasLive());
+            new CountDownLatch(1).await(); // Runs until SIGTERM.
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return CommandLine.OK;
+    }
 
-        Optional<IpAddress> bindAddress = flags.get(SpeakerFlags.ML_BIND_ADDRESS);
-        Metrics metrics = new Metrics();
-        metrics.withProcess("speaker", version());
-        // Health checks start first. With a low CPU limit, the rest of startup takes longer than the kubelet waits.
-        Health health = new Health();
-        Health.Condition ready = health.condition("announcer", "not started");
-        StartupReadiness startup = new StartupReadiness(health);
-        HealthHttp.start(flags, health);
-        Inbox inbox = new Inbox();
-
-        KubernetesClient client = Clients.connect(COMPONENT);
-        Clients.exportMetrics(client, metrics);
-        EventRecorder events = new EventRecorder(client, COMPONENT, node, metrics, Clock.systemUTC());
-        ClientMetrics clientMetrics = new ClientMetrics(metrics);
-        ClusterCaches cluster = new ClusterCaches(
+    private ClusterCaches newCaches(ClientMetrics clientMetrics) {
+        ClusterCaches caches = new ClusterCaches(
                 client,
                 new ClusterCaches.Scope(
                         namespace,
@@ -119,41 +184,16 @@ public final class Speaker {
                 inbox,
                 clientMetrics,
                 events);
-        StatusReporter reports = new StatusReporter(
-                client,
-                namespace,
-                node,
-                flags.get(CommonFlags.POD_NAME),
-                cluster::ownPodUid,
-                cluster::ownNodeUid,
-                version(),
-                clientMetrics);
-        cluster.onConfig(reports::configParsed);
         String labels = flags.get(SpeakerFlags.ML_LABELS);
         if (bindAddress.isEmpty() && !labels.isEmpty()) {
-            cluster.setMemberSource(
+            caches.setMemberSource(
                     new PodMembers(client, namespace, labels, inbox::clusterChanged, clientMetrics, System::nanoTime));
         }
+        return caches;
+    }
 
-        Optional<MemberlistGossip> agent = Optional.empty();
-        if (bindAddress.isPresent()) {
-            GossipFactory files = new GossipFactory(flags, client, namespace);
-            agent = Optional.of(files.create(flags, bindAddress.get(), cluster, reports, inbox, metrics, health));
-        }
-        GossipReporter election =
-                reports.reportElection(flags.get(SpeakerFlags.IGNORE_EXCLUDE_LB), flags.get(SpeakerFlags.ML_BIND_PORT));
-        agent.ifPresent(member -> member.observe(election::changed));
-        Gossip gossip = agent.<Gossip>map(Function.identity()).orElse(Gossip.OFF);
+    private Announcer newAnnouncer() {
         LongSupplier gossipDueAt = agent.<LongSupplier>map(one -> one::dueAt).orElse(() -> Long.MAX_VALUE);
-
-        InterfaceExcludes excludes = ExcludeFile.read(ExcludeFile.DEFAULT_PATH, LOG::warn);
-        BgpLauncher bgp = new BgpLauncher();
-        LinkMonitor links = new LinkMonitor(excludes, () -> {
-            inbox.wake();
-            bgp.linksChanged();
-        });
-        NeighborTableReader neighbors = new NeighborTableReader();
-
         AtomicReference<Announcements> published = new AtomicReference<>(Announcements.none(System.nanoTime()));
         Captures captures = new Captures(new CaptureDependencies(
                 published::get,
@@ -166,15 +206,16 @@ public final class Speaker {
                 System::nanoTime,
                 gossip.pauseDetector(),
                 gossipDueAt));
-        AnnounceMetrics announced = new AnnounceMetrics(metrics, node);
-        Announcer announcer = new Announcer(
+        return new Announcer(
                 new AnnouncerSettings(
                         node,
                         bindAddress,
                         flags.get(SpeakerFlags.IGNORE_EXCLUDE_LB),
-                        flags.get(SpeakerFlags.GARP_INTERVAL),
+                        SpeakerFlags.garpInterval(flags),
                         flags.get(SpeakerFlags.ON_CONFLICT) == OnConflict.REFUSE,
                         flags.get(SpeakerFlags.STAND_IN),
+                        flags.get(SpeakerFlags.LAYER2_PROBES),
+                        flags.get(SpeakerFlags.FAILOVER_TIME),
                         RuleNegotiation.NEWEST),
                 new AnnouncerDependencies(
                         cluster,
@@ -182,6 +223,7 @@ public final class Speaker {
                         links::links,
                         carrier(bindAddress, links),
                         neighbors,
+                        () -> new ProcReader(ProcReader.PROC).routes().gateways(),
                         captures,
                         inbox,
                         cluster,
@@ -192,9 +234,10 @@ public final class Speaker {
                 new OwnershipMetrics(metrics),
                 published,
                 System.nanoTime());
-        AnnouncerLoop loop = new AnnouncerLoop(announcer, inbox, health.loop("announcer"), ready);
+    }
 
-        DataPathCheck dataPath = new DataPathCheck(
+    private DataPathCheck newDataPathCheck() {
+        return new DataPathCheck(
                 node,
                 new DataPathCheck.Sources(
                         links::network,
@@ -209,7 +252,10 @@ public final class Speaker {
                 cluster::warning,
                 reports::reportDataPath,
                 metrics);
+    }
 
+    private void start() throws UsageException, StartupException {
+        DataPathCheck dataPath = newDataPathCheck();
         // Listeners start first, so that a port conflict is reported early. The caches, which trigger all work, start
         // last.
         MetricsHttp.start(flags, metrics, () -> new ClusterAccess(client, MetricsHttp.PATH));
@@ -228,22 +274,12 @@ public final class Speaker {
         }
         cluster.start();
         dataPath.start();
-        boolean standInEnabled =
-                agent.isPresent() && !flags.get(SpeakerFlags.STAND_IN).isZero();
-        Optional<MemberlistGossip> member = agent;
-        onTermination(() -> {
-            boolean isReplaced =
-                    (standInEnabled || bgp.isRunning()) && cluster.awaitReplacement(REPLACEMENT_TIMEOUT_MILLIS);
-            bgp.leave(isReplaced);
-            stop(loop, member, bgp, standInEnabled && isReplaced);
-        });
-        try {
-            startup.finish(loop, () -> standInEnabled && gossip.group().hasLive());
-            new CountDownLatch(1).await(); // Runs until SIGTERM.
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
-        return CommandLine.OK;
+    }
+
+    private boolean usesStandIns() {
+        return agent.isPresent()
+                && flags.get(SpeakerFlags.LAYER2_PROBES)
+                && !flags.get(SpeakerFlags.STAND_IN).isZero();
     }
 
     private static String nodeName(Arguments flags) throws UsageException {
@@ -266,7 +302,7 @@ public final class Speaker {
         flags.reportIgnored(LOG);
         if (flags.get(SpeakerFlags.ML_BIND_ADDRESS).isEmpty()) {
             LOG.atWarn()
-                    .addKeyValue("event", "members")
+                    .addKeyValue("event", LogEvent.MEMBERS)
                     .log(
                             flags.get(SpeakerFlags.ML_LABELS).isEmpty()
                                     ? "gossip is disabled because --ml-bindaddr is not set, and"
@@ -300,10 +336,13 @@ public final class Speaker {
                         "stop"));
     }
 
-    private static void stop(
-            AnnouncerLoop loop, Optional<MemberlistGossip> agent, BgpLauncher bgp, boolean isReplaced) {
+    /** Hands over the IPs and routes, and leaves the group. */
+    private void close() {
+        boolean isReplaced =
+                (usesStandIns() || bgp.isRunning()) && cluster.awaitReplacement(REPLACEMENT_TIMEOUT_MILLIS);
+        bgp.leave(isReplaced);
         try {
-            boolean done = loop.stop(isReplaced, HANDOVER_TIMEOUT_MILLIS, STOP_TIMEOUT_MILLIS);
+            boolean done = loop.stop(usesStandIns() && isReplaced, HANDOVER_TIMEOUT_MILLIS, STOP_TIMEOUT_MILLIS);
             if (agent.isPresent()) {
                 agent.get().leave();
                 done &= agent.get().awaitLeft(LEAVE_TIMEOUT_MILLIS);

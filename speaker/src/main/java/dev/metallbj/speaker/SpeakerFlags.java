@@ -3,10 +3,12 @@ package dev.metallbj.speaker;
 import dev.metallbj.config.InvalidTextException;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.SelectorText;
+import dev.metallbj.runtime.cli.Arguments;
 import dev.metallbj.runtime.cli.CommandLine;
 import dev.metallbj.runtime.cli.CommonFlags;
 import dev.metallbj.runtime.cli.Flag;
 import dev.metallbj.runtime.cli.ValueType;
+import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.membership.config.GossipSettings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,12 +96,30 @@ final class SpeakerFlags {
             ValueType.duration(),
             Duration.ZERO,
             "Interval for repeating gratuitous ARP for every announced address; 0 disables it.");
+    static final Flag<Integer> GRATUITOUS_ARP_INTERVAL = Flag.of(
+            "gratuitous-arp-interval",
+            ValueType.integer("SECONDS", 0, Integer.MAX_VALUE),
+            0,
+            "MetalLB's form of --garp-interval, in seconds. It applies if --garp-interval is 0.");
+    static final Flag<Boolean> LAYER2_PROBES = Flag.of(
+            "layer2-probes",
+            ValueType.bool(),
+            true,
+            "Probe the network with ARP and NDP. If false, the speaker sends only the ARP and NDP frames that"
+                    + " MetalLB sends.");
     static final Flag<OnConflict> ON_CONFLICT = Flag.of(
             "on-conflict",
             ValueType.oneOf(OnConflict.class),
             OnConflict.ANNOUNCE,
             "What to do when another host already uses a Service's IP: announce the IP anyway, or refuse"
                     + " to announce it.");
+
+    static final Flag<Duration> FAILOVER_TIME = Flag.of(
+            "failover-time",
+            ValueType.duration(FailoverTime.DEFAULT, FailoverTime.MAX),
+            FailoverTime.DEFAULT,
+            "How long this node may be silent before other nodes take over its IPs, from 300ms to 10s. Raise it if"
+                    + " nodes pause, as virtual machines do during snapshots.");
 
     static final Flag<Duration> STAND_IN = Flag.of(
             "stand-in",
@@ -143,7 +163,10 @@ final class SpeakerFlags {
             ML_WAN_CONFIG,
             IGNORE_EXCLUDE_LB,
             GARP_INTERVAL,
+            GRATUITOUS_ARP_INTERVAL,
+            LAYER2_PROBES,
             ON_CONFLICT,
+            FAILOVER_TIME,
             STAND_IN,
             BGP,
             BGP_CORDON,
@@ -151,6 +174,12 @@ final class SpeakerFlags {
             BGP_LOCAL_DELAY);
 
     private SpeakerFlags() {}
+
+    /** Returns the interval for repeating gratuitous ARP from either of its flags, or zero if it is disabled. */
+    static Duration garpInterval(Arguments flags) {
+        Duration interval = flags.get(GARP_INTERVAL);
+        return interval.isZero() ? Duration.ofSeconds(flags.get(GRATUITOUS_ARP_INTERVAL)) : interval;
+    }
 
     private static String selector(String text) {
         try {

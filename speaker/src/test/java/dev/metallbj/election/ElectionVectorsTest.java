@@ -8,7 +8,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.Decision.Announce;
 import dev.metallbj.election.Decision.Reason;
 import dev.metallbj.election.Decision.Unannounced;
-import dev.metallbj.speaker.VectorCases;
+import dev.metallbj.vectors.Vectors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ final class ElectionVectorsTest {
     void electsTheSameNodeAsMetalLb() {
         int cases = 0;
         int announced = 0;
-        for (JsonNode c : VectorCases.of("election.json")) {
+        for (JsonNode c : Vectors.cases("election.json")) {
             ElectionCase input = ElectionCase.of(c);
             Decision decision = decide(input, RuleSet.CLASSIC);
             check(input, decision, c.get("expect"));
@@ -35,7 +35,7 @@ final class ElectionVectorsTest {
     @Test
     void ruleSet016ElectsTheSameNodeAsMetalLb0161() {
         int differing = 0;
-        for (JsonNode c : VectorCases.of("election.json")) {
+        for (JsonNode c : Vectors.cases("election.json")) {
             ElectionCase input = ElectionCase.of(c);
             JsonNode expect = c.get("expect");
             Decision decision = decide(input, RuleSet.CLASSIC_0_16);
@@ -48,7 +48,7 @@ final class ElectionVectorsTest {
     @Test
     void nodesAreOrderedByTheHash() {
         int cases = 0;
-        for (JsonNode c : VectorCases.of("election-order.json")) {
+        for (JsonNode c : Vectors.cases("election-order.json")) {
             IpAddress ip = IpAddress.parse(c.get("ip").textValue());
             assertEquals(c.get("canonical").textValue(), ip.toString());
             List<String> order = ElectionCase.texts(c.get("order"));

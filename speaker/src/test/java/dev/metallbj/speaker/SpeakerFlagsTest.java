@@ -1,6 +1,7 @@
 package dev.metallbj.speaker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -54,7 +55,20 @@ class SpeakerFlagsTest {
         assertEquals(7472, flags.get(CommonFlags.PORT));
         assertEquals(7946, flags.get(SpeakerFlags.ML_BIND_PORT));
         assertTrue(flags.get(SpeakerFlags.ML_BIND_ADDRESS).isEmpty());
-        assertEquals(Duration.ZERO, flags.get(SpeakerFlags.GARP_INTERVAL));
+        assertEquals(Duration.ZERO, SpeakerFlags.garpInterval(flags));
+    }
+
+    @Test
+    void metalLbsGratuitousArpIntervalIsInSeconds() throws UsageException {
+        String seconds = "--gratuitous-arp-interval=30";
+        assertEquals(Duration.ofSeconds(30), SpeakerFlags.garpInterval(parse(Map.of(), seconds)));
+        assertEquals(Duration.ofMinutes(1), SpeakerFlags.garpInterval(parse(Map.of(), "--garp-interval=1m", seconds)));
+    }
+
+    @Test
+    void layer2ProbesAreOnUnlessDisabled() throws UsageException {
+        assertTrue(parse(Map.of()).get(SpeakerFlags.LAYER2_PROBES));
+        assertFalse(parse(Map.of(), "--layer2-probes=false").get(SpeakerFlags.LAYER2_PROBES));
     }
 
     @Test
@@ -64,6 +78,8 @@ class SpeakerFlagsTest {
                 "--ml-bindport=0",
                 "--ml-bindport=70000",
                 "--garp-interval=5",
+                "--gratuitous-arp-interval=-1",
+                "--gratuitous-arp-interval=30s",
                 "--on-conflict=x",
                 "--ml-labels=app=metallb,",
                 "--ml-labels=app in speaker")) {

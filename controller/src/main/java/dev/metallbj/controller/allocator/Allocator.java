@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -230,6 +231,11 @@ public final class Allocator {
 
     public boolean hasPools() {
         return !pools.byName().isEmpty();
+    }
+
+    /** Returns a copy of the pool names. */
+    public Set<String> poolNames() {
+        return Set.copyOf(pools.names());
     }
 
     public boolean hasPool(String name) {

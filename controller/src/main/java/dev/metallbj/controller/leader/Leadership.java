@@ -13,6 +13,7 @@ import dev.metallbj.runtime.kubernetes.informer.Change;
 import dev.metallbj.runtime.kubernetes.informer.Informers;
 import dev.metallbj.runtime.kubernetes.informer.Selection;
 import dev.metallbj.runtime.kubernetes.model.Lease;
+import dev.metallbj.runtime.log.LogEvent;
 import dev.metallbj.runtime.thread.WorkThreads;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -277,7 +278,7 @@ public final class Leadership {
         if (!other.equals(observedLeader)) {
             observedLeader = other;
             other.ifPresent(holder -> LOG.atInfo()
-                    .addKeyValue("event", "standby")
+                    .addKeyValue("event", LogEvent.STANDBY)
                     .addKeyValue("leader", holder)
                     .addKeyValue("identity", names.identity())
                     .log("another controller is the leader, standing by"));
@@ -290,7 +291,7 @@ public final class Leadership {
         term = Optional.of(begun);
         latest = term;
         LOG.atInfo()
-                .addKeyValue("event", "leaderAcquired")
+                .addKeyValue("event", LogEvent.LEADER_ACQUIRED)
                 .addKeyValue("leader", names.identity())
                 .addKeyValue("previous", observedLeader.orElse(""))
                 .log("this controller is now the leader");
@@ -301,7 +302,7 @@ public final class Leadership {
         ended.end();
         term = Optional.empty();
         LOG.atInfo()
-                .addKeyValue("event", "leaderLost")
+                .addKeyValue("event", LogEvent.LEADER_LOST)
                 .addKeyValue("identity", names.identity())
                 .addKeyValue("leader", machine.otherHolder().orElse(""))
                 .log("this controller is no longer the leader");

@@ -1,5 +1,6 @@
 package dev.metallbj.controller.operator;
 
+import dev.metallbj.runtime.log.LogEvent;
 import org.slf4j.Logger;
 
 /** Logs why an operation is being retried, once for each run of failures with the same cause. Not thread-safe. */
@@ -31,7 +32,7 @@ public final class RetryLog {
         }
         lastCause = cause;
         log.atWarn()
-                .addKeyValue("event", "waiting")
+                .addKeyValue("event", LogEvent.WAITING)
                 .addKeyValue(key, object)
                 .addKeyValue("cause", cause)
                 .log(message);

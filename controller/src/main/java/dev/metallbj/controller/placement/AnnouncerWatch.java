@@ -145,6 +145,7 @@ final class AnnouncerWatch implements AutoCloseable {
                         pod.speakerVersion(),
                         pod.isReady(),
                         pod.getStatus().waitingReason(),
+                        pod.isTerminating() ? "" : pod.getStatus().crashReason(),
                         pod.readinessSince()));
             }
         });

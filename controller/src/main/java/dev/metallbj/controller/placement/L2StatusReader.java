@@ -4,6 +4,7 @@ import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.crd.ServiceL2Status;
 import dev.metallbj.runtime.kubernetes.Causes;
 import dev.metallbj.runtime.kubernetes.Failure;
+import dev.metallbj.runtime.log.LogEvent;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -58,7 +59,7 @@ public final class L2StatusReader {
             if (!warned) {
                 warned = true;
                 LOG.atWarn()
-                        .addKeyValue("event", "notAllowed")
+                        .addKeyValue("event", LogEvent.NOT_ALLOWED)
                         .addKeyValue("cause", Causes.line(e))
                         .log("cannot list ServiceL2Status objects, so home nodes follow the speakers' reports alone");
             }

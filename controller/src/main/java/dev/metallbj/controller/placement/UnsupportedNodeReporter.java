@@ -4,6 +4,8 @@ import dev.metallbj.runtime.kubernetes.events.EventRecorder;
 import dev.metallbj.runtime.kubernetes.events.ObjectRef;
 import dev.metallbj.runtime.kubernetes.informer.Change;
 import dev.metallbj.runtime.kubernetes.model.Node;
+import dev.metallbj.runtime.log.LogEvent;
+import dev.metallbj.text.EventReason;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -35,7 +37,7 @@ public final class UnsupportedNodeReporter {
         this(
                 supported,
                 (node, message) -> events.record(
-                        ObjectRef.node(node), EventRecorder.Type.WARNING, "NoImageForProcessor", message));
+                        ObjectRef.node(node), EventRecorder.Type.WARNING, EventReason.NO_IMAGE_FOR_PROCESSOR, message));
     }
 
     /** @param warning receives a node's name and the Event's message; must not block */
@@ -83,7 +85,7 @@ public final class UnsupportedNodeReporter {
                 + ". "
                 + architectures.remedy(architecture);
         LOG.atWarn()
-                .addKeyValue("event", "noImageForProcessor")
+                .addKeyValue("event", LogEvent.NO_IMAGE_FOR_PROCESSOR)
                 .addKeyValue("node", node)
                 .addKeyValue("processor", architecture)
                 .log(message);

@@ -7,7 +7,6 @@ import dev.metallbj.controller.allocator.Allocator;
 import dev.metallbj.controller.allocator.Allocator.PoolChange;
 import dev.metallbj.controller.allocator.PoolCounters;
 import dev.metallbj.controller.allocator.ServiceKey;
-import dev.metallbj.controller.placement.choice.CorrectionRateLimiter;
 import dev.metallbj.controller.service.plan.Plan;
 import dev.metallbj.controller.service.plan.ServicePlanner;
 import dev.metallbj.controller.service.plan.Waiting;
@@ -21,13 +20,13 @@ import dev.metallbj.controller.service.request.ServiceViews;
 import dev.metallbj.controller.service.state.HomePlan;
 import dev.metallbj.controller.service.state.HomePlanner;
 import dev.metallbj.controller.service.state.StoredStatePlanner;
-import dev.metallbj.controller.service.thread.ReconcilerThread;
+import dev.metallbj.controller.service.thread.Scheduler;
 import dev.metallbj.controller.service.watch.LatestServiceCache;
+import dev.metallbj.controller.service.watch.LegacyConfigLookup;
 import dev.metallbj.controller.service.write.ConditionRefreshQueue;
 import dev.metallbj.controller.service.write.StatusChange;
 import dev.metallbj.controller.service.write.StatusWriteQueue;
 import dev.metallbj.controller.service.write.StatusWriter;
-import dev.metallbj.controller.service.write.WriteConflictDetector;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,14 +55,13 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     private final ServicePlanner planner;
     private final WaitingServices waiting = new WaitingServices();
     private final LatestServiceCache services;
-    private final ReconcilerThread thread;
+    private final Scheduler thread;
     private final StatusWriteQueue writes;
     private final PlanSubmitter submitter;
     private final HomePlanner homes;
     private final StoredStatePlanner states;
-    private final Set<ServiceKey> annotationRetries = new HashSet<>();
     private final ConditionRefreshQueue rewordings = new ConditionRefreshQueue();
-    private final WriteConflictDetector writeConflicts = new WriteConflictDetector();
+    private final LegacyConfigLookup legacyConfig;
     private final AssignmentReporter reporter;
     private final Runnable onChange;
     // The Services to reconcile, in order. Planning a Service can add more, which avoids recursion.
@@ -91,6 +89,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
      * @param gracePeriod how long a Service keeps an IP that it could not be assigned now
      * @param annotationCopies whether to copy the home node and the address history into annotations
      * @param inputs the inputs for choosing home nodes
+     * @param legacyConfigMap is read for a hint while there is no pool
      * @param requests runs the blocking API requests
      * @param random a number from 0 (inclusive) to 1 (exclusive), for the jitter of retries
      * @param onChange called when the allocator or the pending Services may have changed
@@ -101,7 +100,8 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
             boolean annotationCopies,
             LatestServiceCache.Cache cache,
             HomePlanner.ClusterInputs inputs,
-            ReconcilerThread thread,
+            LegacyConfigLookup.Source legacyConfigMap,
+            Scheduler thread,
             Executor requests,
             StatusWriter writer,
             AssignmentReporter reporter,
@@ -114,7 +114,8 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         this.services = new LatestServiceCache(cache);
         this.thread = thread;
         this.writes = new StatusWriteQueue(thread, requests, writer, this, random);
-        this.submitter = new PlanSubmitter(writes, reporter);
+        this.submitter = new PlanSubmitter(writes, reporter, thread, this::changed);
+        this.legacyConfig = new LegacyConfigLookup(legacyConfigMap, thread, this::legacyConfigChecked);
         this.reporter = reporter;
         this.onChange = onChange;
     }
@@ -135,7 +136,11 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         if (phase == Phase.RUNNING && !change.changed()) {
             return;
         }
+        if (!allocator.hasPools()) {
+            legacyConfig.checkIfDue(); // It logs a warning even if no Service is pending.
+        }
         List<ServiceView> managed = managedServices();
+        planner.poolsChanged(thread.nanoTime());
         planner.adopt(managed);
         homes.adopt(managed);
         if (phase == Phase.WITHOUT_CONFIGURATION) {
@@ -161,20 +166,13 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         }
     }
 
-    /** Returns whether Services are pending because there is no pool. */
-    boolean lacksPools() {
-        return phase == Phase.RUNNING && !allocator.hasPools() && !waiting.isEmpty();
-    }
-
-    /**
-     * Updates the message for Services that are pending because there is no pool.
-     *
-     * @param oldConfigMap the legacy ConfigMap, if there is one
-     */
-    void explainMissingPools(Optional<String> oldConfigMap) {
-        boolean changed = planner.explainMissingPools(oldConfigMap);
-        if (changed && lacksPools()) {
-            workQueue.addAll(waiting.all());
+    /** Reconciles the Services that waited for the check, and all pending ones if their hint changes. */
+    private void legacyConfigChecked(Optional<String> configMap, List<ServiceKey> postponed) {
+        if (phase != Phase.ENDED) {
+            workQueue.addAll(postponed);
+            if (planner.explainMissingPools(configMap) && !allocator.hasPools()) {
+                workQueue.addAll(waiting.all());
+            }
             drainWorkQueue();
         }
     }
@@ -256,9 +254,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         services.recordResponse(response.service());
         reporter.written(change);
         response.annotationsRejected().ifPresent(cause -> reporter.annotationsRejected(change, cause));
-        if (!change.changesOnlyState() && writeConflicts.written(change, System.nanoTime())) {
-            reporter.writeConflict(change);
-        }
+        submitter.written(change);
     }
 
     @Override
@@ -319,6 +315,9 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
             rewordings.take().forEach(service -> process(service, true));
         } while (!workQueue.isEmpty());
         scheduleRefill();
+        if (phase != Phase.ENDED && !allocator.hasPools() && !waiting.isEmpty()) {
+            legacyConfig.checkLater();
+        }
         onChange.run();
     }
 
@@ -335,7 +334,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         }
     }
 
-    /** Reconciles a Service, unless it is not ours or must wait for a write or a conflict to end. */
+    /** Reconciles a Service, unless it is not ours or must wait for a write or for the hint about missing pools. */
     private void process(ServiceKey key, boolean urgent) {
         Optional<Service> latest = services.latest(key);
         if (latest.isEmpty()) {
@@ -346,7 +345,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
             reserve(latest.get(), request);
         } else if (!planner.isManaged(request)) {
             release(key);
-        } else if (!isPausedByConflict(key)) {
+        } else if (allocator.hasPools() || !request.isLoadBalancer() || !legacyConfig.postponed(key)) {
             reconcile(latest.get(), request, urgent);
         }
     }
@@ -357,7 +356,6 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
      * @param urgent whether to write at once even if only the wording of the condition changes
      */
     private void reconcile(Service service, ServiceView request, boolean urgent) {
-        long now = System.nanoTime();
         boolean firstPass = phase == Phase.FIRST_PASS;
 
         // 1. Allocate the IPs.
@@ -365,12 +363,9 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         PoolChoiceLog.log(request, plan, allocator);
 
         // 2. Choose the home node, and decide what to store on the Service.
-        HomePlan home = homes.plan(request, plan, now);
+        HomePlan home = homes.plan(request, plan);
         workQueue.addAll(home.followers());
-        StoredStatePlanner.Decision stored = states.plan(request, plan, home, now);
-        if (stored.retry()) {
-            retryAnnotations(request.key());
-        }
+        StoredStatePlanner.Decision stored = states.plan(request, plan, home);
 
         // 3. Report annotations that have no effect.
         List<ServiceEvent> notices = Stream.concat(home.input().warning().stream(), stored.notice().stream())
@@ -384,18 +379,8 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         }
     }
 
-    /** Older speakers forget a home node two minutes after its annotation is removed, so it must be written again. */
-    private void retryAnnotations(ServiceKey key) {
-        if (annotationRetries.add(key)) {
-            thread.after(CorrectionRateLimiter.WINDOW, () -> {
-                annotationRetries.remove(key);
-                changed(key);
-            });
-        }
-    }
-
     private Plan plan(ServiceView view) {
-        Plan plan = planner.plan(view, System.nanoTime());
+        Plan plan = planner.plan(view, thread.nanoTime());
         homes.forgetReleased(plan);
         workQueue.addAll(waiting.after(view, plan));
         if (plan.waiting().isPresent() && plan.waiting().get() instanceof Waiting.ForGracePeriod grace) {
@@ -407,29 +392,14 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     /** Schedules a pass for the end of a grace period. All Services of one pool share one timer. */
     private void reconcileAgainAt(long time) {
         if (gracePeriodEnds.add(time)) {
-            thread.after(Duration.ofNanos(time - System.nanoTime()), () -> {
+            thread.after(Duration.ofNanos(time - thread.nanoTime()), () -> {
                 gracePeriodEnds.remove(time);
                 if (phase != Phase.ENDED) {
-                    workQueue.addAll(waiting.overdue(System.nanoTime()));
+                    workQueue.addAll(waiting.overdue(thread.nanoTime()));
                     drainWorkQueue();
                 }
             });
         }
-    }
-
-    /** While another controller reverts our writes, an immediate write would only trigger the next revert. */
-    private boolean isPausedByConflict(ServiceKey key) {
-        long now = System.nanoTime();
-        if (!writeConflicts.isPaused(key, now)) {
-            return false;
-        }
-        writeConflicts
-                .scheduleRetry(key, now)
-                .ifPresent(delay -> thread.after(delay, () -> {
-                    writeConflicts.retryStarted(key);
-                    changed(key);
-                }));
-        return true;
     }
 
     /**
@@ -451,7 +421,6 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         writes.forget(key);
         submitter.forget(key);
         rewordings.remove(key);
-        writeConflicts.forget(key);
         reporter.forget(key);
     }
 }

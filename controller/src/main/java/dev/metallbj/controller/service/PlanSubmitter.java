@@ -5,23 +5,40 @@ import dev.metallbj.controller.service.plan.Plan;
 import dev.metallbj.controller.service.report.AssignmentReporter;
 import dev.metallbj.controller.service.request.ServiceView;
 import dev.metallbj.controller.service.request.StoredState;
+import dev.metallbj.controller.service.thread.Scheduler;
+import dev.metallbj.controller.service.write.RepeatedWriteLimiter;
 import dev.metallbj.controller.service.write.StatusChange;
 import dev.metallbj.controller.service.write.StatusWriteQueue;
 import dev.metallbj.runtime.kubernetes.model.Service;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /**
- * Turns plans into status changes and submits them. A change also carries the Events of failed attempts, and of plans
- * made while another write was in flight. Used on the reconciler thread.
+ * Turns plans into status changes and submits them, within the limit for repeated writes. A change also carries the
+ * Events of failed attempts, and of plans made while another write was in flight. Used on the reconciler thread.
  */
 final class PlanSubmitter {
     private final StatusWriteQueue writes;
     private final AssignmentReporter reporter;
     private final Map<ServiceKey, StatusChange> reserved = new HashMap<>();
+    private final RepeatedWriteLimiter limiter = new RepeatedWriteLimiter();
+    private final Set<ServiceKey> scheduledRetries = new HashSet<>();
+    private final Scheduler thread;
+    private final Consumer<ServiceKey> reconcileAgain;
 
-    PlanSubmitter(StatusWriteQueue writes, AssignmentReporter reporter) {
+    /** @param reconcileAgain is called when a write that exceeded the limit may be repeated */
+    PlanSubmitter(
+            StatusWriteQueue writes,
+            AssignmentReporter reporter,
+            Scheduler thread,
+            Consumer<ServiceKey> reconcileAgain) {
+        this.thread = thread;
+        this.reconcileAgain = reconcileAgain;
         this.writes = writes;
         this.reporter = reporter;
     }
@@ -40,6 +57,14 @@ final class PlanSubmitter {
     /** Forgets a Service that was deleted or is no longer managed by this controller. */
     void forget(ServiceKey service) {
         reserved.remove(service);
+        limiter.forget(service);
+    }
+
+    /** Counts a successful write toward the limit. */
+    void written(StatusChange change) {
+        if (limiter.written(change, thread.nanoTime())) {
+            reporter.writeConflict(change);
+        }
     }
 
     /**
@@ -54,7 +79,7 @@ final class PlanSubmitter {
         Optional<StatusChange> earlier = writes.withdraw(plan.service());
         Optional<StatusChange> before =
                 Optional.ofNullable(reserved.remove(plan.service())).or(() -> earlier);
-        boolean changesState = !state.equals(view.state());
+        boolean changesState = !state.equals(StoredState.of(service));
         if (plan.write().isPresent()) {
             if (!urgent
                     && !changesState
@@ -65,7 +90,7 @@ final class PlanSubmitter {
             StatusChange change = StatusChange.of(
                             plan.service(), service, plan.write().get(), plan.events())
                     .withState(state);
-            writes.submit(before.map(change::after).orElse(change));
+            submitWithinLimit(before.map(change::after).orElse(change));
             return true;
         }
         // The write succeeded, but its response was lost.
@@ -76,10 +101,23 @@ final class PlanSubmitter {
             reporter.unchanged(service, plan.events());
         }
         if (changesState) {
-            writes.submit(StatusChange.ofState(plan.service(), service, state));
+            submitWithinLimit(StatusChange.ofState(plan.service(), service, state));
         } else {
             reporter.upToDate(plan.service());
         }
         return true;
+    }
+
+    private void submitWithinLimit(StatusChange change) {
+        ServiceKey service = change.service();
+        Optional<Duration> delay = limiter.delay(change, thread.nanoTime());
+        if (delay.isEmpty()) {
+            writes.submit(change);
+        } else if (scheduledRetries.add(service)) {
+            thread.after(delay.get(), () -> {
+                scheduledRetries.remove(service);
+                reconcileAgain.accept(service);
+            });
+        }
     }
 }

@@ -16,7 +16,6 @@ import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.controller.service.request.ServiceViews;
 import dev.metallbj.controller.service.state.HomePlanner;
 import dev.metallbj.controller.service.thread.ReconcilerThread;
-import dev.metallbj.controller.service.watch.LegacyConfigLookup;
 import dev.metallbj.controller.service.watch.RelistTracker;
 import dev.metallbj.controller.service.watch.ServiceEventSource;
 import dev.metallbj.controller.service.write.ApiStatusWriter;
@@ -94,7 +93,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
     private final ReconcilerThread thread;
     private final ConfigSource<Service> configuration;
     private final SpeakerWatch speakers;
-    private final LegacyConfigLookup legacyConfigLookup;
+    private final LegacyConfigMap legacyConfigMap;
     private final EventRecorder events;
     private final ClientMetrics clientMetrics;
     private final ThreadPoolExecutor requests;
@@ -145,7 +144,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         this.thread = thread;
         this.configuration = configuration;
         this.speakers = speakers;
-        this.legacyConfigLookup = new LegacyConfigLookup(legacyConfigMap::found, legacyConfigMap::check, thread);
+        this.legacyConfigMap = legacyConfigMap;
         this.events = events;
         this.clientMetrics = clientMetrics;
         this.requests = WorkThreads.onDemand("status-write", StatusWriteQueue.MAX_IN_FLIGHT + 1);
@@ -177,21 +176,13 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         clientMetrics.updated();
         // JOSDK's object can be older than the response to our last write, so the loop reads the latest state.
         ServiceKey key = ServiceViews.key(service);
-        if (lacksPools() && service.getSpec().type().equals("LoadBalancer")) {
-            legacyConfigLookup.whenKnown(() -> changed(key));
-        } else {
-            changed(key);
-        }
-        return UpdateControl.noUpdate();
-    }
-
-    private void changed(ServiceKey service) {
         try {
-            runInLoop(current -> current.changed(service));
+            runInLoop(current -> current.changed(key));
         } catch (RuntimeException e) {
             clientMetrics.updateFailed();
-            LOG.atError().addKeyValue("service", service.toString()).setCause(e).log("failed to process a Service");
+            LOG.atError().addKeyValue("service", key.toString()).setCause(e).log("failed to process a Service");
         }
+        return UpdateControl.noUpdate();
     }
 
     /**
@@ -204,52 +195,26 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
             configuration.begin(this::configure);
             thread.every(
                     PENDING_LOG_INTERVAL,
-                    () -> loop.ifPresent(current -> {
-                        pending.log(current.waiting(), current::conditionMessage);
-                        scheduleLegacyConfigCheck(current);
-                    }));
+                    () -> loop.ifPresent(current -> pending.log(current.waiting(), current::conditionMessage)));
             done.run();
         });
     }
 
     private void configure(Config config, Map<String, Map<String, String>> namespaces) {
         effectiveConfig = Optional.of(new EffectiveConfig(config, namespaces));
-        reconcileAll();
-    }
-
-    private void reconcileAll() {
-        if (lacksPools()) {
-            legacyConfigLookup.whenKnown(this::applyConfig);
-        } else {
-            applyConfig();
-        }
+        applyConfig();
     }
 
     private void applyConfig() {
         effectiveConfig.ifPresent(now -> runInLoop(current -> current.configure(now.config(), now.namespaces())));
     }
 
-    /** Returns whether this controller is the leader and there is no pool. */
-    private boolean lacksPools() {
-        return loop.isPresent()
-                && effectiveConfig.filter(now -> now.config().pools().isEmpty()).isPresent();
-    }
-
-    private void scheduleLegacyConfigCheck(AssignmentLoop waiting) {
-        if (waiting.lacksPools()) {
-            legacyConfigLookup.checkLater(
-                    () -> loop.ifPresent(current -> current.explainMissingPools(legacyConfigLookup.oldConfigMap())));
-        }
-    }
-
     /** Applies a change to the loop and measures its duration. Does nothing unless this controller is the leader. */
     private void runInLoop(Consumer<AssignmentLoop> change) {
         loop.ifPresent(current -> {
             long begun = System.nanoTime();
-            current.explainMissingPools(legacyConfigLookup.oldConfigMap());
             change.accept(current);
             reconcileDuration.observe(System.nanoTime() - begun);
-            scheduleLegacyConfigCheck(current);
         });
     }
 
@@ -281,6 +246,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
                 serviceSource,
                 new HomePlanner.ClusterInputs(
                         () -> nodes.isPresent() ? speakers.announcers() : Optional.empty(), serviceSource::revision),
+                legacyConfigMap,
                 thread,
                 requests,
                 new ApiStatusWriter(term),
@@ -294,7 +260,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
             begun.suspend();
         }
         listener.begun(term);
-        reconcileAll();
+        applyConfig();
         homeMoves = Optional.of(new HomeMoveScheduler(thread, requests, speakers, begun, homeCorrectionDelay));
         leading = true;
     }

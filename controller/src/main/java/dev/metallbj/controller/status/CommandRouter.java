@@ -9,12 +9,11 @@ import dev.metallbj.controller.status.render.ListCommands;
 import dev.metallbj.controller.status.render.PlanCommands;
 import dev.metallbj.controller.status.render.RequestException;
 import dev.metallbj.controller.status.render.Response;
-import dev.metallbj.controller.status.snapshot.ServiceInfo;
 import dev.metallbj.controller.status.snapshot.UnmanagedService;
 import java.util.List;
 import java.util.Optional;
 
-/** Maps the path of each plugin command to the data that it needs and to its renderer. Any thread. */
+/** Maps the path of each plugin command to its renderer. Any thread. */
 final class CommandRouter {
     /** Runs a command on the caller's thread. */
     interface Command {
@@ -29,40 +28,36 @@ final class CommandRouter {
 
     Optional<Command> find(String path) {
         Command command = switch (path) {
-            case "/status" -> _ -> HealthCommands.status(diagnose());
-            case "/doctor" -> _ -> HealthCommands.doctor(diagnose());
+            case "/status" -> _ -> HealthCommands.status(source.diagnose());
+            case "/doctor" -> _ -> HealthCommands.doctor(source.diagnose());
             case "/version" -> query -> HealthCommands.version(source.cached(), query.get("client"));
             case "/services" ->
-                query ->
-                        ListCommands.services(diagnose(), query.get("namespace"), query.get("pool"), query.get("node"));
-            case "/nodes" -> _ -> ListCommands.nodes(diagnose());
-            case "/pools" -> _ -> ListCommands.pools(diagnose());
-            case "/history" -> query -> ListCommands.history(diagnose().snapshot(), query.get("namespace"));
+                query -> ListCommands.services(
+                        source.diagnose(),
+                        query.get("namespace"),
+                        query.get("pool"),
+                        query.get("node"),
+                        SelectorParser.parse(query.get("selector")));
+            case "/nodes" -> _ -> ListCommands.nodes(source.diagnose());
+            case "/pools" -> _ -> ListCommands.pools(source.diagnose());
+            case "/peers" -> _ -> ListCommands.peers(source.diagnose());
+            case "/history" -> query -> ListCommands.history(source.diagnose().snapshot(), query.get("namespace"));
             case "/who" -> this::who;
             case "/why" -> this::why;
-            case "/story" -> query -> query.has("node") ? DetailsCommands.node(diagnose(), query.node()) : why(query);
+            case "/story" ->
+                query -> query.has("node") ? DetailsCommands.node(source.diagnose(), query.node()) : why(query);
             case "/what-if" -> this::whatIf;
             case "/move" -> this::move;
             case "/spread" ->
-                query -> PlanCommands.spread(
-                        source.diagnose(ServiceInfo::isLocal), query.get("namespace"), query.is("format", "plan"));
+                query -> PlanCommands.spread(source.diagnose(), query.get("namespace"), query.is("format", "plan"));
             default -> null;
         };
         return Optional.ofNullable(command);
     }
 
-    private Diagnosis diagnose() throws InterruptedException {
-        return source.diagnose(_ -> false);
-    }
-
-    /** Also reads the endpoints of Services with a shared IP, because the first Service of an IP decides for all. */
-    private Diagnosis diagnose(ServiceKey key) throws InterruptedException {
-        return source.diagnose(service -> service.key().equals(key) || (service.sharesIp() && service.isLocal()));
-    }
-
     private Response who(Query query) throws RequestException, InterruptedException {
         IpAddress ip = query.address();
-        return DetailsCommands.who(diagnose(), ip);
+        return DetailsCommands.who(source.diagnose(), ip);
     }
 
     private Response why(Query query) throws RequestException, InterruptedException {
@@ -73,18 +68,18 @@ final class CommandRouter {
         if (unmanaged.isPresent()) {
             return DetailsCommands.whyIgnored(source.cached(), unmanaged.get());
         }
-        Diagnosis diagnosis = diagnose(key);
+        Diagnosis diagnosis = source.diagnose();
         return DetailsCommands.why(diagnosis, key, diagnosis.service(key).isPresent() ? source.events(key) : List.of());
     }
 
     private Response whatIf(Query query) throws RequestException, InterruptedException {
         String node = query.node();
-        return PlanCommands.whatIf(source.diagnose(ServiceInfo::isLocal), node);
+        return PlanCommands.whatIf(source.diagnose(), node);
     }
 
     private Response move(Query query) throws RequestException, InterruptedException {
         ServiceKey key = query.service();
         String node = query.node();
-        return PlanCommands.move(diagnose(key), key, node, query.is("format", "plan"));
+        return PlanCommands.move(source.diagnose(), key, node, query.is("format", "plan"));
     }
 }

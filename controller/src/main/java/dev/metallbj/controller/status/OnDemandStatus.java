@@ -2,7 +2,6 @@ package dev.metallbj.controller.status;
 
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.status.check.Diagnosis;
-import dev.metallbj.controller.status.collect.EndpointCache;
 import dev.metallbj.controller.status.collect.OnDemandWatches;
 import dev.metallbj.controller.status.collect.SlimEvent;
 import dev.metallbj.controller.status.collect.SnapshotCollector;
@@ -11,7 +10,6 @@ import dev.metallbj.controller.status.render.OverviewTracker;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.EventInfo;
 import dev.metallbj.controller.status.snapshot.OnDemandState;
-import dev.metallbj.controller.status.snapshot.ServiceInfo;
 import dev.metallbj.controller.status.snapshot.UnmanagedService;
 import dev.metallbj.runtime.thread.WorkThreads;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -22,7 +20,6 @@ import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Opens a {@link StatusSession} on the first request, and closes it some time after the last. Any thread. */
@@ -71,8 +68,8 @@ public final class OnDemandStatus implements StatusSource, AutoCloseable {
     }
 
     @Override
-    public Diagnosis diagnose(Predicate<ServiceInfo> needsEndpoints) throws InterruptedException {
-        return session().diagnose(needsEndpoints, COMMAND_TIMEOUT);
+    public Diagnosis diagnose() throws InterruptedException {
+        return session().diagnose(COMMAND_TIMEOUT);
     }
 
     @Override
@@ -101,8 +98,7 @@ public final class OnDemandStatus implements StatusSource, AutoCloseable {
         lastRequest = System.nanoTime();
         if (session.isEmpty()) {
             String id = Integer.toString(ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE), Character.MAX_RADIX);
-            session = Optional.of(new StatusSession(
-                    collector, watches.get(), new EndpointCache(client), new OverviewTracker(id, reopen)));
+            session = Optional.of(new StatusSession(collector, watches.get(), new OverviewTracker(id, reopen)));
             closeIfIdle();
         }
         return session.orElseThrow();

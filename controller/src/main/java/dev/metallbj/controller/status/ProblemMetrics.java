@@ -29,6 +29,7 @@ public final class ProblemMetrics {
     private final GaugeFamily gauge;
     private Set<List<String>> series = new HashSet<>();
     private Map<Object, Instant> observedSince = Map.of();
+    private boolean dependsOnTime;
     private long version;
     private long expiresAt = System.nanoTime();
 
@@ -44,7 +45,7 @@ public final class ProblemMetrics {
     /** Updates the series, unless they are still current. */
     public synchronized void refresh() {
         long current = collector.version();
-        if (current == version && observedSince.isEmpty() && System.nanoTime() - expiresAt < 0) {
+        if (current == version && !dependsOnTime && System.nanoTime() - expiresAt < 0) {
             return;
         }
         try {
@@ -68,5 +69,6 @@ public final class ProblemMetrics {
         counts.forEach((labels, count) -> gauge.set(count, labels.toArray(String[]::new)));
         series = counts.keySet();
         observedSince = diagnosis.observedSince();
+        dependsOnTime = diagnosis.dependsOnTime();
     }
 }

@@ -3,6 +3,7 @@ package dev.metallbj.controller.status;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
+import dev.metallbj.controller.status.render.ListCommands;
 import dev.metallbj.controller.status.render.Overview;
 import dev.metallbj.controller.status.render.RequestException;
 import dev.metallbj.controller.status.render.Response;
@@ -36,7 +37,7 @@ public final class StatusHandler {
                     + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
     private static final String JSON = "application/json";
     private static final String TEXT = "text/plain; charset=utf-8";
-    private static final Set<String> FORMATS = Set.of("", "wide", "json", "yaml", "plan");
+    private static final Set<String> FORMATS = Set.of("", "wide", "json", "yaml", "name", "plan");
 
     private interface Body {
         void write(OutputStream out) throws IOException;
@@ -103,9 +104,9 @@ public final class StatusHandler {
     private static void respond(HttpExchange exchange, Query query, CommandRouter.Command command, String format)
             throws IOException, RequestException, InterruptedException {
         if (!FORMATS.contains(format)) {
-            throw RequestException.malformed("unknown format \"" + format + "\"; use wide, json or yaml");
+            throw RequestException.malformed("unknown format \"" + format + "\"; use wide, name, json or yaml");
         }
-        Response response = command.run(query);
+        Response response = format.equals("name") ? ListCommands.asNames(command.run(query)) : command.run(query);
         send(exchange, 200, format.equals("json") ? JSON : TEXT, out -> {
             // The plugin is a shell script, and reads its exit code from the first line.
             if (query.is("exit", "true")) {
@@ -117,7 +118,12 @@ public final class StatusHandler {
                 default -> {
                     PrintWriter text = new PrintWriter(out, false, StandardCharsets.UTF_8);
                     Consumer<String> lines = line -> text.append(line).append('\n');
-                    response.text().accept(new TextPrinter(query.is("colour", "true"), format.equals("wide"), lines));
+                    response.text()
+                            .accept(new TextPrinter(
+                                    query.is("colour", "true"),
+                                    format.equals("wide"),
+                                    !query.is("headers", "false"),
+                                    lines));
                     text.flush();
                 }
             }

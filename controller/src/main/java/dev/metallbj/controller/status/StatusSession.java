@@ -1,25 +1,18 @@
 package dev.metallbj.controller.status;
 
-import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.status.check.Diagnosis;
-import dev.metallbj.controller.status.collect.EndpointCache;
 import dev.metallbj.controller.status.collect.OnDemandWatches;
 import dev.metallbj.controller.status.collect.SnapshotCollector;
 import dev.metallbj.controller.status.render.Overview;
 import dev.metallbj.controller.status.render.OverviewTracker;
-import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
-import dev.metallbj.controller.status.snapshot.ServiceInfo;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Predicate;
 
 /** Diagnoses the cluster while the on-demand watches are open. Any thread; one diagnosis runs at a time. */
 final class StatusSession implements AutoCloseable {
-    /** Grace periods end and endpoints change without any watch event. */
+    /** Grace periods end without any watch event. */
     private static final Duration IDLE_REFRESH_INTERVAL = Duration.ofSeconds(10);
 
     private static final Duration UNHEALTHY_REFRESH_INTERVAL = Duration.ofSeconds(2);
@@ -32,22 +25,17 @@ final class StatusSession implements AutoCloseable {
 
     private final SnapshotCollector collector;
     private final OnDemandWatches watches;
-    private final Instant opened = Instant.now();
 
     // Guarded by this.
-    private final EndpointCache endpoints;
     private final OverviewTracker tracker;
     private Map<Object, Instant> observedSince = Map.of();
-    private Set<ServiceKey> unannounced = Set.of();
     private long trackedVersion;
     private long earliestRefresh = System.nanoTime();
     private long latestRefresh = earliestRefresh;
 
-    StatusSession(
-            SnapshotCollector collector, OnDemandWatches watches, EndpointCache endpoints, OverviewTracker tracker) {
+    StatusSession(SnapshotCollector collector, OnDemandWatches watches, OverviewTracker tracker) {
         this.collector = collector;
         this.watches = watches;
-        this.endpoints = endpoints;
         this.tracker = tracker;
     }
 
@@ -57,11 +45,13 @@ final class StatusSession implements AutoCloseable {
             long start = System.nanoTime();
             long version = collector.version() + watches.version();
             if (start - earliestRefresh >= 0 && (version != trackedVersion || start - latestRefresh >= 0)) {
-                Diagnosis diagnosis = run(_ -> false, UNHEALTHY_REFRESH_INTERVAL);
+                Diagnosis diagnosis = run();
                 tracker.update(diagnosis);
                 trackedVersion = version;
                 long end = System.nanoTime();
-                boolean isQuiet = unannounced.isEmpty() && observedSince.isEmpty();
+                boolean isQuiet = diagnosis.services().stream()
+                                .allMatch(status -> status.unannounced().isEmpty())
+                        && !diagnosis.dependsOnTime();
                 earliestRefresh = end + Math.min(PAUSE_FACTOR * (end - start), IDLE_REFRESH_INTERVAL.toNanos());
                 long idlePause = Math.max(IDLE_REFRESH_INTERVAL.toNanos(), IDLE_PAUSE_FACTOR * (end - start));
                 latestRefresh = end + (isQuiet ? idlePause : UNHEALTHY_REFRESH_INTERVAL.toNanos());
@@ -71,31 +61,23 @@ final class StatusSession implements AutoCloseable {
     }
 
     /**
-     * Diagnoses the cluster now. A new session cannot know how long a condition has held, so it waits until the
-     * condition ends or outlasts the grace period. Otherwise a single command could never report it.
+     * Diagnoses the cluster now. The session may not know how long a condition has held, so it waits until the condition ends or
+     * outlasts the grace period. Otherwise a single command could never report it.
      */
-    Diagnosis diagnose(Predicate<ServiceInfo> needsEndpoints, Duration timeout) throws InterruptedException {
+    Diagnosis diagnose(Duration timeout) throws InterruptedException {
+        Instant requested = Instant.now();
         watches.awaitLoaded(timeout);
         while (true) {
-            Diagnosis diagnosis = run(needsEndpoints, Duration.ZERO);
-            ClusterSnapshot snapshot = diagnosis.snapshot();
-            if (!diagnosis.isSettling() || snapshot.hasElapsed(opened, timeout)) {
+            Diagnosis diagnosis = run();
+            if (!diagnosis.isSettling() || diagnosis.snapshot().hasElapsed(requested, timeout)) {
                 return diagnosis;
             }
             Thread.sleep(SETTLE_POLL_INTERVAL);
         }
     }
 
-    private synchronized Diagnosis run(Predicate<ServiceInfo> needsEndpoints, Duration maxEndpointAge) {
-        ClusterSnapshot snapshot = collector.collect(watches::state);
-        Set<ServiceKey> wanted = new HashSet<>(unannounced);
-        snapshot.services().stream().filter(needsEndpoints).forEach(service -> wanted.add(service.key()));
-        Diagnosis diagnosis =
-                Diagnosis.of(snapshot.withEndpoints(endpoints.get(wanted, maxEndpointAge)), observedSince);
-        unannounced = diagnosis.unannounced();
-        if (wanted.addAll(unannounced)) {
-            diagnosis = Diagnosis.of(snapshot.withEndpoints(endpoints.get(wanted, maxEndpointAge)), observedSince);
-        }
+    private synchronized Diagnosis run() {
+        Diagnosis diagnosis = Diagnosis.of(collector.collect(watches::state), observedSince);
         observedSince = diagnosis.observedSince();
         return diagnosis;
     }

@@ -5,19 +5,17 @@ import dev.metallbj.controller.status.check.Diagnosis;
 import dev.metallbj.controller.status.render.Overview;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.EventInfo;
-import dev.metallbj.controller.status.snapshot.ServiceInfo;
 import dev.metallbj.controller.status.snapshot.UnmanagedService;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** Provides the cluster's status to the HTTP handlers. Any thread; a call may take seconds. */
 public interface StatusSource {
     /** Returns the page's changes since a revision, or everything if the revision is unknown. */
     Overview overview(String revision) throws InterruptedException;
 
-    /** Diagnoses the cluster now. Reads the endpoints of the matching Services, and of those that are not announced. */
-    Diagnosis diagnose(Predicate<ServiceInfo> needsEndpoints) throws InterruptedException;
+    /** Diagnoses the cluster now. */
+    Diagnosis diagnose() throws InterruptedException;
 
     /** Returns a snapshot of the permanent caches, without starting any watch. */
     ClusterSnapshot cached();

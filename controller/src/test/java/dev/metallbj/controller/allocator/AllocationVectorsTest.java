@@ -14,7 +14,7 @@ import dev.metallbj.config.IpRange;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.SkippedRules;
 import dev.metallbj.controller.VectorFile;
-import java.io.IOException;
+import dev.metallbj.vectors.Vectors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,13 +42,13 @@ class AllocationVectorsTest {
 
     /** Surefire does not report a test factory that is aborted, but it does report a skipped class. */
     @BeforeAll
-    static void skipWithoutVectors() throws IOException {
-        VectorFile.list("allocation.json", "cases");
+    static void skipWithoutVectors() {
+        Vectors.cases("allocation.json");
     }
 
     @TestFactory
-    Stream<DynamicTest> allocation() throws IOException {
-        return VectorFile.list("allocation.json", "cases").stream()
+    Stream<DynamicTest> allocation() {
+        return Vectors.cases("allocation.json").stream()
                 .map(each -> DynamicTest.dynamicTest(each.get("id").asText(), () -> new Run().play(each)));
     }
 

@@ -3,7 +3,6 @@ package dev.metallbj.controller.service;
 import static dev.metallbj.controller.service.plan.PlanFixtures.onlyOnRequest;
 import static dev.metallbj.controller.service.plan.PlanFixtures.pool;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.Config;
@@ -54,6 +53,7 @@ class AssignmentLoopTest {
                 true,
                 services,
                 new HomePlanner.ClusterInputs(Optional::empty, services::revision),
+                then -> thread.execute(() -> then.accept(Optional.empty())),
                 thread,
                 requests,
                 services,
@@ -276,34 +276,6 @@ class AssignmentLoopTest {
     }
 
     @Test
-    void theLegacyConfigMapIsMentionedWhileThereIsNoPool() throws Exception {
-        on(() -> loop.explainMissingPools(Optional.of("metallb-system/config")));
-        ServiceKey web = services.create("web", 1, Map.of());
-        configure();
-        settle(1);
-
-        String message = "no available IPs: there is no IPAddressPool. The ConfigMap metallb-system/config uses the"
-                + " configuration format of MetalLB before 0.13, which is not supported: create an"
-                + " IPAddressPool for each of its address-pools, and an L2Advertisement or BGPAdvertisement"
-                + " to announce them, in the same namespace.";
-        assertEquals(new AssignedCondition(false, "NoPools", message), services.condition(web));
-        assertEquals(
-                List.of("web Warning AllocationFailed: Failed to allocate IP for \"shop/web\": " + message),
-                List.copyOf(events));
-        assertTrue(on(() -> loop.lacksPools()));
-
-        services.takeWrites();
-        on(() -> loop.explainMissingPools(Optional.empty()));
-        settle(1);
-        assertEquals(
-                "no available IPs: there is no IPAddressPool. Create one in the controller's namespace.",
-                services.condition(web).message());
-
-        configure(pool("green", "192.0.2.1/32"));
-        assertFalse(on(() -> loop.lacksPools()));
-    }
-
-    @Test
     void anUnknownAnnotationIsReportedOnce() throws Exception {
         ServiceKey old = services.create("old", 1, Map.of());
         configure(pool("green", "192.0.2.0/29"));
@@ -368,15 +340,10 @@ class AssignmentLoopTest {
     @Test
     void whatMetalLbLeftWithoutAConditionIsNotWritten() throws Exception {
         ServiceKey key = services.create("old", 1, Map.of());
-        configure(pool("green", "192.0.2.1/32"));
-        settle(1);
         DesiredStatus bare = new DesiredStatus(List.of("192.0.2.1"), Optional.of("green"), Optional.empty());
         services.write(StatusChange.of(services.get(key).orElseThrow(), bare, List.of()));
         services.takeWrites();
-        events.clear();
 
-        on(() -> loop.writes().close());
-        loop = loop();
         configure(pool("green", "192.0.2.1/32"));
         on(() -> loop.changed(key));
         settle(0);

@@ -17,6 +17,7 @@ import dev.metallbj.runtime.kubernetes.model.ServicePort;
 import dev.metallbj.runtime.kubernetes.model.ServiceSpec;
 import dev.metallbj.runtime.kubernetes.model.ServiceStatus;
 import dev.metallbj.runtime.kubernetes.model.ServiceStatus.LoadBalancerStatus;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,14 +46,19 @@ final class FakeServiceStore implements LatestServiceCache.Cache, StatusWriter {
 
     ServiceKey create(String name, int second, Map<String, String> annotations, int port) {
         ServiceKey key = new ServiceKey("shop", name);
-        stored.put(
-                key,
-                service(
-                        key,
-                        Instant.parse("2026-01-01T00:00:00Z").plusSeconds(second),
-                        annotations,
-                        port,
-                        ServiceStatus.EMPTY));
+        ObjectMeta metadata = new ObjectMetaBuilder()
+                .withNamespace(key.namespace())
+                .withName(key.name())
+                .withUid("uid-" + versions.incrementAndGet())
+                .withCreationTimestamp(Instant.parse("2026-01-01T00:00:00Z")
+                        .plusSeconds(second)
+                        .toString())
+                .build();
+        store(
+                metadata,
+                annotations,
+                spec("LoadBalancer", "SingleStack", List.of(new ServicePort("", "TCP", port))),
+                ServiceStatus.EMPTY);
         return key;
     }
 
@@ -66,14 +72,55 @@ final class FakeServiceStore implements LatestServiceCache.Cache, StatusWriter {
     /** Replaces all annotations and the two conditions with the stored state. */
     void edit(ServiceKey key, Map<String, String> annotations, Optional<String> home, Optional<String> history) {
         Service old = get(key).orElseThrow();
-        stored.put(
+        store(old.getMetadata(), annotations, old.getSpec(), with(old.getStatus(), home, history));
+    }
+
+    /** Sets the type and the IP family policy. Like the API server, it removes the IPs of another Service type. */
+    void setSpec(ServiceKey key, String type, String policy) {
+        Service old = get(key).orElseThrow();
+        store(
+                old.getMetadata(),
+                annotations(key),
+                spec(type, policy, old.getSpec().ports()),
+                status(key));
+        if (!type.equals("LoadBalancer")) {
+            removeIps(key);
+        }
+    }
+
+    void setIp(ServiceKey key, String ip) {
+        List<LoadBalancerIngress> ingress = List.of(new LoadBalancerIngress(ip, "", "VIP", List.of()));
+        setStatus(
                 key,
-                service(
-                        key,
-                        old.created(),
-                        annotations,
-                        old.getSpec().ports().getFirst().port(),
-                        with(old.getStatus(), home, history)));
+                new ServiceStatus(new LoadBalancerStatus(ingress), status(key).conditions()));
+    }
+
+    void removeIps(ServiceKey key) {
+        setStatus(key, new ServiceStatus(LoadBalancerStatus.EMPTY, status(key).conditions()));
+    }
+
+    void removeConditions(ServiceKey key) {
+        setStatus(key, new ServiceStatus(status(key).loadBalancer(), List.of()));
+    }
+
+    void removeStatus(ServiceKey key) {
+        setStatus(key, ServiceStatus.EMPTY);
+    }
+
+    /** Drops what the cache remembers of earlier versions, as a restart does. */
+    void forgetPreviousVersions() {
+        stored.replaceAll((key, old) ->
+                service(old.getMetadata(), old.resourceVersion(), annotations(key), old.getSpec(), status(key)));
+    }
+
+    private void setStatus(ServiceKey key, ServiceStatus status) {
+        Service old = get(key).orElseThrow();
+        store(old.getMetadata(), annotations(key), old.getSpec(), status);
+    }
+
+    private ServiceStatus status(ServiceKey key) {
+        Service service = get(key).orElseThrow();
+        return with(service.getStatus(), service.homeCondition(), service.historyCondition());
     }
 
     /** Returns all annotations, including those that the model keeps in fields. */
@@ -171,11 +218,10 @@ final class FakeServiceStore implements LatestServiceCache.Cache, StatusWriter {
                 Service.ADDRESS_HISTORY, (_, _) -> state.historyAnnotation().orElse(null));
         annotations.compute(
                 HomeNode.ANNOTATION, (_, _) -> state.homeAnnotation().orElse(null));
-        Service now = service(
-                change.service(),
-                Instant.parse(old.getMetadata().getCreationTimestamp()),
+        Service now = store(
+                old.getMetadata(),
                 annotations,
-                old.getSpec().ports().getFirst().port(),
+                old.getSpec(),
                 with(
                         new ServiceStatus(
                                 new LoadBalancerStatus(write.ingress().stream()
@@ -192,34 +238,46 @@ final class FakeServiceStore implements LatestServiceCache.Cache, StatusWriter {
                                         .toList()),
                         state.home(),
                         state.history()));
-        stored.put(change.service(), now);
         writes.merge(change.service(), 1, Integer::sum);
         return new Outcome.Written(now);
     }
 
-    private Service service(
-            ServiceKey key, Instant created, Map<String, String> annotations, int port, ServiceStatus status) {
+    private Service store(
+            ObjectMeta metadata, Map<String, String> annotations, ServiceSpec spec, ServiceStatus status) {
+        Service service = service(metadata, Long.toString(versions.incrementAndGet()), annotations, spec, status);
+        ServiceKey key = ServiceViews.key(service);
+        get(key).ifPresent(service::adopt);
+        stored.put(key, service);
+        return service;
+    }
+
+    private static Service service(
+            ObjectMeta metadata,
+            String version,
+            Map<String, String> annotations,
+            ServiceSpec spec,
+            ServiceStatus status) {
         Service service = new Service();
-        service.setMetadata(new ObjectMetaBuilder()
-                .withNamespace(key.namespace())
-                .withName(key.name())
-                .withUid("uid-" + key)
-                .withResourceVersion(Long.toString(versions.incrementAndGet()))
-                .withCreationTimestamp(created.toString())
-                .withAnnotations(annotations)
-                .build());
-        service.setSpec(new ServiceSpec(
-                "LoadBalancer",
+        metadata.setResourceVersion(version);
+        metadata.setAnnotations(annotations);
+        service.setMetadata(metadata);
+        service.setSpec(spec);
+        service.setStatus(status);
+        return service;
+    }
+
+    private static ServiceSpec spec(String type, String policy, List<ServicePort> ports) {
+        int families = policy.equals("SingleStack") ? 1 : 2;
+        return new ServiceSpec(
+                type,
                 "198.18.0.1",
-                List.of("198.18.0.1"),
-                List.of("IPv4"),
-                "SingleStack",
+                List.of("198.18.0.1", "2001:db8:ffff::1").subList(0, families),
+                List.of("IPv4", "IPv6").subList(0, families),
+                policy,
                 "Cluster",
                 "",
                 "",
-                List.of(new ServicePort("", "TCP", port)),
-                Map.of()));
-        service.setStatus(status);
-        return service;
+                ports,
+                Map.of());
     }
 }

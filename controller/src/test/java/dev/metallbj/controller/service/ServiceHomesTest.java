@@ -51,6 +51,7 @@ class ServiceHomesTest {
                 annotationCopies,
                 services,
                 new HomePlanner.ClusterInputs(() -> announcers, services::revision),
+                then -> thread.execute(() -> then.accept(Optional.empty())),
                 thread,
                 Runnable::run,
                 services,
@@ -200,6 +201,7 @@ class ServiceHomesTest {
                 services.annotations(key),
                 Optional.empty(),
                 services.state(key).history()));
+        services.forgetPreviousVersions();
         on(() -> loop.end());
         loop = loop();
         services.takeWrites();
@@ -254,7 +256,7 @@ class ServiceHomesTest {
             annotate(web, "metallb.io/home", "b");
             reconcile(web);
         }
-        assertEquals(3, services.takeWrites().get(web));
+        assertEquals(5, services.takeWrites().get(web));
         assertEquals("b", home(web));
         correct(web, "b");
         assertEquals("b", home(web));
@@ -341,7 +343,7 @@ class ServiceHomesTest {
             services.annotate(web, POOL_ONLY);
             reconcile(web);
         }
-        assertEquals(Map.of(web, 2), services.takeWrites(), "three writes a minute, including the first");
+        assertEquals(Map.of(web, 5), services.takeWrites(), "the limit for repeated writes");
 
         on(() -> loop.setOlderSpeakers(false));
         on(() -> {});
@@ -402,6 +404,7 @@ class ServiceHomesTest {
 
     private void restart() {
         on(() -> loop.end());
+        services.forgetPreviousVersions();
         loop = loop();
         configure();
     }

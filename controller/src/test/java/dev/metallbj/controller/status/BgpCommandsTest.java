@@ -2,6 +2,9 @@ package dev.metallbj.controller.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.metallbj.config.InvalidTextException;
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.config.LabelSelector;
 import dev.metallbj.config.bgp.Advertisement;
 import dev.metallbj.controller.status.TestCluster.TestService;
 import dev.metallbj.controller.status.problem.Level;
@@ -23,7 +26,7 @@ class BgpCommandsTest {
 
     BgpCommandsTest() {
         cluster.advertisements = List.of();
-        cluster.peers.put("tor", TestCluster.START);
+        cluster.peer("tor", IpFamily.IPV4);
         advertise("all", Set.of());
         session("Established", "", "a", "b", "c");
         web.routedBy("a", "b", "c");
@@ -53,9 +56,10 @@ class BgpCommandsTest {
                         "shop/web is advertised over BGP from a, b, c.",
                         "BGP to tor: from a, b, c",
                         "BGPAdvertisement \"all\"",
-                        "test on port 80");
+                        "kubectl metallb test shop/web");
         cluster.run("/who?address=198.18.0.1").assertHas(0, "shop/web b tor");
         cluster.run("/services").assertHas(0, "shop web 198.18.0.1 home a,b,c tor Announced");
+        cluster.run("/peers").assertHas(0, "tor 198.51.100.1 3/3 -");
         cluster.run("/story?node=a").assertHas(0, "198.51.100.1, Established, 1 route");
         cluster.run("/move?service=shop/web&node=b").assertHas(1, "it uses only BGP");
     }
@@ -72,7 +76,7 @@ class BgpCommandsTest {
     void sessionsThatAreAllDownExplainAServiceWhoseStatusIsNotWrittenYet() {
         web.routedBy();
         session("Idle", WRONG_ASN, "a", "b");
-        cluster.run("/status").assertHas(0, "2 of 3 sessions");
+        cluster.run("/status").assertHas(1, "2 of 3 sessions", "waiting for a speaker's report");
         session("Idle", WRONG_ASN, "c");
         cluster.run("/status").assertHas(1, "1 Service is not announced: 3 of 3 sessions");
         cluster.run(WHY).assertHas(1, WRONG_ASN);
@@ -137,6 +141,44 @@ class BgpCommandsTest {
         assertEquals(
                 List.of("AddressFamilyNotCarried/IPv6 addresses of pool home"),
                 cluster.overview("").services().getFirst().problems());
+        cluster.run("/status").assertHas(1, "1 of 2 IPs announced, 1 error", "1 Service is not fully announced");
+    }
+
+    @Test
+    void eachFamilyNeedsAnEstablishedSessionThatCarriesIt() {
+        web.addresses = List.of("198.18.0.1", "2001:db8::1");
+        cluster.peer("tor6", IpFamily.IPV6);
+        web.routes = List.of(new BgpState.Route("a", List.of("tor", "tor6")));
+        var down = new BgpState.Session("a", "tor6", "2001:db8:1::1", "Active", "", 0, cluster.now, WRONG_ASN);
+        cluster.sessions.merge("a", List.of(down), (up, other) -> List.of(up.getFirst(), other.getFirst()));
+
+        cluster.run("/status")
+                .assertHas(1, "1 of 2 IPs announced", "not fully announced: 1 of 1 session with BGPPeer \"tor6\"");
+    }
+
+    @Test
+    void workingLayer2DoesNotHideBrokenBgp() throws InvalidTextException {
+        cluster.advertisements = List.of(TestCluster.advertisement("all", List.of(), List.of(), List.of()));
+        web.on("a").routedBy();
+        cluster.sessions.clear();
+        cluster.waitForGracePeriod();
+        assertEquals(List.of("warning no-route/home/NO_PEER", "warning no-session/tor"), cluster.problems());
+
+        session("Established", "", "a", "b", "c");
+        List<LabelSelector> rack = List.of(new LabelSelector(List.of(LabelSelector.Requirement.ofLabel("rack", "9"))));
+        cluster.bgpAdvertisements.set(
+                0, new Advertisement("all", Set.of("home"), rack, List.of(), Set.of(), 32, 128, 0, List.of()));
+        assertEquals(List.of("warning no-node/all"), cluster.problems());
+        cluster.run(WHY).assertHas(0, "is announced by a.", "nodeSelectors of BGPAdvertisement \"all\" (rack=9)");
+    }
+
+    @Test
+    void workingBgpDoesNotHideBrokenLayer2() {
+        cluster.advertisements = List.of(TestCluster.advertisement("all", List.of(), List.of(), List.of()));
+        web.home = "b";
+        cluster.waitForGracePeriod();
+
+        assertEquals(List.of("warning not-announced/b"), cluster.problems());
     }
 
     @Test
@@ -151,14 +193,22 @@ class BgpCommandsTest {
     @Test
     void historyHasSessionChanges() {
         cluster.events.add(new EventInfo(
-                cluster.now, true, "BGPPeer", "metallb-system/tor", "SessionDown", WRONG_ASN, Optional.empty()));
+                cluster.now,
+                true,
+                "BGPPeer",
+                "metallb-system/tor",
+                "1",
+                false,
+                "SessionDown",
+                WRONG_ASN,
+                Optional.empty()));
         cluster.moved("web", "b", "a", "failover", 312);
         cluster.run("/history").assertHas(0, "b a failover", "12:00:00Z tor SessionDown " + WRONG_ASN);
     }
 
     @Test
     void inconsistentBgpObjectsAreReported() {
-        cluster.peers.put("spare", TestCluster.START);
+        cluster.peer("spare", IpFamily.IPV4);
         advertise("typo", Set.of("tro"));
         cluster.report("b").configError = "no such BFDProfile";
         assertEquals(
@@ -170,7 +220,9 @@ class BgpCommandsTest {
     void unreadableSessionsAreUnknownAndNotDown() {
         cluster.sessions.clear();
         cluster.gaps.add(new DataGap(DataGap.Topic.BGP, ""));
-        cluster.run("/doctor").assertHas(0, "1 of 1 IP announced", "BGP unknown");
+        cluster.run("/doctor").assertHas(1, "1 of 1 IP announced; 1 check lacks data", "incomplete", "BGP unknown");
         assertEquals(Level.UNKNOWN, cluster.overview("").peers().getFirst().level());
+        cluster.waitForGracePeriod();
+        assertEquals(List.of("warning status-unknown"), cluster.problems());
     }
 }

@@ -9,9 +9,9 @@ import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.status.TestCluster.Output;
 import dev.metallbj.controller.status.TestCluster.TestService;
-import dev.metallbj.controller.status.snapshot.EventInfo;
 import dev.metallbj.controller.status.snapshot.UnmanagedService;
 import dev.metallbj.text.ControlCharacters;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +38,13 @@ class CommandsTest {
                 home   1           255    -           -      198.18.0.0-198.18.255.255   -
                 """), cluster.run("/status"));
         cluster.service("empty").endpoints = Set.of();
-        cluster.run("/status").assertHas(0, "1 of 2 IPs announced; 1 Service has no ready endpoints\n");
+        cluster.run("/status").assertHas(0, "1 of 2 IPs announced, 1 warning; 1 Service has no ready endpoints\n");
+    }
+
+    @Test
+    void wideNodesShowEachFailoverTime() {
+        cluster.report("b").failoverTime = Optional.of(Duration.ofMillis(2_500));
+        cluster.run("/nodes?format=wide").assertHas(0, "POD FAILOVER TIME\n", " -\nb ", " 2500ms\nc ");
     }
 
     @Test
@@ -67,7 +73,7 @@ class CommandsTest {
                 SERVICE    NODE   INTERFACE   MAC                 SINCE
                 shop/web   a      eth0        02:00:00:00:00:0a   2h
 
-                ping does not work for Service IPs; test with arping or on port 80.
+                ping does not work for Service IPs. To test the path from a client, run `kubectl metallb test shop/web`.
                 """), cluster.run("/who?address=198.18.0.1"));
         cluster.run("/who?address=198.18.0.9").assertHas(1, "No Service has 198.18.0.9: it is free in pool \"home\".");
         cluster.run("/why?address=192.0.2.2").assertHas(1, "it is an address of node b.");
@@ -101,7 +107,7 @@ class CommandsTest {
                   b: Eligible, but it is cordoned.
                   d: Not eligible: no live speaker.
 
-                ping does not work for Service IPs; test with arping or on port 80.
+                ping does not work for Service IPs. To test the path from a client, run `kubectl metallb test shop/web`.
                 """), cluster.run("/why?address=198.18.0.1"));
     }
 
@@ -147,28 +153,15 @@ class CommandsTest {
     }
 
     @Test
-    void historyHasWithdrawalsAndOutages() {
-        cluster.moved("web", "b", "a", "failover", 312);
-        for (int repeat = 0; repeat < 2; repeat++) {
-            cluster.now = cluster.now.plusSeconds(10);
-            cluster.events.addFirst(new EventInfo(
-                    cluster.now,
-                    true,
-                    "Service",
-                    "shop/web",
-                    "announceFailed",
-                    "no ready endpoints",
-                    Optional.empty()));
-        }
-        cluster.now = cluster.now.plusSeconds(40);
-        cluster.moved("web", "", "a", "rules", 0);
-        assertEquals(new Output(0, """
-                TIME                   SERVICE    IP           FROM   TO   CAUSE           OUTAGE   REASON
-                2026-01-01T12:01:00Z   shop/web   198.18.0.1   -      a    config change   50s      -
-                2026-01-01T12:00:10Z   shop/web   198.18.0.1   a      -    withdrawn       -        no ready endpoints
-                2026-01-01T12:00:00Z   shop/web   198.18.0.1   b      a    failover        312ms    -
-                """), cluster.run("/history?format=wide"));
-        cluster.run("/history?namespace=other").assertHas(0, "No IP has moved");
+    void listsHaveNamesOnlyNoHeadersAndLabelSelectors() {
+        cluster.service("mail").on("b").labels = Map.of("team", "ops");
+        assertEquals(new Output(0, "service/mail\nservice/web\n"), cluster.run("/services?format=name"));
+        assertEquals(new Output(0, "service/mail\n"), cluster.run("/services?format=name&selector=team%3Dops"));
+        assertEquals(new Output(0, ""), cluster.run("/services?format=name&selector=team%3Ddev"));
+        assertEquals(new Output(0, "ipaddresspool.metallb.io/home\n"), cluster.run("/pools?format=name"));
+        assertEquals(3, cluster.run("/nodes?headers=false").text().lines().count());
+        cluster.run("/services?selector=a+b").assertHas(2, "invalid label selector \"a b\"");
+        cluster.run("/status?format=name").assertHas(2, "only for services, nodes, pools and peers");
     }
 
     @Test

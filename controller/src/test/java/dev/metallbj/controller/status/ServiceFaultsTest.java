@@ -16,6 +16,7 @@ import dev.metallbj.controller.status.snapshot.DataGap;
 import dev.metallbj.controller.status.snapshot.OnDemandState;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
 import dev.metallbj.election.NodeView;
+import dev.metallbj.runtime.report.ElectionReport;
 import dev.metallbj.text.ProblemFormats;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +62,7 @@ class ServiceFaultsTest {
         assertTrue(text.startsWith("""
                 0 of 294 IPs announced, 1 error
                 ERROR  294 Services are not announced: L2Advertisement "big" allows only interface ens192, which no node has (a, b and c have eth0).
-                       Fix: change spec.interfaces of L2Advertisement "big".
+                       Fix: change spec.interfaces of L2Advertisement "big": `kubectl -n metallb-system patch l2advertisement.metallb.io big --type merge -p '{"spec":{"interfaces":["eth0"]}}'`.
                        Services: shop/s0, shop/s1, shop/s10, shop/s100, shop/s101 and 289 more
                 """), text);
         assertEveryView("error no-interface/big", 1, "ens192");
@@ -139,7 +140,44 @@ class ServiceFaultsTest {
         cluster.service("s0").on("b");
         kill("b");
         cluster.reportProblem("a", true, "GossipBlocked", "b", "gossip cannot reach node b");
-        assertEveryView("error GossipBlocked/b/a", 0, "a and c cannot reach b on 192.0.2.2:7946 (TCP and UDP)");
+        assertEveryView("error gossip-blocked", 0, "a and c cannot reach b on 192.0.2.2:7946 (TCP and UDP)");
+    }
+
+    @Test
+    void aFirewalledNodeWithoutIpsIsBlockedUntilItsHeartbeatExpires() {
+        cluster.service("s0").on("a");
+        kill("b");
+        cluster.report("b").deadPeers.putAll(Map.of("a", cluster.now, "c", cluster.now));
+        cluster.report("b").heartbeatExpiry = Optional.of(cluster.now.plus(ElectionReport.HEARTBEAT_TIMEOUT));
+        assertEveryView("error gossip-blocked", 0, "a and c cannot reach b on 192.0.2.2:7946 (TCP and UDP)");
+        assertTrue(cluster.diagnose().dependsOnTime());
+
+        cluster.reportProblem("a", true, "GossipPeerSilent", "b", "TCP 192.0.2.2:7946 refuses connections");
+        assertEquals(List.of("error gossip-blocked"), cluster.problems());
+
+        cluster.now = cluster.now.plus(ElectionReport.HEARTBEAT_TIMEOUT);
+        assertEquals(List.of("warning node-down/b"), cluster.problems());
+    }
+
+    @Test
+    void theHeartbeatOfASurvivorIsNoProblem() {
+        kill("b");
+        cluster.report("a").heartbeatExpiry = Optional.of(cluster.now.plus(ElectionReport.HEARTBEAT_TIMEOUT));
+        assertEquals(List.of("warning node-down/b"), cluster.problems());
+    }
+
+    @Test
+    void aFirewallStaysOneProblemWhileTheReportsChange() {
+        cluster.service("s0").on("b");
+        cluster.reportProblem("a", true, "GossipBlocked", "b", "gossip cannot reach node b");
+        assertEquals(List.of("error gossip-blocked"), cluster.problems());
+
+        cluster.report("a").problems.clear();
+        String silent = "does not respond; if the host is up, a firewall drops the packets";
+        Map.of("a", "b", "b", "c", "c", "a")
+                .forEach((node, peer) -> cluster.reportProblem(node, true, "GossipPeerSilent", peer, silent));
+        assertEveryView("error gossip-blocked", 0, "a, b and c cannot reach each other on port 7946");
+        cluster.run("/doctor").assertHas(1, "Fix: allow TCP and UDP port 7946 between all nodes in the firewall.");
     }
 
     @ParameterizedTest
@@ -255,7 +293,7 @@ class ServiceFaultsTest {
     void aMissingStatusIsUnknownAtFirstAndThenAnError() {
         cluster.service("s0").home = "b";
         assertEquals(Level.UNKNOWN, cluster.overview("").health().level());
-        cluster.run("/doctor").assertHas(0, "1 Service is waiting for a speaker's report", "Announcements unknown");
+        cluster.run("/doctor").assertHas(1, "1 Service is waiting for a speaker's report", "Announcements unknown");
         cluster.waitForGracePeriod();
         assertEveryView(
                 "error not-announced/b", 1, "node b wins the election, but its speaker reports no announcement");

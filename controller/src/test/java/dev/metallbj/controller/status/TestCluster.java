@@ -19,6 +19,7 @@ import dev.metallbj.controller.placement.SpeakerInfo;
 import dev.metallbj.controller.placement.choice.Announcers;
 import dev.metallbj.controller.placement.choice.NodeFacts;
 import dev.metallbj.controller.status.check.Diagnosis;
+import dev.metallbj.controller.status.problem.Problem;
 import dev.metallbj.controller.status.render.Overview;
 import dev.metallbj.controller.status.render.OverviewTracker;
 import dev.metallbj.controller.status.snapshot.BgpState;
@@ -26,6 +27,7 @@ import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot.PoolUsage;
 import dev.metallbj.controller.status.snapshot.DataGap;
+import dev.metallbj.controller.status.snapshot.EndpointInfo;
 import dev.metallbj.controller.status.snapshot.EventInfo;
 import dev.metallbj.controller.status.snapshot.OnDemandState;
 import dev.metallbj.controller.status.snapshot.OnDemandState.Announcement;
@@ -49,7 +51,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -67,7 +68,7 @@ final class TestCluster implements StatusSource {
     final List<EventInfo> events = new ArrayList<>();
     final List<DataGap> gaps = new ArrayList<>();
     final List<String> readinessProblems = new ArrayList<>();
-    final Map<String, Instant> peers = new HashMap<>();
+    final Map<String, BgpState.PeerInfo> peers = new HashMap<>();
     final List<Advertisement> bgpAdvertisements = new ArrayList<>();
     final Map<String, List<BgpState.Session>> sessions = new HashMap<>();
     List<Pool> pools = List.of(pool("home", "198.18.0.0", "198.18.255.255"));
@@ -77,6 +78,9 @@ final class TestCluster implements StatusSource {
     Map<String, String> namespaceLabels = Map.of();
     String poolError = "";
     boolean isWatched = true;
+
+    /** The UID in the Events that are added next. */
+    String uid = "1";
 
     private final OverviewTracker tracker = new OverviewTracker("x", "kubectl port-forward");
     private Map<Object, Instant> observedSince = Map.of();
@@ -88,21 +92,25 @@ final class TestCluster implements StatusSource {
         boolean ignoreExcludeLabel;
         int ruleSet = 3;
         List<NetworkDigest> networks = List.of();
+        Set<IpFamily> families = Set.of(IpFamily.values());
         final List<NodeProblem> problems = new ArrayList<>();
         final Map<String, Instant> deadPeers = new HashMap<>();
+        Optional<Set<String>> standInFor = Optional.empty();
+        Optional<Duration> failoverTime = Optional.empty();
+        Optional<Instant> heartbeatExpiry = Optional.empty();
 
         private SpeakerReport build(String node) {
             NodeReachability reach = new NodeReachability(
-                    false,
-                    true,
-                    List.of(new NodeReachability.ReachableInterface("eth0", Set.of(IpFamily.IPV4), networks)));
+                    false, true, List.of(new NodeReachability.ReachableInterface("eth0", families, networks)));
             return new SpeakerReport(
                     version,
                     configError,
                     List.of(new SpeakerReport.Link("eth0", "02:00:00:00:00:0" + node, true)),
                     problems,
-                    Optional.of(new SpeakerReport.Settings(ruleSet, ignoreExcludeLabel, 7946, reach)),
-                    deadPeers);
+                    Optional.of(new SpeakerReport.Settings(ruleSet, ignoreExcludeLabel, 7946, reach, failoverTime)),
+                    deadPeers,
+                    standInFor,
+                    heartbeatExpiry);
         }
     }
 
@@ -110,11 +118,14 @@ final class TestCluster implements StatusSource {
     static final class TestService {
         List<String> addresses = List.of();
         String home = "";
+        Map<String, String> labels = Map.of();
         boolean isLocal;
         boolean sharesIp;
         List<String> unknownAnnotations = List.of();
         Optional<ServiceInfo.AllocationFailure> shortfall = Optional.empty();
         Set<String> endpoints = Set.of("a", "b", "c");
+        boolean hasPods = true;
+        Set<String> endpointPorts = Set.of("");
         List<Announcement> announcements = List.of();
         List<BgpState.Route> routes = List.of();
 
@@ -139,7 +150,7 @@ final class TestCluster implements StatusSource {
             return new ServiceInfo(
                     key,
                     START,
-                    Map.of(),
+                    labels,
                     addresses,
                     addresses.isEmpty() ? "" : "home",
                     List.of("80/TCP"),
@@ -187,11 +198,32 @@ final class TestCluster implements StatusSource {
 
     void node(String name, boolean isReady, boolean isCordoned, Map<String, String> labels) {
         List<IpAddress> addresses = List.of(IpAddress.parse("192.0.2." + (name.charAt(0) - 'a' + 1)));
-        nodes.put(name, new NodeInfo(new NodeView(name, labels, false, isCordoned, addresses), isReady, addresses));
+        nodes.put(
+                name,
+                new NodeInfo(new NodeView(name, labels, false, isCordoned, addresses), isReady, addresses, List.of()));
+    }
+
+    void taint(String name, String taint) {
+        nodes.computeIfPresent(
+                name, (_, node) -> new NodeInfo(node.view(), node.isReady(), node.addresses(), List.of(taint)));
+    }
+
+    void crash(String node, String reason) {
+        speakers.put(node, new SpeakerInfo("speaker-" + node, node, "1.0.0", false, "", reason, now));
+    }
+
+    void peer(String name, IpFamily... families) {
+        peers.put(name, new BgpState.PeerInfo(START, Set.of(families)));
+    }
+
+    /** Adds an Event on the Service shop/NAME. */
+    void event(String name, String reason, String message) {
+        events.addFirst(
+                new EventInfo(now, true, "Service", "shop/" + name, uid, false, reason, message, Optional.empty()));
     }
 
     void speaker(String node, boolean isReady, Instant since, String waitingReason) {
-        speakers.put(node, new SpeakerInfo("speaker-" + node, node, "1.0.0", isReady, waitingReason, since));
+        speakers.put(node, new SpeakerInfo("speaker-" + node, node, "1.0.0", isReady, waitingReason, "", since));
     }
 
     Report report(String node) {
@@ -223,6 +255,8 @@ final class TestCluster implements StatusSource {
                 false,
                 "Service",
                 "shop/" + name,
+                uid,
+                false,
                 "nodeAssigned",
                 "announcing from node \"" + to + "\"",
                 Optional.of(new EventInfo.NodeChange(from, to, cause, silentMillis))));
@@ -230,15 +264,20 @@ final class TestCluster implements StatusSource {
 
     /** Observes the cluster, and then lets the grace period pass. */
     void waitForGracePeriod() {
-        var _ = diagnose(_ -> true);
+        var _ = diagnose();
         now = now.plus(Diagnosis.GRACE_PERIOD);
     }
 
     /** Returns each problem as {@code level id}. */
     List<String> problems() {
-        return diagnose(_ -> true).problems().stream()
+        return diagnose().problems().stream()
                 .map(problem -> problem.level() + " " + problem.id())
                 .toList();
+    }
+
+    /** Returns the ID of each note. */
+    List<String> notes() {
+        return Problem.ids(diagnose().notes());
     }
 
     Output run(String command) {
@@ -256,13 +295,18 @@ final class TestCluster implements StatusSource {
     public ClusterSnapshot cached() {
         Map<ServiceKey, List<Announcement>> announcements = new HashMap<>();
         Map<ServiceKey, List<BgpState.Route>> routes = new HashMap<>();
-        Map<ServiceKey, Endpoints> endpoints = new HashMap<>();
+        Map<ServiceKey, EndpointInfo> endpoints = new HashMap<>();
         List<ServiceInfo> infos = new ArrayList<>();
         services.forEach((key, service) -> {
             infos.add(service.build(key));
             announcements.put(key, service.announcements);
             routes.put(key, service.routes);
-            endpoints.put(key, new Endpoints(!service.endpoints.isEmpty(), service.endpoints));
+            endpoints.put(
+                    key,
+                    new EndpointInfo(
+                            new Endpoints(!service.endpoints.isEmpty(), service.endpoints),
+                            service.hasPods,
+                            service.endpointPorts));
         });
         Map<String, SpeakerReport> built = new TreeMap<>();
         reports.forEach((node, report) -> built.put(node, report.build(node)));
@@ -294,16 +338,16 @@ final class TestCluster implements StatusSource {
                         ? new OnDemandState(
                                 true,
                                 announcements,
+                                key -> Optional.ofNullable(endpoints.get(key)),
                                 new BgpState(peers, bgpAdvertisements, sessions, routes, START),
                                 events,
                                 polled,
                                 gaps)
-                        : OnDemandState.NOT_WATCHED,
-                isWatched ? endpoints : Map.of());
+                        : OnDemandState.NOT_WATCHED);
     }
 
     @Override
-    public Diagnosis diagnose(Predicate<ServiceInfo> needsEndpoints) {
+    public Diagnosis diagnose() {
         Diagnosis diagnosis = Diagnosis.of(cached(), observedSince);
         observedSince = diagnosis.observedSince();
         return diagnosis;
@@ -311,7 +355,7 @@ final class TestCluster implements StatusSource {
 
     @Override
     public Overview overview(String revision) {
-        tracker.update(diagnose(_ -> false));
+        tracker.update(diagnose());
         return tracker.since(revision, now);
     }
 

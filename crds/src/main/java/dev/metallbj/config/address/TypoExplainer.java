@@ -2,6 +2,7 @@ package dev.metallbj.config.address;
 
 import dev.metallbj.config.InvalidTextException;
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.LeadingZeros;
 import dev.metallbj.text.NonAsciiCharacter;
 import dev.metallbj.text.Whitespace;
 import java.util.ArrayList;
@@ -34,9 +35,12 @@ final class TypoExplainer {
             return Optional.of("has " + foreign.get() + "; "
                     + (isSingleValid ? "use " + valid.getFirst() : AddressEntry.SYNTAX_HINT));
         }
-        return isSingleValid && !entries.getFirst().equals(text)
-                ? Optional.of("has an extra space or separator; use " + valid.getFirst())
-                : Optional.empty();
+        if (isSingleValid && !entries.getFirst().equals(text)) {
+            return Optional.of("has an extra space or separator; use " + valid.getFirst());
+        }
+        String block = text.contains("/") || text.contains("-") ? text : text + "/32";
+        return LeadingZeros.explain(
+                block, corrected -> !parseValidPrefix(List.of(corrected)).isEmpty());
     }
 
     /** Splits at commas, semicolons and whitespace, except for whitespace around a hyphen or slash. */

@@ -3,6 +3,7 @@ package dev.metallbj.crd.bgp;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.LeadingZeros;
 import dev.metallbj.config.bgp.BfdProfile;
 import dev.metallbj.config.bgp.Peer;
 import dev.metallbj.text.Whitespace;
@@ -122,8 +123,9 @@ final class PeerReader {
             fields.reject(
                     field,
                     text,
-                    "is not an IP address; use an address such as 192.0.2.1, without a prefix length,"
-                            + " port or zone");
+                    LeadingZeros.explain(Whitespace.trim(text))
+                            .orElse("is not an IP address; use an address such as 192.0.2.1, without a prefix length,"
+                                    + " port or zone"));
         }
         return address;
     }

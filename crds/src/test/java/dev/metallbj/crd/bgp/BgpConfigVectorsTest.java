@@ -1,6 +1,6 @@
 package dev.metallbj.crd.bgp;
 
-import static dev.metallbj.crd.VectorFile.objects;
+import static dev.metallbj.crd.VectorResources.objects;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -17,10 +17,9 @@ import dev.metallbj.config.bgp.Peer;
 import dev.metallbj.crd.ConfigParser;
 import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.crd.ParsedConfig;
-import dev.metallbj.crd.VectorFile;
+import dev.metallbj.vectors.Vectors;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -61,7 +60,7 @@ class BgpConfigVectorsTest {
     }
 
     @Test
-    void speakersAcceptAndRejectTheSameObjectsAsMetalLb() throws IOException {
+    void speakersAcceptAndRejectTheSameObjectsAsMetalLb() {
         List<Case> cases = cases();
         List<Map<String, String>> anyNodes =
                 cases.stream().flatMap(one -> one.nodes().stream()).distinct().toList();
@@ -69,7 +68,7 @@ class BgpConfigVectorsTest {
     }
 
     @Test
-    void webhooksRejectTheSameObjectsAsMetalLb() throws IOException {
+    void webhooksRejectTheSameObjectsAsMetalLb() {
         assertAll(cases().stream().map(one -> () -> checkWebhooks(one)));
     }
 
@@ -166,9 +165,9 @@ class BgpConfigVectorsTest {
         assertEquals(expected, rejecting, one::toString);
     }
 
-    private static List<Case> cases() throws IOException {
+    private static List<Case> cases() {
         List<Case> cases = new ArrayList<>();
-        for (JsonNode json : VectorFile.read("bgp-config.json").get("cases")) {
+        for (JsonNode json : Vectors.cases("bgp-config.json")) {
             Map<String, BgpObjects.PasswordSecret> secrets = new HashMap<>();
             for (JsonNode secret : json.path("secrets")) {
                 secrets.put(

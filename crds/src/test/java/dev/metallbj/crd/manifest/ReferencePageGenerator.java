@@ -13,7 +13,7 @@ import java.util.Set;
 /**
  * Generates the field tables of {@code docs/reference/configuration.md} from the CRDs of {@link ManifestGenerator}.
  * Each kind's table goes between the markers {@code <!-- fields PLURAL.metallb.io -->} and {@code <!-- end -->}. Label
- * selectors share one table.
+ * selectors share one table. The tables omit an unused spec, the status object itself, and the standard fields of a condition.
  */
 final class ReferencePageGenerator {
     private static final String SELECTOR = "label selector";
@@ -36,11 +36,11 @@ final class ReferencePageGenerator {
             JsonNode versions = crd.at("/spec/versions");
             JsonNode schema = versions.get(versions.size() - 1).at("/schema/openAPIV3Schema");
             List<String> rows = new ArrayList<>();
-            for (String part : List.of("spec", "status")) {
-                if (schema.path("properties").has(part)) {
-                    addRows(part, schema.path("properties").path(part), Set.of(), rows, selector);
-                }
+            JsonNode spec = schema.at("/properties/spec");
+            if (spec.has("properties")) {
+                addRows("spec", spec, Set.of(), rows, selector);
             }
+            addChildRows("status.", schema.at("/properties/status"), rows, selector);
             updated = replace(updated, crd.at("/metadata/name").asText(), rows);
         }
         return replace(updated, "selectors", selector);
@@ -59,7 +59,9 @@ final class ReferencePageGenerator {
             }
             return;
         }
-        addChildRows(prefix + ".", inner, rows, selector);
+        if (!path.equals("status.conditions")) {
+            addChildRows(prefix + ".", inner, rows, selector);
+        }
     }
 
     private static void addChildRows(String prefix, JsonNode schema, List<String> rows, List<String> selector) {

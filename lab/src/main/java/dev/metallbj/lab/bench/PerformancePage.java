@@ -19,11 +19,17 @@ import java.util.stream.Collectors;
  *
  * <p>Each table is between {@code <!-- bench NAME -->} and {@code <!-- end -->}; the rest of the page is left
  * unchanged. {@code <!-- bench NAME | COLUMN | COLUMN -->} selects columns. The page is for users, so it shows the
- * measured values without the project's internal targets.
+ * measured values without the project's internal targets, and without comparisons with earlier releases. A benchmark
+ * needs no table.
  */
 final class PerformancePage {
     private static final Pattern TABLE_MARKER =
             Pattern.compile("(?s)(<!-- bench ([a-z-]+)((?: \\| [^|>\\n]+)*) -->\n).*?(<!-- end -->)");
+
+    /** Benchmarks name an earlier release by its commit, and the working tree by {@link #CURRENT_BUILD}. */
+    private static final Pattern RELEASE_COMMIT = Pattern.compile("\\b[0-9a-f]{7,40}\\b");
+
+    private static final String CURRENT_BUILD = ", this build";
 
     private PerformancePage() {}
 
@@ -52,7 +58,10 @@ final class PerformancePage {
 
     private static String table(PublishedResult benchmark, List<String> columns) {
         List<Row> rows = columns.isEmpty() ? benchmark.rows() : chosen(benchmark, columns);
-        List<Row> values = rows.stream().map(PerformancePage::withoutTargets).toList();
+        List<Row> values = rows.stream()
+                .filter(row -> !RELEASE_COMMIT.matcher(row.subject()).find())
+                .map(PerformancePage::forUsers)
+                .toList();
         String table = new MarkdownTable(values).text();
         LocalDate date = LocalDate.ofInstant(benchmark.begin(), ZoneOffset.UTC);
         String samples = benchmark.effort() == Effort.QUICK ? " with few samples" : "";
@@ -60,11 +69,11 @@ final class PerformancePage {
                 + MarkdownTable.number(benchmark.load()) + ".\n";
     }
 
-    private static Row withoutTargets(Row row) {
+    private static Row forUsers(Row row) {
         List<Measure> values = row.measures().stream()
                 .map(measure -> Measure.of(measure.name(), measure.value(), measure.unit()))
                 .toList();
-        return new Row(row.subject(), values);
+        return new Row(row.subject().replace(CURRENT_BUILD, ""), values);
     }
 
     /** Selects the columns, and omits rows that have none of them. */

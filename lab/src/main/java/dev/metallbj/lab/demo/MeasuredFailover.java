@@ -1,6 +1,5 @@
 package dev.metallbj.lab.demo;
 
-import dev.metallbj.config.IpAddress;
 import dev.metallbj.lab.GossipSetup;
 import dev.metallbj.lab.component.LogLine;
 import dev.metallbj.lab.network.NetworkSegment;
@@ -14,6 +13,7 @@ import dev.metallbj.lab.probe.Outage;
 import dev.metallbj.lab.probe.PacketCapture;
 import dev.metallbj.memberlist.wire.Message;
 import dev.metallbj.speaker.layer2.packet.ArpView;
+import dev.metallbj.speaker.layer2.packet.LivenessProbe;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.time.Duration;
 import java.time.Instant;
@@ -99,7 +99,7 @@ final class MeasuredFailover {
                 frame -> gossip.messages(frame).stream()
                         .anyMatch(message -> message instanceof Message.Suspect suspect
                                 && suspect.node().equals(from)));
-        long probed = first(wire, zero, "an ARP probe to " + from, sentByNext.and(this::probesHome));
+        long probed = first(wire, zero, "an ARP probe to " + from, sentByNext.and(MeasuredFailover::asksForProof));
         long claimed = first(wire, zero, "gratuitous ARP from " + to, sentByNext.and(GratuitousArp.about(ip)));
         return new FailoverTimeline(
                 ip,
@@ -108,7 +108,7 @@ final class MeasuredFailover {
                 List.of(
                         new Moment(0, "last response before " + from + " is unplugged"),
                         moment(suspected - zero, "gossip: " + from + " is suspected"),
-                        moment(probed - zero, "ARP: " + to + " probes " + from + " for " + ip),
+                        moment(probed - zero, "ARP: " + to + " probes " + from + " for a proof"),
                         moment(decided - zero, "gossip: " + from + " declared dead, " + to + " takes over"),
                         moment(claimed - zero, "gratuitous ARP: " + to + " announces " + ip),
                         moment(outage.duration().toNanos(), to + " responds to the client")));
@@ -126,12 +126,11 @@ final class MeasuredFailover {
                 .nanoTime();
     }
 
-    private boolean probesHome(CapturedFrame frame) {
-        return frame.destination().equals(mac(home))
-                && frame.arp()
-                        .filter(arp -> arp.operation() == ArpView.REQUEST
-                                && arp.targetIp().equals(IpAddress.parse(ip)))
-                        .isPresent();
+    private static boolean asksForProof(CapturedFrame frame) {
+        return frame.arp()
+                .filter(arp ->
+                        arp.operation() == ArpView.REQUEST && arp.targetIp().equals(LivenessProbe.TARGET))
+                .isPresent();
     }
 
     private static MacAddress mac(LabNode node) {

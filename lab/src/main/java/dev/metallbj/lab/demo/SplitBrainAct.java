@@ -78,6 +78,7 @@ final class SplitBrainAct implements Act {
     private void claim(DemoCluster demo, ServiceProbe probe) {
         runner.step("Another host on the segment claims " + probe.target().ip(), () -> {
             ClientHost otherHost = demo.lab().addClient("other-host", 1);
+            otherHost.host().namespace().ip("addr", "add", probe.target().ip() + "/32", "dev", "eth0");
             runner.print("sending a gratuitous ARP reply from " + otherHost.mac());
             otherHost.inject(ClaimForm.GRATUITOUS_REPLY.frame(
                     otherHost.mac(), IpAddress.parse(probe.target().ip()), mac(probe.home())));
@@ -85,6 +86,7 @@ final class SplitBrainAct implements Act {
                     .getNote();
             Check.that(note.contains(otherHost.mac().toString()), "an Event that contains " + otherHost.mac(), note);
             probe.awaitResponsesFrom(probe.home());
+            otherHost.host().unplug();
             return probe.target().ip() + " stays on " + probe.home().name()
                     + ", and the Event reports the other host's MAC";
         });

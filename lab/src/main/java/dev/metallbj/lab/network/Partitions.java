@@ -17,6 +17,8 @@ final class Partitions {
     private static final String DROP_PORT = "drop comment \"port\"";
 
     private final Namespace namespace;
+    private final Set<String> ingress = new LinkedHashSet<>();
+    private final Set<String> egress = new LinkedHashSet<>();
     private final Set<String> forward = new LinkedHashSet<>();
     private final Set<String> input = new LinkedHashSet<>();
     private final Set<String> output = new LinkedHashSet<>();
@@ -148,7 +150,21 @@ final class Partitions {
         apply();
     }
 
+    /** Adds rules for the frames that enter the bridge, before it learns their source address. */
+    synchronized void addIngress(List<String> rules) {
+        ingress.addAll(rules);
+        apply();
+    }
+
+    /** Adds rules for the frames that leave the bridge. */
+    synchronized void addEgress(List<String> rules) {
+        egress.addAll(rules);
+        apply();
+    }
+
     synchronized void heal() {
+        ingress.clear();
+        egress.clear();
         forward.clear();
         input.clear();
         output.clear();
@@ -158,7 +174,8 @@ final class Partitions {
     private void apply() {
         // Declare the table first, because deleting a table that does not exist is an error.
         String rules = "table bridge cuts\ndelete table bridge cuts\ntable bridge cuts {\n" + chain("forward", forward)
-                + chain("input", input) + chain("output", output) + "}\n";
+                + chain("input", input) + chain("output", output) + chain("prerouting", ingress)
+                + chain("postrouting", egress) + "}\n";
         Commands.runWithInput(rules, "ip", "netns", "exec", namespace.name(), "nft", "-f", "-");
     }
 

@@ -6,7 +6,6 @@ import dev.metallbj.lab.browser.Browser;
 import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.node.ServiceHome;
-import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.router.BgpManifests;
 import dev.metallbj.lab.router.Bird;
 import dev.metallbj.lab.run.Await;
@@ -73,7 +72,7 @@ public final class PageCluster implements AutoCloseable {
      * @param services as {@code NAMESPACE/NAME}, with ready endpoints on each node
      */
     public static PageCluster start(List<String> services) {
-        Lab lab = Lab.builder().crds(ProjectFiles.get("crds/manifests")).start();
+        Lab lab = Lab.withSharedApiServer().start();
         try {
             PageCluster cluster = new PageCluster(lab);
             services.forEach(name -> cluster.create(name, "home"));

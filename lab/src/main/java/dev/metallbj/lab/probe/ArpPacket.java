@@ -58,4 +58,12 @@ public record ArpPacket(
                 .putInt(38, targetIp.v4Bits());
         return frame;
     }
+
+    @Override
+    public String toString() {
+        String content = operation == 1
+                ? "who has " + targetIp + ", tell " + senderIp
+                : senderIp + " is at " + senderMac + ", to " + targetIp;
+        return source + " > " + destination + " " + content;
+    }
 }

@@ -46,6 +46,7 @@ public final class HttpProbe implements AutoCloseable {
         private State state = State.CONNECTING;
         private String text = "";
         private String failure = "";
+        private boolean refused;
     }
 
     private enum State {
@@ -132,6 +133,7 @@ public final class HttpProbe implements AutoCloseable {
                 end(open, answered(open) ? State.ANSWERED : State.CUT);
             }
         } catch (IOException e) {
+            open.request.refused = e instanceof ConnectException;
             end(
                     open,
                     open.request.state == State.CONNECTING && wasNeverEstablished(e) ? State.LOST : State.CUT,
@@ -195,6 +197,7 @@ public final class HttpProbe implements AutoCloseable {
     public synchronized HttpReport report() {
         List<UdpReport.Probe> answers = new ArrayList<>();
         List<Long> cut = new ArrayList<>();
+        List<Long> refused = new ArrayList<>();
         TreeSet<String> failures = new TreeSet<>();
         for (Request request : requests) {
             switch (request.state) {
@@ -202,6 +205,9 @@ public final class HttpProbe implements AutoCloseable {
                 case LOST -> {
                     answers.add(new UdpReport.Probe(request.at, Optional.empty()));
                     failures.add(request.failure);
+                    if (request.refused) {
+                        refused.add(request.at);
+                    }
                 }
                 case CUT -> cut.add(request.at);
                 default -> {
@@ -209,7 +215,7 @@ public final class HttpProbe implements AutoCloseable {
                 }
             }
         }
-        return new HttpReport(new UdpReport(answers), cut, failures);
+        return new HttpReport(new UdpReport(answers), cut, refused, failures);
     }
 
     /** Stops the probe. Reports remain available. Idempotent. */

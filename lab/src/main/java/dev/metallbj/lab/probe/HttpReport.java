@@ -11,11 +11,13 @@ import java.util.SortedSet;
  * @param answers the successful and the lost requests; a request is lost if its connection timed out or was refused
  * @param cut the send times of requests whose established connection broke. This happens to a request in flight when
  *     its IP moves, as with any load balancer that shares no state between nodes, and a retry succeeds.
+ * @param refused the send times of the lost requests whose connection was reset during the handshake
  * @param reasons why requests were lost, for failure messages
  */
-public record HttpReport(UdpReport answers, List<Long> cut, SortedSet<String> reasons) {
+public record HttpReport(UdpReport answers, List<Long> cut, List<Long> refused, SortedSet<String> reasons) {
     public HttpReport {
         cut = List.copyOf(cut);
+        refused = List.copyOf(refused);
         reasons = Collections.unmodifiableSortedSet(reasons);
     }
 

@@ -8,11 +8,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.OptionalInt;
 
 /**
  * Records and builds one component's AOT cache, which its start script expects at {@code aot/NAME.aot}.
@@ -22,8 +20,6 @@ import java.util.OptionalInt;
  * @param inputs the inputs of the cache, which are stored next to it
  */
 record AotRecording(ComponentProcess.Kind kind, Path classes, Path cache, AotInputs inputs) {
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
-
     /**
      * Prepares a recording without starting it.
      *
@@ -61,11 +57,18 @@ record AotRecording(ComponentProcess.Kind kind, Path classes, Path cache, AotInp
 
     /** Stops the recording component, which takes a few seconds to write its configuration. */
     void end(ComponentProcess component) {
-        int code = component.process().stop(TIMEOUT);
+        ProcessHandle.of(component.process().pid()).ifPresent(ProcessHandle::destroy);
+        int code = awaitExit(component.process());
         if (code != 0 || !Files.exists(classes)) {
             throw new IllegalStateException(component + " exited with " + code + " and recorded no classes:\n"
                     + component.process().logTail(20));
         }
+    }
+
+    /** Returns the exit code. Kills the process if it makes no progress. */
+    private static int awaitExit(Child child) {
+        ProgressWait.LAB.until(() -> !child.isAlive());
+        return child.kill();
     }
 
     /**
@@ -79,8 +82,7 @@ record AotRecording(ComponentProcess.Kind kind, Path classes, Path cache, AotInp
         Child child = processes.start(
                 Command.of(kind + "-cache", List.of(kind.startScript().toString()))
                         .withEnvironment(Map.of("JAVA_HOME", System.getProperty("java.home"), "JAVA_OPTS", flags)));
-        OptionalInt code = child.awaitExit(TIMEOUT);
-        if (code.isEmpty() || code.getAsInt() != 0) {
+        if (awaitExit(child) != 0) {
             throw new IllegalStateException("cannot build the AOT cache of the " + kind + ":\n" + child.logTail(20));
         }
         try {

@@ -11,6 +11,7 @@ import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.lab.webhook.LoopbackWebhook;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,8 +27,6 @@ import java.util.function.BooleanSupplier;
  * prerequisite.
  */
 public final class Training {
-    private static final Duration TIMEOUT = Duration.ofSeconds(90);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final String OPERATOR_NAMESPACE = "metallb"; // as in the manifests
     private static final String SERVICE_NAMESPACE = "default";
     private static final List<String> SERVICES = List.of("web-service", "database");
@@ -89,12 +88,12 @@ public final class Training {
         Map<String, String> record = controllerClasses.begin();
         // Create the certificate without recording. Only the first start needs those classes, but every start loads the
         // whole cache.
-        LoopbackWebhook.withCertificate(lab);
+        LoopbackWebhook.withCertificate(lab, Training::awaitReady);
         LabNode first = lab.nodes().getFirst();
         ComponentProcess controller = lab.startController(LoopbackWebhook.FLAGS, record, Optional.empty());
         ComponentProcess speaker = lab.startSpeaker(first, List.of(), speakerClasses.begin(), Optional.empty());
-        controller.awaitReady(TIMEOUT);
-        speaker.awaitReady(TIMEOUT);
+        awaitReady(controller);
+        awaitReady(speaker);
         runWorkload(controller, speaker);
         controllerClasses.end(controller);
         speakerClasses.end(speaker);
@@ -113,11 +112,11 @@ public final class Training {
         ComponentProcess other = lab.startSpeaker(lab.nodes().getLast());
         await("two gossip members", () -> speaker.members("alive") == 2);
         apply("l2advertisement-full.yaml", OPERATOR_NAMESPACE);
-        controller.metrics();
-        speaker.metrics();
+        scrape(controller);
+        scrape(speaker);
         exerciseStandIn(other, addresses.getLast());
         ComponentProcess next = lab.startSpeaker(lab.nodes().getLast());
-        next.awaitReady(TIMEOUT);
+        awaitReady(next);
         next.stop();
         lab.kubernetes()
                 .services()
@@ -133,7 +132,7 @@ public final class Training {
     /** Every rolling update uses a stand-in. Loading its classes then would take most of a second under a CPU limit. */
     private void exerciseStandIn(ComponentProcess other, String address) {
         LabNode node = lab.nodes().getLast();
-        other.awaitReady(TIMEOUT);
+        awaitReady(other);
         ServiceHome.set(lab.kubernetes(), SERVICE_NAMESPACE, SERVICES.getLast(), node);
         MacAddress mac = MacAddress.parse(node.host().addresses().mac());
         await(
@@ -161,7 +160,27 @@ public final class Training {
     }
 
     private static void await(String what, BooleanSupplier condition) {
-        Await.require(POLL_INTERVAL, TIMEOUT, condition, () -> "still waiting for " + what);
+        if (!ProgressWait.LAB.until(condition)) {
+            throw new IllegalStateException("no progress while waiting for " + what);
+        }
+    }
+
+    private static void awaitReady(ComponentProcess component) {
+        if (!ProgressWait.LAB.until(() -> !component.process().isAlive() || component.isReady())
+                || !component.process().isAlive()) {
+            component.awaitReady(Duration.ZERO); // throws with the readiness response and the end of the log
+        }
+    }
+
+    private static void scrape(ComponentProcess component) {
+        await("the metrics of " + component, () -> {
+            try {
+                component.metrics();
+                return true;
+            } catch (UncheckedIOException e) {
+                return false;
+            }
+        });
     }
 
     private static void report(long bytes, AotRecording recording) {

@@ -122,6 +122,7 @@ class ApiServerIT {
     }
 
     @Test
+    @Tag("release")
     void keepsItsDataAndPortAcrossARestart() {
         var configMap = new ConfigMapBuilder()
                 .withNewMetadata()
@@ -146,6 +147,7 @@ class ApiServerIT {
     }
 
     @Test
+    @Tag("release")
     void reportsWhyItFailedToStart() {
         var failure = assertThrows(
                 IllegalStateException.class,

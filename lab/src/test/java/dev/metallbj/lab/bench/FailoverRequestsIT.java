@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
  * {@code scale} benchmark.
  */
 @NeedsLab
+@Tag("release")
 class FailoverRequestsIT {
     private static final int MOVING = 30;
     private static final int STAYING = 3;

@@ -5,17 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.metallbj.lab.Lab;
-import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.apiserver.RequestKinds;
 import dev.metallbj.lab.bench.fixture.AddressWatch;
 import dev.metallbj.lab.bench.fixture.AnnouncementCounter;
 import dev.metallbj.lab.bench.fixture.BenchLab;
+import dev.metallbj.lab.bench.fixture.Build;
 import dev.metallbj.lab.bench.fixture.ManyServices;
 import dev.metallbj.lab.bench.measure.Progress;
 import dev.metallbj.lab.component.ComponentProcess;
+import dev.metallbj.lab.image.NeedsImage;
 import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.process.Cgroup;
 import dev.metallbj.lab.process.ProcessUsage;
+import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,15 +32,17 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests that limits of 100m CPU and 100 MiB are enough for both components with 1,300 Services. Startup gets more CPU,
  * because at 100m it would be the longest wait of all tests; {@code make bench ONLY=footprint} measures it.
+ *
+ * <p>The components come from the image. Without its AOT caches, their classes take memory that the kernel cannot
+ * reclaim, and the controller's peak is within 5 MiB of the limit.
  */
-@NeedsLab
-@Tag("e2e")
+@NeedsImage
 class FootprintIT {
     private static final int SERVICES = 1_300;
     private static final int EXTRA_SERVICES = 50;
@@ -48,7 +52,7 @@ class FootprintIT {
     /** The allowance for requests that are not per Service, such as list pages of 250 and minutes of Lease renewals. */
     private static final int FIXED_REQUESTS = 150;
 
-    /** The class limits, with or without an AOT cache. They are 5% above the measured counts. */
+    /** The class limits. They are 5% above the measured counts. */
     private static final int CONTROLLER_CLASSES = 7_500;
 
     private static final int SPEAKER_CLASSES = 7_500;
@@ -61,10 +65,11 @@ class FootprintIT {
     private Lab lab;
 
     @BeforeEach
-    void build() {
+    void build(@TempDir Path directory) {
         Optional<String> reason = Cgroup.unavailable();
         assumeTrue(reason.isEmpty(), () -> reason.orElse(""));
-        lab = BenchLab.startAudited(3, progress);
+        Build image = Build.unpack("image", ProjectFiles.image(), directory);
+        lab = BenchLab.startAudited(Lab.builder().nodes(3).dist(image.dist()), progress);
     }
 
     @AfterEach

@@ -9,6 +9,7 @@ import dev.metallbj.lab.bench.measure.Progress;
 import dev.metallbj.lab.bench.resources.HeapSampler;
 import dev.metallbj.lab.bench.resources.RetainedHeapBenchmark;
 import dev.metallbj.lab.process.LiveHeap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
  * does at any larger scale.
  */
 @NeedsLab
+@Tag("release")
 class HeapPerServiceIT {
     private static final int FEW = 500;
     private static final int MANY = 1_100;

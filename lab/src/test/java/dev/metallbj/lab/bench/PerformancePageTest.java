@@ -74,6 +74,24 @@ class PerformancePageTest {
     }
 
     @Test
+    void aBenchmarkNeedsNoTable() {
+        assertEquals("prose\n", PerformancePage.update("prose\n", List.of(published("arp"))));
+    }
+
+    @Test
+    void thePageOmitsEarlierReleases() {
+        List<Row> rows = List.of(
+                Row.of("3 nodes, this build", Measure.of("p50", 325, "ms")),
+                Row.of("3 nodes, 65ebaca", Measure.of("p50", 346, "ms")),
+                Row.of("speakers of f5da388b, meanwhile", Measure.of("p50", 320, "ms")));
+        var result = new PublishedResult("arp", Instant.EPOCH, MACHINE, Effort.FULL, 0.5, rows);
+
+        String page = PerformancePage.update("<!-- bench arp -->\n<!-- end -->\n", List.of(result));
+
+        assertTrue(page.contains("|----------|----------|\n| 3 nodes  | 325      |\n\n"), page);
+    }
+
+    @Test
     void rejectsAMarkerWithAnUnknownBenchmarkOrColumn() {
         var figures = List.of(published("arp"));
         var figure = assertThrows(
@@ -115,7 +133,7 @@ class PerformancePageTest {
     /** For some benchmarks, the page states only that they meet their targets, and gives no numbers. */
     @Test
     void benchmarksListedAsPassingMeetTheirTargets() throws IOException {
-        String page = Files.readString(ProjectFiles.get("docs/reference/performance.md"));
+        String page = Files.readString(ProjectFiles.get("docs/development/benchmarks.md"));
         int begin = page.indexOf("<!-- held -->");
         List<String> names = Pattern.compile("(?m)^\\| `([a-z-]+)` \\|")
                 .matcher(page.substring(begin, page.indexOf("<!-- end -->", begin)))

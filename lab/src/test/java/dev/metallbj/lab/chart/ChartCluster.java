@@ -116,9 +116,10 @@ final class ChartCluster implements AutoCloseable {
                 .require()
                 .getSpec();
         assertEquals(IMAGE, controllerContainer().getImage());
-        // Two controllers without a common Lease would undo each other's work.
+        // Kubernetes rounds this default down, so the only controller runs until its replacement is ready.
         assertEquals(
-                0, controller.getStrategy().getRollingUpdate().getMaxSurge().getIntVal());
+                "25%",
+                controller.getStrategy().getRollingUpdate().getMaxUnavailable().getStrVal());
         var speaker = apps.daemonSets()
                 .inNamespace(SYSTEM)
                 .withName("metallb-speaker")
@@ -165,13 +166,17 @@ final class ChartCluster implements AutoCloseable {
 
     /** Starts the controller with the Deployment's settings, except for the ports, which must be free. */
     Controller startController() {
-        Container container = controllerContainer();
+        return startController(controllerContainer(), "metallb-controller-0");
+    }
+
+    /** Starts the controller of one Pod. */
+    Controller startController(Container container, String pod) {
         Map<String, String> environment = new HashMap<>();
         for (EnvVar variable : container.getEnv()) {
             environment.put(variable.getName(), variable.getValue() == null ? "" : variable.getValue());
         }
         environment.put("METALLB_NAMESPACE", SYSTEM);
-        environment.put("METALLB_POD_NAME", "metallb-controller-0");
+        environment.put("METALLB_POD_NAME", pod);
         List<String> arguments = new ArrayList<>(container.getArgs());
         arguments.removeIf(argument -> argument.startsWith("--port="));
         arguments.addAll(List.of("--port=0", "--health-probe-port=0", "--webhook-port=" + FreePorts.next()));

@@ -2,7 +2,6 @@ package dev.metallbj.lab.chart;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
@@ -15,9 +14,12 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -129,6 +131,20 @@ class ChartIT {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {gratuitousARPInterval: 30}                        | --garp-interval=30s
+            {gratuitousARPInterval: 2147483647}                | --garp-interval=2147483647s
+            {failoverTime: 5s}                                 | --failover-time=5s
+            {layer2: {probes: false}}                          | --layer2-probes=false
+            {gratuitousARPInterval: 0, layer2: {probes: true}} | ''
+            """)
+    void layer2HasFlagsOnlyWhereItDiffersFromTheDefaults(String values, String flag) {
+        List<String> added = args(Charts.render(helm, directory, "speaker: " + values), DAEMON_SET);
+        added.removeAll(args(plain, DAEMON_SET));
+        assertEquals(flag, String.join(" ", added));
+    }
+
+    @ParameterizedTest
     @CsvSource({"0, 5", "2500ms, 6", "10s, 13", "1m0.5s, 64"})
     void theSpeakersGracePeriodCoversTheDrainTime(String drainTime, int seconds) {
         RenderedObjects rendered = Charts.render(helm, directory, "speaker: {bgp: {drainTime: " + drainTime + "}}");
@@ -153,19 +169,34 @@ class ChartIT {
     }
 
     @Test
-    void theControllerRunsUnprivilegedWithoutSurge() {
+    void theControllerRunsUnprivilegedWithTheDefaultStrategy() {
         JsonNode pod = plain.pod(DEPLOYMENT).path("spec");
         assertTrue(pod.at("/securityContext/runAsNonRoot").asBoolean());
         assertEquals(json("{\"drop\": [\"ALL\"]}"), plain.container(DEPLOYMENT).at("/securityContext/capabilities"));
-        assertEquals(
-                json("{\"type\": \"RollingUpdate\", \"rollingUpdate\": {\"maxSurge\": 0, \"maxUnavailable\": 1}}"),
-                plain.get(DEPLOYMENT).at("/spec/strategy"));
+        assertEquals(json("""
+                {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": "25%", "maxUnavailable": "25%"}}
+                """), plain.get(DEPLOYMENT).at("/spec/strategy"));
         assertTrue(plain.find("PodDisruptionBudget/metallb-controller").isEmpty());
         // Every copy of MetalLB's values contains this setting.
         assertEquals(
                 plain.text(),
                 Charts.render(helm, directory, "controller: {strategy: {type: RollingUpdate}}")
                         .text());
+    }
+
+    /** On one node, a second Pod could never be scheduled. */
+    @Test
+    void aSingleControllerWithRequiredAntiAffinityHasNoSurge() {
+        RenderedObjects rendered = Charts.render(helm, directory, """
+                controller:
+                  affinity:
+                    podAntiAffinity:
+                      requiredDuringSchedulingIgnoredDuringExecution:
+                      - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {component: controller}}}
+                """);
+        assertEquals(
+                json("{\"maxSurge\": 0, \"maxUnavailable\": 1}"),
+                rendered.get(DEPLOYMENT).at("/spec/strategy/rollingUpdate"));
     }
 
     @Test
@@ -231,16 +262,60 @@ class ChartIT {
 
     /** Without the file, the speaker uses its default list. It reads the file once, so a new name forces a restart. */
     @Test
-    void disablingExcludeInterfacesExcludesNothing() {
-        RenderedObjects rendered = Charts.render(helm, directory, "speaker: {excludeInterfaces: {enabled: false}}");
-        JsonNode volume = rendered.pod(DAEMON_SET).at("/spec/volumes/2");
-        assertEquals("metallb-excludel2", volume.path("name").asText());
-        String map = volume.at("/configMap/name").asText();
-        assertNotEquals("metallb-excludel2", map);
-        String file =
-                rendered.get("ConfigMap/" + map).at("/data/excludel2.yaml").asText();
-        InterfaceExcludes excludes = ExcludeFile.read(Path.of(Charts.file(directory, file)), problem -> fail(problem));
-        assertFalse(excludes.excludes("docker0") || excludes.excludes("dummy0"));
+    void eachListOfExcludedInterfacesHasItsOwnConfigMap() {
+        Map<String, String> expected = Map.of(
+                "{}", "docker0 vxlan.calico vxlan-v6.calico",
+                "{enabled: false}", "",
+                "{extraPatterns: ['^wg\\d+$']}", "docker0 vxlan.calico vxlan-v6.calico wg0",
+                "{extraPatterns: ['^eth0$', '[#: \"]']}", "docker0 vxlan.calico vxlan-v6.calico eth0",
+                "{enabled: false, extraPatterns: ['^wg\\d+$']}", "wg0");
+        Set<String> names = new HashSet<>();
+        expected.forEach((values, excluded) -> {
+            RenderedObjects rendered = Charts.render(helm, directory, "speaker: {excludeInterfaces: " + values + "}");
+            JsonNode volume = rendered.pod(DAEMON_SET).at("/spec/volumes/2");
+            assertEquals("metallb-excludel2", volume.path("name").asText());
+            String map = volume.at("/configMap/name").asText();
+            assertTrue(names.add(map), map);
+            String file =
+                    rendered.get("ConfigMap/" + map).at("/data/excludel2.yaml").asText();
+            InterfaceExcludes excludes =
+                    ExcludeFile.read(Path.of(Charts.file(directory, file)), problem -> fail(problem));
+            assertEquals(
+                    excluded,
+                    Stream.of("docker0", "vxlan.calico", "vxlan-v6.calico", "vxlan100", "wg0", "eth0")
+                            .filter(excludes::excludes)
+                            .collect(Collectors.joining(" ")),
+                    values);
+        });
+    }
+
+    @Test
+    void eachWorkloadHasItsOwnRevisionHistoryLimit() {
+        RenderedObjects rendered = Charts.render(
+                helm, directory, "{controller: {revisionHistoryLimit: 0}, speaker: {revisionHistoryLimit: 10}}");
+        assertEquals(json("0"), rendered.get(DEPLOYMENT).at("/spec/revisionHistoryLimit"));
+        assertEquals(json("10"), rendered.get(DAEMON_SET).at("/spec/revisionHistoryLimit"));
+    }
+
+    /** The Prometheus Operator takes the job name from the label of the Service that {@code jobLabel} names. */
+    @ParameterizedTest
+    @CsvSource({"'', metallb", "jobLabel: name, metallb-controller-monitor-service"})
+    void oneValueRestoresMetalLbsJobNames(String value, String controllerJob) {
+        RenderedObjects rendered = Charts.render(helm, directory, """
+                prometheus: {serviceMonitor: {enabled: true, controller: {%s}}, namespace: monitoring, serviceAccount: prometheus}
+                """.formatted(value));
+        Map.of("controller", controllerJob, "speaker", "metallb").forEach((component, job) -> {
+            String monitor = "metallb-" + component + "-monitor";
+            String label = rendered.get("ServiceMonitor/" + monitor)
+                    .at("/spec/jobLabel")
+                    .asText();
+            assertEquals(
+                    job,
+                    rendered.get("Service/" + monitor + "-service")
+                            .at("/metadata/labels")
+                            .path(label)
+                            .asText());
+        });
     }
 
     @Test
@@ -265,6 +340,7 @@ class ChartIT {
 
     /** Helm treats a key without a value as a deletion of the default, but users mean a commented-out section. */
     @Test
+    @Tag("release")
     void anEmptySectionUsesItsDefaults() throws Exception {
         JsonNode values = new ObjectMapper()
                 .valueToTree(
@@ -387,6 +463,7 @@ class ChartIT {
             controller: {logLevel: loud}                                   | at '/controller/logLevel'
             configInline: {address-pools: []}                              | It has no address-pools to convert
             configInline: "a: b: c"                                        | It cannot be converted because it is not valid YAML
+            speaker: {excludeInterfaces: {extraPatterns: ["*wg"]}}         | extraPatterns: "*wg" is not a regular expression
             existingConfigMap: old                                         | kubectl get configmap old -n metallb-system
             speaker: {livenessProbe: {port: 18000}, readinessProbe: {port: 18001}} | speaker.livenessProbe.port is 18000, speaker.readinessProbe.port is 18001
             prometheus: {serviceMonitor: {enabled: true}}                  | prometheus.serviceAccount is empty
@@ -453,7 +530,7 @@ class ChartIT {
     @CsvSource(delimiter = '|', textBlock = """
             {secureMetrics: true}                          | 7472
             {secureMetricsPort: 9120}                      | 9120
-            {secureMetrics: true, secureMetricsPort: 9443} | 9443
+            {secureMetrics: true, secureMetricsPort: 8443} | 8443
             """)
     void secureMetricsNeedNoCertificate(String values, String port) {
         RenderedObjects rendered = Charts.render(helm, directory, "prometheus: " + values);

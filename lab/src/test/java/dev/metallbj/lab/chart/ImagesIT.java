@@ -51,11 +51,21 @@ class ImagesIT {
                 "registry.example/mirror/quay.io/metallb/speaker@sha256:0123456789abcdef",
                 "registry.example/packs/metallb/0.16.1/speaker",
                 "registry.example/mirrored-metallb-speaker",
-                "registry.example/mirror/metallb/speaker:v0.13.12"
+                "registry.example/mirror/metallb/speaker:v0.13.12",
+                "registry.example/distribution/metallb-speaker-fips:2025.1",
+                "registry.example/distribution/metallb-rhel9:v4.18"
             })
     void rejectsMirrorsOfMetalLbsImage(String repository) {
         String error = Charts.renderError(helm, directory, "speaker: {image: {repository: \"" + repository + "\"}}");
         assertTrue(error.contains("speaker.image.repository: " + repository), error);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"v1.6.0", "v1.6.0@sha256:0123", "v0.41.2"})
+    void rejectsADistributionsBuildOfMetalLb(String tag) {
+        String image = "{repository: registry.example/distribution/metallb-controller, tag: '" + tag + "'}";
+        String error = Charts.renderError(helm, directory, "controller: {image: " + image + "}");
+        assertTrue(error.contains("metallb-controller   (and controller.image.tag: " + tag + ")"), error);
     }
 
     @Test
@@ -84,6 +94,8 @@ class ImagesIT {
             speaker: {image: {repository: registry.example/metallb/metallb-java/speaker}}       | registry.example/metallb/metallb-java/speaker:VERSION
             speaker: {image: {repository: registry.example/you/metallb}}                        | registry.example/you/metallb:VERSION
             speaker: {image: {repository: registry.example/you/metallb-speaker, tag: 0.1.0}}    | registry.example/you/metallb-speaker:0.1.0
+            speaker: {image: {repository: registry.example/you/metallb-speaker, tag: b63cc2cb}} | registry.example/you/metallb-speaker:b63cc2cb
+            image: {repository: registry.example/you/metallb-speaker, tag: v1.6.0}              | registry.example/you/metallb-speaker:v1.6.0
             image: {repository: registry.example/metallb/speaker}                               | registry.example/metallb/speaker:VERSION
             {controller: {image: {repository: r.example/metallb/controller}}, speaker: {image: {repository: r.example/metallb/controller}}} | r.example/metallb/controller:VERSION
             image: {repository: "registry.example/you/metallb-java@sha256:0123"}                | registry.example/you/metallb-java@sha256:0123

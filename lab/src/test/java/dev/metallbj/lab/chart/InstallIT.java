@@ -58,6 +58,7 @@ class InstallIT {
     }
 
     @Test
+    @Tag("release")
     void inlinePoolsKeepTheirUidsUntilTheyAreRemoved() {
         cluster.upgrade(Charts.CHART, ONE_POOL);
         try (Controller controller = cluster.runController()) {
@@ -145,6 +146,7 @@ class InstallIT {
     }
 
     @Test
+    @Tag("release")
     void sampleValuesFilesInstallAndCreateTheirObjects() throws Exception {
         Set<String> seen = new HashSet<>();
         for (Path file : Charts.valuesFiles()) {
@@ -168,6 +170,7 @@ class InstallIT {
 
     /** This also holds after the controller has written its CA bundle into the webhook configuration. */
     @Test
+    @Tag("release")
     void reapplyingTheChartChangesNothing() {
         String notes = cluster.upgrade(
                 Charts.CHART, "{frrk8s: {enabled: true}, contoller: {}, speaker: {frr: {enabled: false}}}");

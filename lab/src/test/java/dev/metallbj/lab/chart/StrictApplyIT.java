@@ -57,6 +57,7 @@ class StrictApplyIT {
     }
 
     @Test
+    @Tag("release")
     void allHttpsSettingsApply() {
         String on = Charts.file(directory, CopiedValuesIT.ALL_ON);
         apply(rendered("{controller: {replicas: 2}, prometheus: {secureMetrics: true}}", "-f", on));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.metallbj.lab.bench.fixture.Build;
 import dev.metallbj.lab.linux.CommandException;
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.project.ProjectFiles;
@@ -51,14 +52,19 @@ class UpgradeFromMetalLbIT {
         cluster.reset();
     }
 
-    /** {@code with} holds two major versions of Helm: the one that installs MetalLB, and the one that upgrades. */
     @ParameterizedTest
+    @Tag("release")
     @CsvSource({
         "0.13.12, 3 3, bgpsessionstates configurationstates servicebgpstatuses servicel2statuses",
         "0.14.5, 3 4, bgpsessionstates configurationstates servicebgpstatuses",
-        "0.15.2, 4 4, configurationstates",
-        "0.16.1, 3 3, ''",
     })
+    void upgradeFromOlderMetalLbAndRollBack(String version, String with, String unknown) {
+        upgradeAndRollbackPreserveObjectsAndIps(version, with, unknown);
+    }
+
+    /** {@code with} holds two major versions of Helm: the one that installs MetalLB, and the one that upgrades. */
+    @ParameterizedTest
+    @CsvSource({"0.15.2, 4 4, configurationstates", "0.16.1, 3 3, ''"})
     void upgradeAndRollbackPreserveObjectsAndIps(String version, String with, String unknown) {
         int upgrading = with.charAt(2) - '0';
         String metalLb =
@@ -78,6 +84,9 @@ class UpgradeFromMetalLbIT {
                         .list()
                         .getItems()
                         .size());
+        // MetalLB's controller assigns IPs with the new role until it is replaced. The command fails if it cannot.
+        String account = "--as=system:serviceaccount:" + SYSTEM + ":metallb-controller";
+        cluster.kubectl("auth", "can-i", "update", "services", "--subresource=status", "-A", account);
         // The objects that only MetalLB's chart has are deleted.
         assertNull(cluster.client()
                 .configMaps()
@@ -100,10 +109,19 @@ class UpgradeFromMetalLbIT {
         objects.assertPreserved();
     }
 
+    @Test
+    void migratesAndRollsBackWithServerSideApply() {
+        migrateAndRollBack("--server-side --force-conflicts");
+    }
+
+    @Test
+    @Tag("release")
+    void migratesAndRollsBackWithClientSideApply() {
+        migrateAndRollBack("--server-side=false");
+    }
+
     /** Like Argo CD, applies the chart's whole output with {@code kubectl apply} under its own field manager. */
-    @ParameterizedTest
-    @ValueSource(strings = {"--server-side --force-conflicts", "--server-side=false"})
-    void migratesAndRollsBackWithKubectlApply(String how) {
+    private static void migrateAndRollBack(String how) {
         String metalLb = rendered(MetalLbFixture.chart(directory, "0.15.3", List.of("configurationstates")));
         apply(metalLb, how);
         UserObjects objects = UserObjects.create(cluster);
@@ -118,6 +136,13 @@ class UpgradeFromMetalLbIT {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 4})
+    void upgradeFromThePreviousReleaseAndRollBack(int version) {
+        upgradeAndRollBack(Build.PREVIOUS_RELEASE, "Webhook [v1]", version);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    @Tag("release")
     void upgradeFromF5da388bAndRollBack(int version) {
         upgradeAndRollBack("f5da388b", "Webhook [v1]", version);
     }
@@ -148,6 +173,7 @@ class UpgradeFromMetalLbIT {
     }
 
     @Test
+    @Tag("release")
     void webhooksCanBeSwitchedOffAfterwards() {
         Helm helm = cluster.helm(4);
         helm.run("install", "metallb", Charts.CHART, "-n", SYSTEM);
@@ -158,6 +184,7 @@ class UpgradeFromMetalLbIT {
     }
 
     @Test
+    @Tag("release")
     void leavesFrrObjectsAlone() {
         String crd = "bgpsessionstates.frrk8s.metallb.io";
         cluster.kubectl(

@@ -55,6 +55,9 @@ class ClusterE2eIT {
      */
     private static final int MAX_UNANSWERED_ARP_REQUESTS = 100;
 
+    /** The replicas in {@code lab/cluster/my-app.yaml}. */
+    private static final int APPLICATION_REPLICAS = 2;
+
     private Optional<LocalCluster> started = Optional.empty();
     private Optional<Installation> installed = Optional.empty();
     private Optional<LongLivedClients> clients = Optional.empty();
@@ -191,6 +194,7 @@ class ClusterE2eIT {
 
     @Test
     @Order(10)
+    @Tag("release")
     void aDrainOfTheNodeWithTheControllerLosesNothing() {
         ClusterNode node = disturbances().announcer();
         disturbances().moveController(node);
@@ -202,7 +206,7 @@ class ClusterE2eIT {
         assertNothingLost("uncordon", disturbances().uncordon(node));
     }
 
-    /** The Pods move between nodes, and only a node with a Pod accepts requests. */
+    /** The Pods move between nodes, and only a node with a Pod accepts requests. A move resets open connections. */
     @Test
     @Order(11)
     void restartingTheApplicationLosesNothingWithLocalTraffic() {
@@ -210,7 +214,8 @@ class ClusterE2eIT {
                 new Disruptions(cluster(), installation(), installation().applyLocalService());
         DisruptionReport seen = local.restartApplication();
         System.out.println("application restarted, Local: " + seen);
-        assertTrue(seen.lostNothing(), seen.toString());
+        assertTrue(seen.lostOnlyResetsDuringMoves(), seen.toString());
+        assertTrue(seen.moves() <= APPLICATION_REPLICAS, "more than one move per replaced Pod: " + seen);
     }
 
     @Test
@@ -258,6 +263,7 @@ class ClusterE2eIT {
 
     @Test
     @Order(14)
+    @Tag("release")
     void poolsAndIpsSurviveAReinstall() {
         String before = installation().describePreservedState();
         System.out.println("helm uninstall: " + disturbances().uninstall());

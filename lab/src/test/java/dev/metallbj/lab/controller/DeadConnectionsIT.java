@@ -52,6 +52,7 @@ class DeadConnectionsIT {
     }
 
     @Test
+    @Tag("release")
     void anIdleWatchResumesFromItsLastResourceVersion() throws IOException, InterruptedException {
         try (FaultInjectingRelay relay =
                         new FaultInjectingRelay(cluster.server().url());

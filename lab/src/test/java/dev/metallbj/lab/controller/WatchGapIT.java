@@ -99,6 +99,7 @@ class WatchGapIT {
     }
 
     @Test
+    @Tag("release")
     void changesRightAfterAnApiServerRestartAreProcessed() {
         cluster.runController();
         cluster.create("shop", "web", annotated("loadBalancerIPs", "192.0.2.10"));

@@ -333,6 +333,7 @@ class WebhookIT {
     }
 
     @Test
+    @Tag("release")
     void waitsForTheApiServerAtStartup() throws Exception {
         cluster.server().stop();
         Controller controller = start();

@@ -2,6 +2,7 @@ package dev.metallbj.lab.doctor;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** One row of {@link Faults}: how to cause and fix a fault, and the problem that every view must report for it. */
@@ -27,6 +28,8 @@ final class Fault {
     List<String> relatedCodes = List.of();
     boolean inMetric = true;
     boolean perNode;
+    boolean affectsBystander;
+    Set<String> speakers = Set.of();
     Duration recoveryTimeout = DEFAULT_TIMEOUT;
     Consumer<FaultCluster> cause = _ -> {};
     Consumer<FaultCluster> fix = _ -> {};
@@ -76,6 +79,18 @@ final class Fault {
     /** Allows one problem for each node that observes the fault, instead of exactly one. */
     Fault perNode() {
         perNode = true;
+        return this;
+    }
+
+    /** Marks a fault that also takes down the Service in the other pool. */
+    Fault affectsBystander() {
+        affectsBystander = true;
+        return this;
+    }
+
+    /** Names the nodes whose speakers the fault stops, replaces or disconnects. Two such faults cannot share a node. */
+    Fault takes(String... nodes) {
+        speakers = Set.of(nodes);
         return this;
     }
 

@@ -5,12 +5,16 @@ import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.network.AddressPlan;
 import dev.metallbj.lab.network.Namespace;
 import dev.metallbj.lab.node.LabNode;
+import dev.metallbj.lab.node.ServiceEndpoint;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.router.BgpManifests;
 import dev.metallbj.lab.router.Bird;
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateBuilder;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodConditionBuilder;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -25,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -78,7 +83,7 @@ final class FaultCluster implements AutoCloseable {
         installRoles();
         apply(WEBHOOK);
         restoreConfiguration();
-        createService(BYSTANDER, Map.of("metallb.io/address-pool", "lan"));
+        createService(BYSTANDER, Map.of("metallb.io/address-pool", "lan"), "SingleStack");
         lab.endpoints().setReady("default", BYSTANDER, lab.nodes());
         recreateServices(Map.of());
         runPodsOn("node-a", "node-b", "node-c");
@@ -138,13 +143,17 @@ final class FaultCluster implements AutoCloseable {
 
     /** Deletes the Services and creates them with these annotations. Their EndpointSlices remain. */
     void recreateServices(Map<String, String> annotations) {
+        recreateServices(annotations, "SingleStack");
+    }
+
+    void recreateServices(Map<String, String> annotations, String ipFamilyPolicy) {
         forEachService(name -> {
             lab.kubernetes().services().inNamespace("default").withName(name).delete();
-            createService(name, annotations);
+            createService(name, annotations, ipFamilyPolicy);
         });
     }
 
-    private void createService(String name, Map<String, String> annotations) {
+    private void createService(String name, Map<String, String> annotations, String ipFamilyPolicy) {
         lab.kubernetes()
                 .resource(new ServiceBuilder()
                         .withNewMetadata()
@@ -154,6 +163,7 @@ final class FaultCluster implements AutoCloseable {
                         .endMetadata()
                         .withNewSpec()
                         .withType("LoadBalancer")
+                        .withIpFamilyPolicy(ipFamilyPolicy)
                         .withAllocateLoadBalancerNodePorts(false)
                         .addNewPort()
                         .withPort(80)
@@ -187,6 +197,43 @@ final class FaultCluster implements AutoCloseable {
         forEachService(name -> lab.endpoints().setReady("default", name, hosts));
     }
 
+    /** Gives every Service one endpoint that is not ready, and no others. */
+    void failReadinessProbes() {
+        forEachService(name -> lab.endpoints().set("default", name, List.of(ServiceEndpoint.notReady(node("node-a")))));
+    }
+
+    /** Removes the ports from the EndpointSlices, as Kubernetes does if no container has a named targetPort. */
+    void removeEndpointPorts() {
+        forEachService(name -> lab.kubernetes()
+                .discovery()
+                .v1()
+                .endpointSlices()
+                .inNamespace("default")
+                .withName(name + "-lab")
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"ports\": null}"));
+    }
+
+    /** Disables or enables IPv6 on every node's interface. */
+    void setIpv6(boolean isEnabled) {
+        for (LabNode node : lab.nodes()) {
+            network(node.name()).sysctl("ipv6/conf/eth0/disable_ipv6", isEnabled ? "0" : "1");
+            if (isEnabled) {
+                network(node.name()).ip("addr", "replace", node.addresses().v6() + "/64", "dev", "eth0", "nodad");
+            }
+        }
+    }
+
+    /** Replaces a node's taints. */
+    void taint(String name, Taint... taints) {
+        lab.kubernetes().nodes().withName(name).accept(node -> node.getSpec().setTaints(List.of(taints)));
+    }
+
+    /** Stops a node's speaker and deletes its Pod. */
+    void removeSpeaker(String name) {
+        node(name).deleteSpeakerPod(NAMESPACE);
+        Optional.ofNullable(speakers.remove(node(name))).ifPresent(ComponentProcess::stop);
+    }
+
     private void forEachService(Consumer<String> action) {
         services.parallelStream().forEach(action);
     }
@@ -215,6 +262,33 @@ final class FaultCluster implements AutoCloseable {
 
     /** Kills a speaker, and sets the Pod status that the kubelet reports after repeated crashes. */
     void crashSpeaker(String name) {
+        killSpeaker(
+                name,
+                new ContainerStateBuilder()
+                        .withNewWaiting("back-off 40s restarting failed container", "CrashLoopBackOff")
+                        .build());
+    }
+
+    /** Kills a speaker, and sets the Pod status that the kubelet reports when it has exceeded its memory limit. */
+    void oomKillSpeaker(String name) {
+        killSpeaker(
+                name,
+                new ContainerStateBuilder()
+                        .withNewTerminated()
+                        .withExitCode(137)
+                        .withReason("OOMKilled")
+                        .endTerminated()
+                        .build());
+    }
+
+    /** Starts new speakers on all nodes at once, and waits until they are ready. */
+    void restartAllSpeakers() {
+        lab.nodes().forEach(node -> startSpeaker(node.name(), Map.of()));
+        speakers.values().forEach(speaker -> speaker.awaitReady(STARTUP_TIMEOUT));
+        lab.nodes().forEach(node -> setSpeakerReady(node, true, Instant.now()));
+    }
+
+    private void killSpeaker(String name, ContainerState state) {
         LabNode node = node(name);
         Optional.ofNullable(speakers.remove(node)).ifPresent(ComponentProcess::kill);
         setSpeakerReady(node, false, Instant.now());
@@ -230,9 +304,7 @@ final class FaultCluster implements AutoCloseable {
                         .withImageID("")
                         .withReady(false)
                         .withRestartCount(3)
-                        .withNewState()
-                        .withNewWaiting("back-off 40s restarting failed container", "CrashLoopBackOff")
-                        .endState()
+                        .withState(state)
                         .endContainerStatus()
                         .endStatus()
                         .build());
@@ -240,7 +312,7 @@ final class FaultCluster implements AutoCloseable {
 
     /** Makes all speaker Pods ready since an hour ago, because the checks give new Pods a grace period. */
     void ageSpeakerPods() {
-        Stream.concat(lab.nodes().stream(), machinelessNodes.values().stream())
+        Stream.concat(speakers.keySet().stream(), machinelessNodes.values().stream())
                 .forEach(node -> setSpeakerReady(node, true, Instant.now().minus(Duration.ofHours(1))));
     }
 
@@ -291,6 +363,11 @@ final class FaultCluster implements AutoCloseable {
             router.orElseThrow().start();
         }
         return router.orElseThrow();
+    }
+
+    /** Returns the next hops that the router has for a prefix, or none if it has not been started. */
+    Set<String> nextHops(String prefix) {
+        return router.map(bird -> bird.nextHops(prefix)).orElse(Set.of());
     }
 
     /** Installs the roles and service accounts from {@code deploy/}, which also restores revoked permissions. */

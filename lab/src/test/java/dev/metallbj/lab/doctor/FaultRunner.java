@@ -13,39 +13,34 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.function.Executable;
 
 /**
- * Runs scenarios one after another on a background thread, in a cluster of its own. Most of a scenario's time is spent
- * waiting, so runners side by side shorten the test's duration. Each scenario must start with a healthy cluster. If it
- * does not, the scenario fails and the cluster is replaced.
+ * Creates tests that run one after another in the same cluster. Each must leave the cluster healthy. If it does not, it
+ * fails and the cluster is replaced, so the other tests are not affected. Not thread-safe.
  */
 final class FaultRunner implements AutoCloseable {
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(200);
 
     /** Longer than the five seconds by which a speaker may delay its report. */
-    private static final Duration LATE_REPORT_PERIOD = Duration.ofSeconds(6);
+    static final Duration LATE_REPORT_PERIOD = Duration.ofSeconds(6);
 
     private final int serviceCount;
-    private final ExecutorService thread = Executors.newSingleThreadExecutor();
     private final Set<StatusViews.ExitCodes> checkedWithScript = new HashSet<>();
     private Optional<FaultCluster> cluster = Optional.empty();
+    private Optional<OutageAlert> alert = Optional.empty();
 
     FaultRunner(int serviceCount) {
         this.serviceCount = serviceCount;
     }
 
-    /** Schedules faults that are caused together, and returns a test that waits for the result. */
+    /** Returns a test of faults that are caused together. */
     DynamicTest diagnose(List<Fault> faults) {
         String name = String.join(", ", faults.stream().map(fault -> fault.name).toList());
-        return schedule(name, (cluster, views) -> {
+        return test(name, (cluster, views) -> {
             List<Long> deadlines = new ArrayList<>();
             for (Fault fault : faults) {
                 fault.cause.accept(cluster);
@@ -69,6 +64,14 @@ final class FaultRunner implements AutoCloseable {
         });
     }
 
+    /** Returns a test of a random combination of faults. */
+    DynamicTest compare(FaultCombination combination) {
+        return test(combination.name(), (cluster, views) -> {
+            alert = alert.or(() -> Optional.of(new OutageAlert(cluster)));
+            combination.run(cluster, views, alert.orElseThrow());
+        });
+    }
+
     /** The script is slow and knows nothing about faults, so it runs once for each combination of exit codes. */
     private void assertScriptOnce(StatusViews views, StatusViews.ExitCodes expected) {
         if (checkedWithScript.add(expected)) {
@@ -76,11 +79,9 @@ final class FaultRunner implements AutoCloseable {
         }
     }
 
-    /**
-     * Schedules maintenance during which no view may report a problem, and returns a test that waits for the result.
-     */
+    /** Returns a test of maintenance during which no view may report a problem. */
     DynamicTest maintain(String name, BiConsumer<FaultCluster, StatusViews> maintenance) {
-        return schedule(name, (cluster, views) -> {
+        return test(name, (cluster, views) -> {
             Set<String> problems = new LinkedHashSet<>();
             CompletableFuture<Void> work = CompletableFuture.runAsync(
                     () -> {
@@ -98,18 +99,12 @@ final class FaultRunner implements AutoCloseable {
         });
     }
 
-    private DynamicTest schedule(String name, BiConsumer<FaultCluster, StatusViews> scenario) {
-        Future<?> result = thread.submit(() -> runAndLog(name, scenario));
-        return DynamicTest.dynamicTest(name, () -> {
-            try {
-                result.get();
-            } catch (ExecutionException e) {
-                throw new AssertionError(name + ": " + e.getCause(), e.getCause());
-            }
-        });
+    /** Returns a test of a scenario that leaves the cluster as it found it. */
+    DynamicTest test(String name, BiConsumer<FaultCluster, StatusViews> scenario) {
+        return DynamicTest.dynamicTest(name, () -> runAndLog(name, scenario));
     }
 
-    /** Prints each result immediately, because JUnit reaches the second runner's tests only after the first one's. */
+    /** Prints each result immediately, because a run of many combinations takes over an hour. */
     private void runAndLog(String name, BiConsumer<FaultCluster, StatusViews> scenario) {
         long start = System.nanoTime();
         try {
@@ -124,28 +119,27 @@ final class FaultRunner implements AutoCloseable {
     }
 
     private void run(BiConsumer<FaultCluster, StatusViews> scenario) {
-        FaultCluster current = cluster.orElseGet(() -> FaultCluster.start(serviceCount));
-        cluster = Optional.of(current);
-        StatusViews views = new StatusViews(current);
-        try {
-            StatusViews.await(STARTUP_TIMEOUT, views::assertHealthy);
-        } catch (RuntimeException | AssertionError e) {
-            closeCluster();
-            throw new AssertionError("the cluster was not healthy before the scenario: " + e, e);
+        if (cluster.isEmpty()) {
+            cluster = Optional.of(FaultCluster.start(serviceCount));
+            requireHealthy("before");
         }
-        scenario.accept(current, views);
+        FaultCluster current = cluster.orElseThrow();
+        assertAll(() -> scenario.accept(current, new StatusViews(current)), () -> requireHealthy("after"));
     }
 
-    private void closeCluster() {
-        cluster.ifPresent(FaultCluster::close);
-        cluster = Optional.empty();
+    private void requireHealthy(String when) {
+        try {
+            StatusViews.await(STARTUP_TIMEOUT, new StatusViews(cluster.orElseThrow())::assertHealthy);
+        } catch (RuntimeException | AssertionError e) {
+            close();
+            throw new AssertionError("the cluster was not healthy " + when + " the scenario: " + e, e);
+        }
     }
 
     @Override
     public void close() {
-        if (!thread.isShutdown()) {
-            thread.execute(this::closeCluster);
-            thread.close();
-        }
+        cluster.ifPresent(FaultCluster::close);
+        alert = Optional.empty();
+        cluster = Optional.empty();
     }
 }

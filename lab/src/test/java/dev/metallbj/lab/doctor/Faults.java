@@ -16,6 +16,7 @@ import dev.metallbj.election.NodeView;
 import dev.metallbj.lab.GossipSetup;
 import dev.metallbj.lab.network.AddressPlan;
 import dev.metallbj.runtime.report.StatusPatch;
+import io.fabric8.kubernetes.api.model.Taint;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -39,15 +40,67 @@ final class Faults {
         return Stream.concat(single.map(List::of), Stream.of(installation())).toList();
     }
 
+    /** Returns faults that take long to appear or to clear. */
+    static List<List<Fault>> slow() {
+        return Stream.of(
+                        error("ipv6-disabled", "no-ip-family")
+                                .cause(c -> {
+                                    c.setIpv6(false);
+                                    c.manifests.apply(
+                                            "IPAddressPool",
+                                            "main",
+                                            MAIN_ADDRESSES.replace("]", ", '2001:db8:100::/112']"));
+                                    c.recreateServices(Map.of(), "RequireDualStack");
+                                })
+                                .impact(OUTAGE)
+                                .mentions("IPv6")
+                                .notInMetric()
+                                .fix(c -> {
+                                    c.setIpv6(true);
+                                    c.recreateServices(Map.of());
+                                })
+                                .cleanup(FaultCluster::restoreConfiguration),
+                        taintedNode(),
+                        error("bgp-peer-selects-no-node", "no-route")
+                                .cause(c -> {
+                                    c.manifests.peer(c.router(), "nodeSelectors: [{matchLabels: {rack: r7}}]");
+                                    useOnlyBgp(c);
+                                })
+                                .impact(OUTAGE)
+                                .mentions("no session")
+                                .related("no-session")
+                                .notInMetric()
+                                .fix(c -> c.manifests.peer(c.router(), ""))
+                                .cleanup(Faults::removeBgp))
+                .map(List::of)
+                .toList();
+    }
+
+    static Fault taintedNode() {
+        return error("local-pods-on-tainted-node", "no-local-endpoint")
+                .cause(c -> {
+                    c.taint("node-b", new Taint("NoSchedule", "gpu", null, "true"));
+                    c.removeSpeaker("node-b");
+                    runLocalPodsOnNodeB(c);
+                })
+                .takes("node-b")
+                .impact(OUTAGE)
+                .mentions("node-b", "gpu=true:NoSchedule")
+                .notInMetric()
+                .fix(c -> c.restartSpeaker("node-b", Map.of()))
+                .cleanup(c -> {
+                    c.taint("node-b");
+                    runPodsEverywhere(c);
+                });
+    }
+
     /** Returns the faults in the network and in gossip. */
     static List<List<Fault>> inNetwork() {
         return List.of(
                 nodeNetworking(),
                 List.of(error("gossip-port-blocked", "gossip-blocked")
-                        .cause(c -> c.lab.segment()
-                                .blockBetweenNodes(c.node("node-b").host(), GossipSetup.PORT))
+                        .cause(Faults::blockGossipOfNodeB)
                         .mentions("node-b", "7946")
-                        .perNode()
                         .fix(c -> c.lab.segment().heal())
                         .clearedWithin(30)), // The speakers hold this problem for 15 s, because it flaps.
                 List.of(error("wrong-gossip-key", "gossip-wrong-key")
@@ -55,6 +108,7 @@ final class Faults {
                         .mentions("node-c")
                         .perNode()
                         .related("gossip-blocked")
+                        .takes("node-c")
                         .fix(FaultCluster::rollSpeakers)),
                 List.of(warning("anti-spoofing-switch", "frames-blocked")
                         .cause(c -> {
@@ -63,10 +117,25 @@ final class Faults {
                         })
                         .mentions("node-b", "eth0")
                         .perNode()
+                        .takes("node-b")
                         .fix(c -> {
                             c.lab.segment().heal();
                             c.rollSpeakers(); // Otherwise, the speakers check again after a minute.
-                        })));
+                        })),
+                List.of(error("oom-killed-speakers", "no-eligible-node")
+                        .cause(c -> c.lab.nodes().forEach(node -> c.oomKillSpeaker(node.name())))
+                        .takes("node-a", "node-b", "node-c")
+                        .impact(OUTAGE)
+                        .affectsBystander()
+                        .mentions("\"main\"", "no live speaker")
+                        .perNode()
+                        .related("speaker-not-ready")
+                        .notInMetric()
+                        .fix(FaultCluster::restartAllSpeakers)));
+    }
+
+    static void blockGossipOfNodeB(FaultCluster cluster) {
+        cluster.lab.segment().blockBetweenNodes(cluster.node("node-b").host(), GossipSetup.PORT);
     }
 
     private static List<Fault> advertisements() {
@@ -169,7 +238,8 @@ final class Faults {
                         .json("pools?", 0)
                         .path("items")
                         .valueStream()
-                        .noneMatch(pool -> pool.path("autoAssign").asBoolean())));
+                        .anyMatch(pool -> pool.path("name").asText().equals("main")
+                                && !pool.path("autoAssign").asBoolean(true))));
     }
 
     /** Returns a fault in which new Services stay pending because of an annotation, until it is removed. */
@@ -184,7 +254,7 @@ final class Faults {
     private static List<Fault> endpointsAndNodes() {
         return List.of(
                 warning("no-endpoints", "no-endpoints")
-                        .cause(c -> c.runPodsOn())
+                        .cause(FaultCluster::failReadinessProbes)
                         .impact(OUTAGE)
                         .mentions("no ready endpoints")
                         .notInMetric()
@@ -207,11 +277,13 @@ final class Faults {
                         .impact(OUTAGE)
                         .mentions("externalTrafficPolicy", "node-b")
                         .related("node-down")
+                        .takes("node-b")
                         .notInMetric()
                         .fix(c -> c.node("node-b").host().plugIn())
                         .cleanup(Faults::runPodsEverywhere),
                 warning("dead-node", "node-down")
                         .cause(c -> c.node("node-c").host().unplug())
+                        .takes("node-c")
                         .mentions("node-c")
                         .fix(c -> c.node("node-c").host().plugIn()),
                 error("network-unavailable", "no-eligible-node")
@@ -226,10 +298,12 @@ final class Faults {
                         .cleanup(FaultCluster::restoreConfiguration),
                 error("crashing-speaker", "speaker-not-ready")
                         .cause(c -> c.crashSpeaker("node-c"))
+                        .takes("node-c")
                         .mentions("node-c", "CrashLoopBackOff")
                         .fix(c -> c.restartSpeaker("node-c", Map.of())),
                 error("wrong-gossip-address", "gossip-bind-failed")
                         .cause(c -> c.startSpeaker("node-c", Map.of("METALLB_ML_BIND_ADDR", "192.0.2.250")))
+                        .takes("node-c")
                         .mentions("node-c", "192.0.2.250:7946")
                         .fix(c -> c.restartSpeaker("node-c", Map.of())));
     }
@@ -245,30 +319,57 @@ final class Faults {
     }
 
     private static List<Fault> bgp() {
-        return List.of(error("bgp-wrong-asn", "session-down")
-                .cause(c -> {
-                    c.manifests.apply(
-                            "BGPPeer",
-                            "bird",
-                            "myASN: 64512, peerASN: 64999, connectTime: 1s, peerAddress: "
-                                    + c.router().address());
-                    c.manifests.apply("BGPAdvertisement", "main", "ipAddressPools: [main]");
-                    c.manifests.delete("L2Advertisement", "main");
-                })
-                .impact(OUTAGE)
-                .mentions("bird", "64999")
-                .notInMetric()
-                .fix(c -> c.manifests.peer(c.router(), ""))
-                .cleanup(c -> {
-                    c.restoreConfiguration();
-                    c.manifests.delete("BGPAdvertisement", "main");
-                    c.manifests.delete("BGPPeer", "bird");
-                }));
+        return List.of(
+                error("bgp-wrong-asn", "session-down")
+                        .cause(c -> {
+                            c.manifests.apply(
+                                    "BGPPeer",
+                                    "bird",
+                                    "myASN: 64512, peerASN: 64999, connectTime: 1s, peerAddress: "
+                                            + c.router().address());
+                            useOnlyBgp(c);
+                        })
+                        .impact(OUTAGE)
+                        .mentions("bird", "64999")
+                        .notInMetric()
+                        .fix(c -> c.manifests.peer(c.router(), ""))
+                        .cleanup(Faults::removeBgp),
+                warning("bgp-wrong-node-selector", "no-node")
+                        .cause(c -> {
+                            c.manifests.apply(
+                                    "BGPAdvertisement",
+                                    "main",
+                                    "ipAddressPools: [main], nodeSelectors: [{matchLabels: {rack: r7}}]");
+                            c.manifests.peer(c.router(), "");
+                        })
+                        .impact(DEGRADED)
+                        .mentions("BGPAdvertisement \"main\"", "rack=r7")
+                        .notInMetric()
+                        .fix(c -> c.manifests.apply("BGPAdvertisement", "main", "ipAddressPools: [main]"))
+                        .cleanup(Faults::removeBgp));
+    }
+
+    static void useOnlyBgp(FaultCluster cluster) {
+        cluster.manifests.apply("BGPAdvertisement", "main", "ipAddressPools: [main]");
+        cluster.manifests.delete("L2Advertisement", "main");
+    }
+
+    static void removeBgp(FaultCluster cluster) {
+        cluster.restoreConfiguration();
+        cluster.manifests.delete("BGPAdvertisement", "main");
+        cluster.manifests.delete("BGPPeer", "bird");
     }
 
     /** Returns the faults of the installation. The controller polls for most of them. */
     private static List<Fault> installation() {
         return List.of(
+                // Not part of the installation, but it takes as long to appear.
+                warning("misspelt-target-port", "missing-port")
+                        .cause(FaultCluster::removeEndpointPorts)
+                        .impact(DEGRADED)
+                        .mentions("0 of its 1 port")
+                        .notInMetric()
+                        .fix(c -> c.runPodsOn("node-a", "node-b", "node-c")),
                 warning("unsupported-architecture", "no-image")
                         .cause(c -> c.addMachinelessNode("mainframe", 12, "s390x"))
                         .mentions("mainframe", "s390x")
@@ -287,7 +388,12 @@ final class Faults {
                             c.ageSpeakerPods();
                         })
                         .mentions("old", "0.0.9")
-                        .fix(c -> c.removeMachinelessNode("old")),
+                        .fix(c -> c.removeMachinelessNode("old"))
+                        .cleanup(c -> c.lab.kubernetes()
+                                .resources(ConfigurationState.class)
+                                .inNamespace(NAMESPACE)
+                                .withName("speaker-old")
+                                .delete()),
                 error("pod-security", "pod-security")
                         .cause(c -> setPodSecurity(c, "baseline"))
                         .mentions(NAMESPACE, "baseline")
@@ -383,6 +489,9 @@ final class Faults {
                             c.network("node-b")
                                     .ipBatch(List.of(
                                             "link add uplink type veth peer name router",
+                                            // Otherwise an IPv6 address could be announced here, unseen by the client.
+                                            "link set uplink addrgenmode none",
+                                            "link set router addrgenmode none",
                                             "link set uplink up",
                                             "link set router up",
                                             "route replace default dev uplink"));

@@ -2,13 +2,22 @@ package dev.metallbj.lab.doctor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.metallbj.election.NodeView;
 import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.linux.Commands;
+import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.router.Router;
+import dev.metallbj.lab.run.Await;
+import io.fabric8.kubernetes.api.model.Event;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DynamicTest;
@@ -16,27 +25,39 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Causes each fault in {@link Faults}, and checks that every view names its cause, exits with the right code and
+ * Causes faults from {@link Faults}, and checks that every view names their cause, exits with the right code and
  * returns to healthy after the fix. It also checks that routine maintenance causes no warning.
  *
- * <p>{@code -Dfaults=wrong-interface,drain} runs only the named rows.
+ * <p>It runs a few rows of each kind, and {@link AllFaultsIT} runs all. {@code -Dfaults=wrong-interface,drain} or
+ * {@code -Dfaults=all} selects others. The row {@code combinations} runs {@code -Dcombinations=N} random {@link
+ * FaultCombination}s, whose seeds count up from each one in {@code -Dcombinations.seed}.
  */
 @NeedsLab
 @Tag("router")
 class FaultsIT {
-    private static final List<String> SELECTED =
-            List.of(System.getProperty("faults", "all").split(","));
+    static final String ALL = "all";
+
+    private static final int COMBINATIONS = Integer.getInteger("combinations", 2);
+    private static final String FIRST_SEEDS = System.getProperty("combinations.seed", "1");
 
     @AutoClose
-    private final FaultRunner objects;
+    private final FaultRunner runner = new FaultRunner(serviceCount());
 
-    @AutoClose
-    private final FaultRunner network;
-
-    FaultsIT() {
-        objects = new FaultRunner(serviceCount());
-        // Two cores cannot run two clusters with many Services within the time limits.
-        network = serviceCount() == 1 ? new FaultRunner(1) : objects;
+    /** Returns the rows to run if the property {@code faults} is not set. */
+    List<String> defaultRows() {
+        return List.of(
+                "wrong-interface",
+                "missing-advertisement",
+                "misspelt-pool-in-advertisement",
+                "overlapping-pools",
+                "exhausted-pool",
+                "no-endpoints",
+                "dead-node",
+                "bgp-wrong-asn",
+                "oom-killed-speakers",
+                "drain",
+                "scale-to-zero",
+                "combinations");
     }
 
     /** Returns how many Services the faults affect. */
@@ -49,15 +70,31 @@ class FaultsIT {
         Optional<String> missing = Router.unavailable();
         assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
         List<DynamicTest> tests = new ArrayList<>();
-        selected(Faults.inObjects()).forEach(faults -> tests.add(objects.diagnose(faults)));
-        if (isSelected("rolling-restart")) {
-            tests.add(objects.maintain("rolling-restart", (cluster, _) -> cluster.rollSpeakers()));
+        Stream.of(Faults.inObjects(), Faults.inNetwork(), Faults.slow())
+                .flatMap(List::stream)
+                .map(faults ->
+                        faults.stream().filter(fault -> isSelected(fault.name)).toList())
+                .filter(faults -> !faults.isEmpty())
+                .forEach(faults -> tests.add(runner.diagnose(faults)));
+        Stream.of(
+                        runner.maintain("rolling-restart", (cluster, _) -> cluster.rollSpeakers()),
+                        runner.maintain("drain", FaultsIT::drain),
+                        runner.test("scale-to-zero", FaultsIT::scaleToZero),
+                        runner.test("bgp-last-route", FaultsIT::loseBgpRoutes),
+                        runner.test("bgp-last-node", FaultsIT::loseLastBgpNode),
+                        runner.test("firewalled-idle-node", FaultsIT::firewallIdleNode),
+                        runner.test("repeated-doctor", FaultsIT::repeatDoctor))
+                .filter(test -> isSelected(test.getDisplayName()))
+                .forEach(tests::add);
+        if (isSelected("combinations") && serviceCount() == 1) {
+            assumeTrue(
+                    Commands.find("prometheus").isPresent(), "the command prometheus is missing; install Prometheus");
+            Stream.of(FIRST_SEEDS.split(",", -1))
+                    .mapToLong(Long::parseLong)
+                    .flatMap(first -> LongStream.range(first, first + COMBINATIONS))
+                    .forEach(seed -> tests.add(runner.compare(FaultCombination.of(seed))));
         }
-        if (isSelected("drain")) {
-            tests.add(objects.maintain("drain", FaultsIT::drain));
-        }
-        selected(Faults.inNetwork()).forEach(faults -> tests.add(network.diagnose(faults)));
-        assertFalse(tests.isEmpty(), () -> "no row is named " + SELECTED);
+        assertFalse(tests.isEmpty(), () -> "no row is named " + selectedRows());
         return tests;
     }
 
@@ -77,15 +114,158 @@ class FaultsIT {
         cluster.runPodsOn("node-a", "node-b", "node-c");
     }
 
-    private static List<List<Fault>> selected(List<List<Fault>> table) {
-        return table.stream()
-                .map(faults ->
-                        faults.stream().filter(fault -> isSelected(fault.name)).toList())
-                .filter(faults -> !faults.isEmpty())
-                .toList();
+    /** A single call must outwait the grace period, even if earlier calls opened the watches long ago. */
+    private static void repeatDoctor(FaultCluster cluster, StatusViews views) {
+        Fault fault = Faults.taintedNode();
+        try {
+            fault.cause.accept(cluster);
+            Await.pause(Fault.DEFAULT_TIMEOUT.plusMillis(100L * cluster.services.size()));
+            views.assertText("doctor?", 1, "gpu=true:NoSchedule", "speaker.tolerations");
+        } finally {
+            fault.fix.andThen(fault.cleanup).accept(cluster);
+        }
     }
 
-    private static boolean isSelected(String row) {
-        return SELECTED.contains("all") || SELECTED.contains(row);
+    /** A node without IPs replies to no probe. Its firewall must still be one error, also across a speaker restart. */
+    private static void firewallIdleNode(FaultCluster cluster, StatusViews views) {
+        Runnable isBlocked = () -> assertEquals(
+                List.of("gossip-blocked"), views.page().path("findings").findValuesAsText("id"));
+        try {
+            cluster.node("node-b").label(NodeView.EXCLUDE_LABEL, "");
+            StatusViews.await(
+                    Fault.DEFAULT_TIMEOUT.plusMillis(100L * cluster.services.size()),
+                    () -> assertEquals(
+                            "[]",
+                            views.json("services?node=node-b", 0).path("items").toString()));
+            Faults.blockGossipOfNodeB(cluster);
+            StatusViews.await(Fault.DEFAULT_TIMEOUT, isBlocked);
+            StatusViews.assertThroughout(Fault.DEFAULT_TIMEOUT, isBlocked);
+
+            cluster.restartSpeaker("node-b", Map.of());
+            StatusViews.await(Fault.DEFAULT_TIMEOUT, isBlocked);
+            StatusViews.assertThroughout(Fault.DEFAULT_TIMEOUT, isBlocked);
+
+            cluster.node("node-b").host().unplug();
+            StatusViews.await(Fault.DEFAULT_TIMEOUT, () -> views.assertText("status?", 0, "Node node-b is down"));
+        } finally {
+            cluster.lab.segment().heal();
+            cluster.node("node-b").host().plugIn();
+            cluster.node("node-b").unlabel(NodeView.EXCLUDE_LABEL);
+        }
+    }
+
+    private static void scaleToZero(FaultCluster cluster, StatusViews views) {
+        cluster.runPodsOn();
+        try {
+            StatusViews.await(
+                    Fault.DEFAULT_TIMEOUT,
+                    () -> views.assertText("doctor?", 0, "no Pods", "No problems found.", "NOTE"));
+        } finally {
+            cluster.runPodsOn("node-a", "node-b", "node-c");
+        }
+        // The pool lan is in the nodes' subnet.
+        StatusViews.await(
+                Fault.DEFAULT_TIMEOUT,
+                () -> assertEquals(
+                        List.of("not-on-link/main"), views.page().path("notes").findValuesAsText("id")));
+    }
+
+    /** Ends the BGP sessions one node at a time. Only the last one causes a Warning on the Service. */
+    private static void loseBgpRoutes(FaultCluster cluster, StatusViews views) {
+        Router router = cluster.router();
+        String service = cluster.services.getFirst();
+        String ip = views.json("why?service=default/" + service, 0)
+                .at("/service/addresses/0")
+                .asText();
+        Duration timeout = Fault.DEFAULT_TIMEOUT.plusMillis(100L * cluster.services.size());
+        try {
+            cluster.manifests.peer(router, "");
+            cluster.manifests.apply("BGPAdvertisement", "main", "ipAddressPools: [main]");
+            StatusViews.await(
+                    timeout, () -> assertEquals(3, router.nextHops(ip + "/32").size()));
+            StatusViews.await(
+                    timeout,
+                    () -> views.assertText("why?service=default/" + service, 0, "from node-a, node-b, node-c"));
+
+            long before = bgpEvents(cluster, service, "announceFailed");
+            cluster.router().birdc("disable node_a");
+            Await.pause(FaultRunner.LATE_REPORT_PERIOD);
+            assertEquals(before, bgpEvents(cluster, service, "announceFailed"), "other nodes still have routes");
+
+            cluster.router().birdc("disable all");
+            StatusViews.await(timeout, () -> assertTrue(bgpEvents(cluster, service, "announceFailed") > before));
+
+            long assigned = bgpEvents(cluster, service, "nodeAssigned");
+            cluster.router().birdc("enable all");
+            StatusViews.await(timeout, () -> assertTrue(bgpEvents(cluster, service, "nodeAssigned") > assigned));
+        } finally {
+            cluster.router().birdc("enable all");
+            Faults.removeBgp(cluster);
+        }
+    }
+
+    /** The only node with a route fails. Neither a NotReady node alone nor another node's failure causes a Warning. */
+    private static void loseLastBgpNode(FaultCluster cluster, StatusViews views) {
+        String service = cluster.services.getFirst();
+        Duration timeout = Fault.DEFAULT_TIMEOUT.multipliedBy(2).plusMillis(100L * cluster.services.size());
+        LabNode last = cluster.node("node-b");
+        LabNode other = cluster.node("node-c");
+        try {
+            cluster.manifests.apply(
+                    "BGPAdvertisement",
+                    "main",
+                    "ipAddressPools: [main], nodeSelectors: [{matchLabels: {kubernetes.io/hostname: node-b}}]");
+            cluster.manifests.peer(cluster.router(), "");
+            StatusViews.await(timeout, () -> views.assertText("why?service=default/" + service, 0, "from node-b"));
+            Await.pause(Fault.DEFAULT_TIMEOUT); // The speakers may still report the losses of the previous test.
+            long before = bgpEvents(cluster, service, "announceFailed");
+
+            other.host().unplug();
+            other.setCondition("Ready", "Unknown");
+            last.setCondition("Ready", "Unknown");
+            StatusViews.assertThroughout(
+                    Fault.DEFAULT_TIMEOUT, () -> assertEquals(before, bgpEvents(cluster, service, "announceFailed")));
+            last.setCondition("Ready", "True");
+            other.host().plugIn();
+            other.setCondition("Ready", "True");
+            StatusViews.await(timeout, views::assertHealthy);
+
+            last.host().unplug();
+            last.setCondition("Ready", "Unknown");
+            StatusViews.await(timeout, () -> assertEquals(before + 1, bgpEvents(cluster, service, "announceFailed")));
+            views.assertText("why?service=default/" + service, 0, "node node-b, which had the last route, is down");
+        } finally {
+            for (LabNode node : List.of(last, other)) {
+                node.host().plugIn();
+                node.setCondition("Ready", "True");
+            }
+            Faults.removeBgp(cluster);
+        }
+    }
+
+    private static long bgpEvents(FaultCluster cluster, String service, String reason) {
+        return cluster
+                .lab
+                .kubernetes()
+                .v1()
+                .events()
+                .inNamespace("default")
+                .withField("involvedObject.name", service)
+                .list()
+                .getItems()
+                .stream()
+                .filter(event ->
+                        event.getReason().equals(reason) && event.getMessage().contains("protocol \"bgp\""))
+                .mapToLong(Event::getCount)
+                .sum();
+    }
+
+    private List<String> selectedRows() {
+        return List.of(
+                System.getProperty("faults", String.join(",", defaultRows())).split(","));
+    }
+
+    private boolean isSelected(String row) {
+        return selectedRows().contains(ALL) || selectedRows().contains(row);
     }
 }

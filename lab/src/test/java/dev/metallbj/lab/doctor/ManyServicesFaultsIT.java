@@ -3,10 +3,10 @@ package dev.metallbj.lab.doctor;
 import dev.metallbj.lab.NeedsLab;
 import org.junit.jupiter.api.Tag;
 
-/** Runs {@link FaultsIT} with 300 affected Services. Each fault must still be shown as one problem. */
+/** Runs {@link AllFaultsIT} with 300 affected Services. Each fault must still be shown as one problem. */
 @NeedsLab
 @Tag("release")
-class ManyServicesFaultsIT extends FaultsIT {
+class ManyServicesFaultsIT extends AllFaultsIT {
     @Override
     int serviceCount() {
         return 300;

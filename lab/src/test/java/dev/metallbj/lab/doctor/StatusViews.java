@@ -35,7 +35,7 @@ final class StatusViews {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private record Output(int exit, String text) {}
+    record Output(int exit, String text) {}
 
     /** The exit codes of {@code status}, {@code doctor} and {@code why}. */
     record ExitCodes(int status, int doctor, int why) {
@@ -68,6 +68,15 @@ final class StatusViews {
                 }
                 Await.pause(POLL_INTERVAL);
             }
+        }
+    }
+
+    /** Repeats assertions for the given time, and throws their first failure. */
+    static void assertThroughout(Duration time, Runnable assertions) {
+        long end = System.nanoTime() + time.toNanos();
+        while (System.nanoTime() - end < 0) {
+            assertions.run();
+            Await.pause(POLL_INTERVAL);
         }
     }
 
@@ -132,7 +141,7 @@ final class StatusViews {
             // With several problems, why may omit those that do not affect the Service.
             assertText(why, exits.why, problem.path("text").asText());
         }
-        if (active.size() == 1) {
+        if (active.size() == 1 && !fault.affectsBystander) {
             assertText("why?service=default/" + FaultCluster.BYSTANDER, 0, "is announced by");
         }
         if (fault.inMetric) {
@@ -194,7 +203,8 @@ final class StatusViews {
         assertTrue(problems.valueStream().anyMatch(problem::equals), () -> problem + " is not in " + problems);
     }
 
-    private void assertText(String command, int exit, String... parts) {
+    /** Asserts a command's exit code, and that its output has each part. */
+    void assertText(String command, int exit, String... parts) {
         Output output = run(command);
         assertEquals(exit, output.exit(), () -> "exit code of " + command + "\n" + output.text());
         String text = output.text().replace("`", "").replaceAll("\\s+", " ");
@@ -212,12 +222,14 @@ final class StatusViews {
         return parse(output.text());
     }
 
-    private Output run(String command) {
+    /** Runs a command, which must contain a question mark. */
+    Output run(String command) {
         String[] response = get((command + "&exit=true").replace("?&", "?")).split("\n", 2);
         return new Output(Integer.parseInt(response[0]), response[1]);
     }
 
-    private JsonNode page() {
+    /** Returns all data of the status page. */
+    JsonNode page() {
         return parse(get("overview"));
     }
 

@@ -30,11 +30,13 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Sends 50,000 fake members to a speaker that has its production heap size and no gossip key. */
 @Timeout(120)
+@Tag("release")
 class FakeMemberFloodIT {
     private static final int FAKE_MEMBERS = 50_000;
     private static final int MEMBERS_PER_SYNC = 1_000;

@@ -7,6 +7,7 @@ import dev.metallbj.memberlist.wire.Encryption;
 import dev.metallbj.runtime.log.JsonLogging;
 import dev.metallbj.runtime.log.LogLevel;
 import dev.metallbj.runtime.metrics.Metrics;
+import dev.metallbj.speaker.membership.GossipInbox;
 import dev.metallbj.speaker.membership.SpeakerPod;
 import dev.metallbj.speaker.membership.agent.GossipCallbacks;
 import dev.metallbj.speaker.membership.agent.MemberlistGossip;
@@ -63,7 +64,7 @@ public final class GossipProcessMain {
                         _ -> false,
                         () -> {},
                         () -> {},
-                        _ -> {},
+                        GossipInbox.NONE,
                         new MemberlistMetrics(new Metrics()),
                         (problem, message) -> problems.incrementAndGet()));
         gossip.setMetadata(new MemberMeta(1, 1, false, List.of(), false));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("e2e")
 @ExtendWith(NeedsImage.Condition.class)
-@interface NeedsImage {
+public @interface NeedsImage {
 
     /** Checks the prerequisites. */
     final class Condition implements ExecutionCondition {

@@ -201,9 +201,9 @@ class NetworkSegmentIT {
         segment.cutFromNodes(a);
         assertTrue(client.ping(a.addresses().v4(), TIMEOUT));
         assertTrue(client.ping(b.addresses().v4(), TIMEOUT));
-        assertFalse(reaches(a, b));
+        assertFalse(reaches(a, b, NO_REPLY_TIMEOUT));
         segment.heal();
-        assertTrue(reaches(a, b));
+        assertTrue(reaches(a, b, TIMEOUT));
     }
 
     @Test
@@ -242,10 +242,10 @@ class NetworkSegmentIT {
         });
     }
 
-    private static boolean reaches(Host from, Host to) {
+    private static boolean reaches(Host from, Host to, Duration timeout) {
         return from.namespace().call(() -> {
             try {
-                return InetAddress.getByName(to.addresses().v4()).isReachable((int) NO_REPLY_TIMEOUT.toMillis());
+                return InetAddress.getByName(to.addresses().v4()).isReachable((int) timeout.toMillis());
             } catch (IOException e) {
                 return false;
             }

@@ -14,13 +14,11 @@ import dev.metallbj.controller.status.row.ServiceRow;
 import dev.metallbj.controller.status.row.Summary;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.EventInfo;
-import dev.metallbj.controller.status.snapshot.ServiceInfo;
 import dev.metallbj.controller.status.snapshot.UnmanagedService;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Generates the page's data for a cluster that would take minutes to create. Supports no commands. Any thread. */
@@ -73,7 +71,9 @@ final class LargeOverview implements StatusSource {
                 TIME,
                 List.of(),
                 List.of("80/TCP"),
-                isPending ? List.of(PROBLEM_ID) : List.of());
+                isPending ? List.of(PROBLEM_ID) : List.of(),
+                List.of(),
+                List.of());
     }
 
     private static NodeRow node(int index) {
@@ -126,13 +126,14 @@ final class LargeOverview implements StatusSource {
                 List.copyOf(isWhole ? services : changes.subList(Integer.parseInt(revision), changes.size())),
                 isWhole ? List.of(problem()) : List.of(),
                 List.of(),
-                new Overview.Removed(List.of(), List.of(), List.of(), List.of(), List.of()),
+                List.of(),
+                new Overview.Removed(List.of(), List.of(), List.of(), List.of(), List.of(), List.of()),
                 new Summary.InstallationRow("metallb-system", "", "1.0.0"),
                 List.of());
     }
 
     @Override
-    public Diagnosis diagnose(Predicate<ServiceInfo> needsEndpoints) {
+    public Diagnosis diagnose() {
         throw new UnsupportedOperationException();
     }
 

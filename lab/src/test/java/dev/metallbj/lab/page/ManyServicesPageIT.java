@@ -15,15 +15,17 @@ import dev.metallbj.runtime.cli.ValueType;
 import dev.metallbj.runtime.http.HttpPort;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the status page in a real browser with generated data for 10,000 Services on 30 nodes. */
 @NeedsLab
 @NeedsBrowser
+@Tag("release")
 class ManyServicesPageIT {
     private static final int SERVICES = 10_000;
     private static final int PENDING = 700;
-    private static final int PAGE_SIZE = 15;
+    private static final int PAGE_SIZE = 50;
 
     @Test
     void sortsFiltersAndPagesAllServicesButRendersOnlySome() throws Exception {
@@ -48,7 +50,7 @@ class ManyServicesPageIT {
 
                 page.awaitText("#problems button", "696 more");
                 page.click("#problems button");
-                page.awaitText("#matches", "1–15 of 700 Services", "Pool exhausted");
+                page.awaitText("#matches", "1–50 of 700 Services", "Pool exhausted");
                 page.click("#clear-filters");
 
                 page.click("th[data-column=ip] button");

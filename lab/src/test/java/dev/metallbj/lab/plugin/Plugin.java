@@ -31,14 +31,15 @@ public final class Plugin implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     /** The only programs on the plugin's PATH besides kubectl. There is no browser for {@code ui} to open. */
-    private static final List<String> POSIX_TOOLS =
-            List.of("awk", "cat", "grep", "head", "mktemp", "rm", "sed", "sleep", "sort", "tail", "tr");
+    private static final List<String> BASE_TOOLS = List.of(
+            "awk", "cat", "date", "grep", "gzip", "head", "mkdir", "mktemp", "od", "rm", "sed", "sleep", "sort", "tail",
+            "tar", "tr");
 
-    /** Handles the two commands that need a Pod and a kubelet, and passes all others to the real kubectl. */
+    /** Handles the two requests that need a Pod and a kubelet, and passes all others to the real kubectl. */
     private static final String KUBECTL_WRAPPER = """
             #!/bin/sh
-            case "$1 $2" in
-              'get pods') echo 'metallb-system controller port=status-page ready=True' ;;
+            case "$*" in
+              'get pods '*component=controller*) echo 'metallb-system controller port=status-page ready=True' ;;
               port-forward*) echo 'Forwarding from 127.0.0.1:LOCAL_PORT -> 7480' && exec sleep 600 ;;
               *) exec 'KUBECTL' "$@" ;;
             esac
@@ -70,8 +71,8 @@ public final class Plugin implements AutoCloseable {
         directory = Files.createTempDirectory("plugin");
         temporary = Files.createDirectory(directory.resolve("tmp"));
         Path bin = Files.createDirectory(directory.resolve("bin"));
-        for (String tool : POSIX_TOOLS) {
-            Files.createSymbolicLink(bin.resolve(tool), Commands.find(tool).orElseThrow());
+        for (String tool : BASE_TOOLS) {
+            install(tool);
         }
         Files.createSymbolicLink(bin.resolve("kubectl-metallb"), SCRIPT);
         Files.createSymbolicLink(bin.resolve("kubectl_complete-metallb"), SCRIPT);
@@ -83,7 +84,7 @@ public final class Plugin implements AutoCloseable {
     }
 
     /** Returns a plugin that uses this kubectl and its kubeconfig. */
-    static Plugin with(Kubectl kubectl) throws IOException {
+    public static Plugin with(Kubectl kubectl) throws IOException {
         Plugin plugin = new Plugin(kubectl.kubeconfig());
         Files.createSymbolicLink(plugin.directory.resolve("bin/kubectl"), kubectl.executable());
         return plugin;
@@ -91,7 +92,12 @@ public final class Plugin implements AutoCloseable {
 
     /** Returns a plugin for a lab without kubelets, whose controller's status page is on this local port. */
     public static Plugin forwardingTo(int port) throws IOException {
-        Plugin plugin = withoutKubectl();
+        return forwardingTo(port, Path.of("/nonexistent"));
+    }
+
+    /** Like {@link #forwardingTo(int)}, with access to an API server. */
+    static Plugin forwardingTo(int port, Path kubeconfig) throws IOException {
+        Plugin plugin = new Plugin(kubeconfig);
         Path script = Files.writeString(
                 plugin.directory.resolve("bin/kubectl"),
                 KUBECTL_WRAPPER
@@ -104,6 +110,12 @@ public final class Plugin implements AutoCloseable {
     /** Returns a plugin that finds no kubectl, for tests of the command line alone. */
     static Plugin withoutKubectl() throws IOException {
         return new Plugin(Path.of("/nonexistent"));
+    }
+
+    /** Adds a program to the plugin's PATH. */
+    void install(String tool) throws IOException {
+        Files.createSymbolicLink(
+                directory.resolve("bin").resolve(tool), Commands.find(tool).orElseThrow());
     }
 
     /** Runs {@code kubectl metallb} with the space-separated arguments. */

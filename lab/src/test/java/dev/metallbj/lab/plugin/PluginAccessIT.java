@@ -4,14 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.metallbj.lab.apiserver.Binaries;
 import dev.metallbj.lab.apiserver.LocalApiServer;
 import dev.metallbj.lab.apiserver.SharedApiServer;
 import dev.metallbj.lab.cluster.Kubectl;
+import dev.metallbj.lab.linux.Commands;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
@@ -19,6 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the plugin's error messages and completion, which need kubectl and an API server but no kubelet. */
 @Tag("api")
@@ -49,17 +55,55 @@ class PluginAccessIT {
             spec: {ports: [{port: 80}]}
             """;
 
+    /** Each value that contains "hunter" must stay out of a report. */
+    private static final String CREDENTIALS = """
+            apiVersion: metallb.io/v1beta2
+            kind: BGPPeer
+            metadata:
+              name: plain
+              annotations:
+                a.example/copy: "hunter1\\n\\nmetallb.io/x: hunter2\\n"
+                metallb.io/kept: "yes"
+                LONG_KEY: hunter3
+            spec: {myASN: 64512, peerASN: 64513, peerAddress: 192.0.2.1, password: hunter4}
+            ---
+            apiVersion: metallb.io/v1beta2
+            kind: BGPPeer
+            metadata: {name: multiline}
+            spec: {myASN: 64512, peerASN: 64513, peerAddress: 192.0.2.2, password: "hunter5\\n\\n- hunter6\\nholdTime: hunter7"}
+            ---
+            apiVersion: metallb.io/v1beta2
+            kind: BGPPeer
+            metadata: {name: with-secret}
+            spec: {myASN: 64512, peerASN: 64513, peerAddress: 192.0.2.3, passwordSecret: {name: bgp}}
+            ---
+            apiVersion: v1
+            kind: Secret
+            metadata: {name: bgp, labels: {app.kubernetes.io/name: metallb}}
+            stringData: {password: hunter8}
+            ---
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: speaker, labels: {app.kubernetes.io/name: metallb}}
+            spec:
+              containers:
+              - {name: speaker, image: unused, env: [{name: HTTPS_PROXY, value: "http://user:hunter9@proxy.example"}]}
+            """.replace("LONG_KEY", "a".repeat(63) + ".example/" + "b".repeat(63));
+
     @AutoClose
     private SharedApiServer shared;
 
     @AutoClose
     private Plugin plugin;
 
+    private Kubectl kubectl;
+
     @BeforeAll
     void start() throws IOException {
         shared = SharedApiServer.onLoopback();
         LocalApiServer server = shared.server();
-        plugin = Plugin.with(new Kubectl(Binaries.find().kubectl(), server.kubeconfig()));
+        kubectl = new Kubectl(Binaries.find().kubectl(), server.kubeconfig());
+        plugin = Plugin.with(kubectl);
         Map.of("lb-one", "status-page", "lb-two", "status-page", "lb-plain", "monitoring")
                 .forEach((namespace, port) -> {
                     server.manifests().createNamespace(namespace);
@@ -119,6 +163,40 @@ class PluginAccessIT {
     @Test
     void verbosityShowsTheRequestsOfKubectl() {
         assertTrue(plugin.run("pools --installation shop -v6").err().contains("/api/v1/namespaces/shop/pods"));
+    }
+
+    @Test
+    void theReportOmitsCredentialsAndListsWhatItCouldNotRead(@TempDir Path directory) throws IOException {
+        // kubectl apply also copies each password into an annotation.
+        Path manifest = Files.writeString(directory.resolve("credentials.yaml"), CREDENTIALS);
+        kubectl.run("apply", "-n", "lb-one", "-f", manifest.toString());
+        Path archive = directory.resolve("report.tar.gz");
+        plugin.run("report --installation lb-one --file " + archive)
+                .expect(0, "Could not read:\n  the controller's diagnosis: controller Pod lb-one/controller", "Wrote");
+
+        String content = Commands.run("tar", "-xOzf", archive.toString());
+        assertFalse(content.contains("hunter") || content.contains("kind: Secret"), content);
+        assertTrue(content.contains("name: web") && !content.contains("name: worker"), content);
+        JsonNode peers = new YAMLMapper()
+                .readTree(Commands.run("tar", "-xOzf", archive.toString(), "--wildcards", "*/bgppeers.yaml"));
+        assertEquals(List.of("192.0.2.2", "192.0.2.1", "192.0.2.3"), peers.findValuesAsText("peerAddress"));
+        assertEquals(List.of("REDACTED", "REDACTED"), peers.findValuesAsText("password"));
+        assertEquals(
+                "{\"metallb.io/kept\":\"yes\"}",
+                peers.at("/items/1/metadata/annotations").toString());
+        assertEquals("bgp", peers.at("/items/2/spec/passwordSecret/name").asText());
+
+        plugin.run("report --file " + archive).expectError(1, "already exists");
+    }
+
+    @Test
+    void theReportListsMissingPermissionsAndNeedsTheApiServer(@TempDir Path directory) {
+        Path archive = directory.resolve("report.tar.gz");
+        assertFails("report --token expired --file " + archive, "authentication failed");
+        assertFalse(Files.exists(archive));
+        plugin.run("report --as guest --file " + archive).expect(0, "resources/bgppeers.yaml: ", "logs: ", "forbidden");
+        String list = Commands.run("tar", "-xOzf", archive.toString(), "--wildcards", "*/not-collected.txt");
+        assertTrue(list.contains("resources/bgppeers.yaml: "), list);
     }
 
     @Test

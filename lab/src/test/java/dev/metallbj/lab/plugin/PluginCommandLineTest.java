@@ -60,6 +60,12 @@ class PluginCommandLineTest {
                 "why svc/web -n shop",
                 "why shop/web -n shop",
                 "why 2001:db8::1",
+                "svc -lapp=web -o name",
+                "peers --no-headers",
+                "node",
+                "test svc/web -n shop -o json",
+                "test 2001:db8::1",
+                "report --file=report.tar.gz",
                 "move web node-a --dry-run",
                 "spread --dry-run=server -A",
                 "pools -v6 --request-timeout 5s --as u --as-group g --token t --insecure-skip-tls-verify"
@@ -70,7 +76,12 @@ class PluginCommandLineTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            whoo                         | unknown command "whoo"
+            whoo                         | unknown command "whoo"; did you mean "who"?
+            stauts                       | did you mean "status"?
+            wh                           | did you mean "why" or "who" or "what-if"?
+            test                         | test takes SERVICE, but got 0
+            report -o json               | report does not take --output
+            nodes -l a=b                 | nodes does not take --selector
             status -x                    | unknown flag: -x
             status --colour              | unknown flag: --colour
             why web -n                   | flag needs a value: --namespace
@@ -102,7 +113,7 @@ class PluginCommandLineTest {
     @Test
     void everyCommandHasHelp() {
         List<String> commands = plugin.complete("");
-        assertEquals(13, commands.size(), commands::toString);
+        assertEquals(16, commands.size(), commands::toString);
         plugin.run("--help").expect(0, commands.toArray(String[]::new));
         for (String command : commands) {
             String help = plugin.run(command + " -h")
@@ -125,7 +136,7 @@ class PluginCommandLineTest {
         assertEquals(List.of("doctor"), plugin.complete("--context c d"));
         assertEquals(List.of("--dry-run"), plugin.complete("move --dr"));
         assertEquals(List.of(), plugin.complete("status --dr"));
-        assertEquals(List.of("wide", "json", "yaml"), plugin.complete("services -o "));
+        assertEquals(List.of("wide", "json", "yaml", "name"), plugin.complete("services -o "));
         assertEquals(List.of("yaml"), plugin.complete("why --output=y"));
         assertEquals(List.of(), plugin.complete("status --unknown "));
     }

@@ -13,6 +13,7 @@ import dev.metallbj.lab.cluster.LocalCluster;
 import dev.metallbj.lab.cluster.NeedsCluster;
 import dev.metallbj.lab.cluster.product.Installation;
 import dev.metallbj.lab.demo.Check;
+import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.project.BuildScript;
 import dev.metallbj.lab.project.ProjectFiles;
 import java.io.IOException;
@@ -32,9 +33,11 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the plugin with real port forwarding, first against release f5da388b and then, after an upgrade, against this
@@ -43,6 +46,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @NeedsCluster
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("release")
 class PluginE2eIT {
     private static final String SERVICE = "default/" + Installation.SERVICE;
     private static final String SYSTEM = Installation.NAMESPACE;
@@ -236,6 +240,16 @@ class PluginE2eIT {
         viewer.run("why services/web -nshop").expect(0, "shop/web is announced");
         viewer.run("why kubernetes").expect(1, "ClusterIP");
         viewer.run("why missing").expectError(1, "default/missing");
+    }
+
+    @Test
+    @Order(4)
+    void theReportContainsTheLogsIfTheUserMayReadThem(@TempDir Path directory) {
+        String archive = directory.resolve("admin.tar.gz").toString();
+        admin.run("report --file " + archive).expect(0, "Wrote");
+        String logs = Commands.run("tar", "-xOzf", archive, "--wildcards", "*/logs/*");
+        assertTrue(logs.contains("controller starting") && logs.contains("speaker starting"), logs);
+        viewer.run("report --file " + directory.resolve("viewer.tar.gz")).expect(0, "Could not read", "pods/log");
     }
 
     @Test

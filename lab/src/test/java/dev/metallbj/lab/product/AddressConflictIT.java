@@ -22,12 +22,14 @@ import dev.metallbj.lab.run.Await;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -39,11 +41,15 @@ import org.junit.jupiter.api.TestMethodOrder;
 @NeedsLab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("lifecycle")
 class AddressConflictIT {
     private static final String V4 = "192.0.2.7";
     private static final String V6 = "2001:db8:100::7";
     /** A conflict ends 14 s after the last claim. */
     private static final Duration CONFLICT_END_TIMEOUT = Duration.ofSeconds(40);
+
+    /** New IPs are probed after two seconds, four per second. A reply counts for another second. */
+    private static final Duration FIRST_PROBE_PERIOD = Duration.ofSeconds(6);
 
     private static final String CONFIGURATION = """
             apiVersion: metallb.io/v1beta1
@@ -167,40 +173,55 @@ class AddressConflictIT {
                 .toList();
     }
 
+    /** Each form gets its own IP. The other host has that IP, so it confirms its claim when the speaker probes. */
     @Test
     @Order(5)
-    void aClaimInAnyFormIsAConflict() {
-        PacketCapture wire = PacketCapture.onBridge(lab.segment(), "arp");
-        int number = 0xa0;
-        for (String ip : List.of(V4, V6)) {
-            for (ClaimForm form : ClaimForm.of(IpAddress.parse(ip))) {
-                // Each claim comes from another MAC.
-                MacAddress claimant = MacAddress.parse("02:00:c6:33:65:%02x".formatted(number++));
-                otherHost.inject(form.frame(claimant, IpAddress.parse(ip), nodeMac()));
-                assertTrue(
-                        Await.until(
-                                TIMEOUT,
-                                () -> conflicts().stream().anyMatch(event -> event.contains(claimant.toString()))),
-                        () -> form + " of " + ip + " by " + claimant + ": " + conflicts());
-            }
-        }
-        assertTrue(Await.until(TIMEOUT, () -> defences(wire) >= 1), "the address is defended");
-        wire.close();
-        awaitAnswered(V4);
-        awaitAnswered(V6);
+    void aClaimInAnyFormIsAConflictIfTheHostRepliesToAProbe() {
+        Map<ClaimForm, String> ips = new EnumMap<>(ClaimForm.class);
+        ClaimForm.of(IpAddress.parse(V4)).forEach(form -> ips.put(form, V4 + ips.size()));
+        ClaimForm.of(IpAddress.parse(V6)).forEach(form -> ips.put(form, V6 + ips.size()));
+        ips.forEach((form, ip) -> {
+            String family = ip.contains(":") ? "IPv6" : "IPv4";
+            create("form-" + ip.charAt(ip.length() - 1), ip, "SingleStack\n  ipFamilies: [" + family + "]");
+        });
+        ips.values().forEach(this::awaitAnswered);
+        otherHost.inject(ClaimForm.GRATUITOUS_REPLY.frame(otherHost.mac(), IpAddress.parse(V4), nodeMac()));
+        Await.pause(FIRST_PROBE_PERIOD);
+        assertEquals(List.of(), conflicts(), "the host does not reply for " + V4);
+
+        ips.forEach((form, ip) -> {
+            otherHost.host().namespace().ip("addr", "add", ip, "dev", "eth0");
+            otherHost.inject(form.frame(otherHost.mac(), IpAddress.parse(ip), nodeMac()));
+        });
+        ips.forEach((form, ip) -> {
+            String service = "form-" + ip.charAt(ip.length() - 1);
+            product.awaitEvent("default", service, "AddressConflict: ");
+            assertTrue(
+                    product.events("default", service)
+                            .toString()
+                            .contains(otherHost.mac().toString()),
+                    form::name);
+            assertTrue(product.replyMacs(ip).contains(nodeMac()), form::name);
+            lab.kubernetes().services().inNamespace("default").withName(service).delete();
+        });
     }
 
     /** RFC 5227 section 2.4 (c): an address is defended at most once in 10 s. */
     @Test
     @Order(6)
     void anAddressIsDefendedOnceInTenSeconds() throws InterruptedException {
-        MacAddress claimant = MacAddress.parse("02:00:c6:33:65:f0");
+        byte[] claim = ClaimForm.GRATUITOUS_REPLY.frame(otherHost.mac(), IpAddress.parse(V4), nodeMac());
+        otherHost.host().namespace().ip("addr", "add", V4, "dev", "eth0");
         try (PacketCapture wire = PacketCapture.onBridge(lab.segment(), "arp")) {
+            otherHost.inject(claim);
+            assertTrue(Await.until(TIMEOUT, () -> defences(wire) >= 1), "the address is defended");
             for (int i = 0; i < 40; i++) {
-                otherHost.inject(ClaimForm.GRATUITOUS_REPLY.frame(claimant, IpAddress.parse(V4), nodeMac()));
+                otherHost.inject(claim);
                 Thread.sleep(100);
             }
-            assertTrue(defences(wire) <= 1, () -> wire.frames().toString());
+            assertEquals(1, defences(wire), () -> wire.frames().toString());
+        } finally {
+            otherHost.host().namespace().ip("addr", "del", V4 + "/32", "dev", "eth0");
         }
         awaitAnswered(V4);
     }
@@ -231,6 +252,7 @@ class AddressConflictIT {
 
     @Test
     @Order(8)
+    @Tag("release")
     void withOnConflictRefuseAnIpIsAnnouncedOnceTheOtherHostIsGone() {
         restartSpeaker("--on-conflict=refuse");
         awaitAnswered(V4);

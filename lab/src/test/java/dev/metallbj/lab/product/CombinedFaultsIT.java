@@ -25,6 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Alone
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("lifecycle")
 class CombinedFaultsIT {
     /** The documented time to move an IP off a broken path, or to end a duplicate announcement. */
     private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(3);
@@ -214,6 +216,7 @@ class CombinedFaultsIT {
 
     @Test
     @Order(9)
+    @Tag("release")
     void aNodeThatWasIsolatedTakesNoIpFromHealthyNodes() {
         // Long enough for the isolated speaker to prepare a status report, which is outdated when it arrives.
         Duration isolation = Duration.ofSeconds(16);
@@ -226,6 +229,7 @@ class CombinedFaultsIT {
 
     @Test
     @Order(10)
+    @Tag("release")
     void idleProbeTrafficIsLowAndIndependentOfTheNumberOfIps() {
         ProbeRates few = measureProbeRates();
         List<ServiceIp> added = new ArrayList<>();

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @NeedsLab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("lifecycle")
 class ElectionPreferencesIT {
     private static final String V4 = "192.0.2.6";
     private static final String V6 = "2001:db8:100::6";
@@ -164,6 +166,7 @@ class ElectionPreferencesIT {
     }
 
     @Test
+    @Tag("release")
     void aStartingNodeWaitsUntilItIsReadyAndThenKeepsItsIps() throws InterruptedException {
         LabNode winner = product.awaitAnnouncer(V4, nodes);
         LabNode next = ProductFixture.electionWinner(V4, others(winner));
@@ -187,6 +190,7 @@ class ElectionPreferencesIT {
     /** Runs last, because it also breaks the connections to the API server, which recover slowly. */
     @Test
     @Order(Integer.MAX_VALUE)
+    @Tag("release")
     void whenAllNodeIpsChangeEachSpeakerReportsItAndServicesStayAnnounced() throws InterruptedException {
         LabNode first = product.awaitAnnouncer(V4, nodes);
         LabNode second = product.awaitAnnouncer(ELSEWHERE, nodes);

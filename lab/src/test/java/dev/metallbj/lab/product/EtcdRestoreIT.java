@@ -13,6 +13,7 @@ import dev.metallbj.lab.run.Await;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * the components have seen, so their watches get no events until the versions catch up.
  */
 @NeedsLab
+@Tag("release")
 class EtcdRestoreIT {
     private static final String OPERATOR = "metallb";
 

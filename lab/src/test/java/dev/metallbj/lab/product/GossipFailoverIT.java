@@ -182,6 +182,7 @@ class GossipFailoverIT {
     void aPausedSpeakerGetsAStandInAndRejoins() {
         ComponentProcess speaker = product.speaker(owner);
         int before = product.speaker(successor).log().size();
+        int beforePause = speaker.log().size();
         long begin = System.nanoTime();
         speaker.pause();
         try {
@@ -191,6 +192,8 @@ class GossipFailoverIT {
             speaker.resume();
         }
         awaitEvent("standInOver", before);
+        // The stand-in replies until the owner confirms, so a single reply before that may still be the stand-in's.
+        speaker.awaitLog(beforePause, line -> line.event().equals("gratuitousBurst"), TIMEOUT);
         product.awaitAnnouncedBy(IP, owner, "eth0");
         product.awaitMembers(3);
         assertEquals(

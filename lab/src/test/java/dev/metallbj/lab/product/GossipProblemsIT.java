@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  */
 @NeedsLab
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("lifecycle")
 class GossipProblemsIT {
     private static final String OPERATOR = "metallb-system";
 
@@ -84,6 +86,7 @@ class GossipProblemsIT {
 
     @Test
     @Order(2)
+    @Tag("release")
     void aMissingKeyIsReported() {
         restartWrong(product.lab().gossip().withoutKey());
         expectProblem(wrong, "GossipNoKey");

@@ -4,6 +4,7 @@ import static dev.metallbj.lab.product.ProductFixture.TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.component.ComponentProcess;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.Test;
  * selects.
  */
 @NeedsLab
+@Tag("release")
 class HomeNodeAnnouncementIT {
     private static final List<String> SERVICES = List.of("web-0", "web-1", "web-2", "web-3", "web-4", "web-5");
 
@@ -75,7 +78,9 @@ class HomeNodeAnnouncementIT {
     }
 
     private static boolean usesHomeNodes(ComponentProcess speaker) {
-        return speaker.process().logTail(1_000).contains("election rule set 4 is now in effect");
+        return speaker.process()
+                .logTail(1_000)
+                .contains("election rule set " + RuleNegotiation.NEWEST + " is now in effect");
     }
 
     private static void awaitAgreement(ProductFixture product, List<Integer> shares) {

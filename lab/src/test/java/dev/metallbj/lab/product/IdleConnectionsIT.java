@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
  */
 @NeedsLab
 @Alone
+@Tag("release")
 class IdleConnectionsIT {
     private static final int STARTING_MILLI_CPU = 400;
     private static final int MILLI_CPU = 100;

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 @NeedsLab
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class) // the last test stops the speaker
+@Tag("lifecycle")
 class InterfaceChangesIT {
     private static final String PORT = "02:00:c6:33:64:f1";
     private static final String OTHER = "02:00:c6:33:64:f2";
@@ -120,6 +122,7 @@ class InterfaceChangesIT {
 
     @Test
     @Order(3)
+    @Tag("release")
     void aSpeakerWithoutNetRawLogsOneErrorAndWaits(@TempDir Path folder) throws Exception {
         assumeTrue(Commands.find("setpriv").isPresent(), "the command setpriv is missing; install util-linux");
         speaker().stop();

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
  * them from starting, although their heaps have only 40 and 48 MiB.
  */
 @NeedsLab
+@Tag("release")
 class LargeObjectsIT {
     private static final String OPERATOR = "metallb-system";
     private static final String USERS = "default";

@@ -19,6 +19,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
@@ -45,7 +46,7 @@ final class ProductFixture implements AutoCloseable {
     private static final Duration STEADY_PERIOD = Duration.ofMillis(400);
 
     private final Lab lab;
-    private final ComponentProcess controller;
+    private ComponentProcess controller;
     private final Map<LabNode, ComponentProcess> speakers = new LinkedHashMap<>();
 
     private ProductFixture(Lab lab, String... flags) {
@@ -119,6 +120,19 @@ final class ProductFixture implements AutoCloseable {
         ComponentProcess speaker = lab.startSpeaker(node, List.of(flags), environment, Optional.empty());
         speakers.put(node, speaker);
         return speaker;
+    }
+
+    /** Starts a node's speaker from another build after the previous one has exited. Returns immediately. */
+    ComponentProcess startSpeakerOf(Path build, LabNode node) {
+        ComponentProcess speaker = lab.startSpeakerOf(build, node);
+        speakers.put(node, speaker);
+        return speaker;
+    }
+
+    /** Stops the controller and starts that of another build. Returns immediately. */
+    void replaceController(Path build) {
+        controller.stop();
+        controller = lab.startControllerOf(build);
     }
 
     /** Stops a node's speaker permanently and deletes its Pod. */

@@ -36,6 +36,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,19 +45,21 @@ import org.junit.jupiter.api.io.TempDir;
  * request and no unused RBAC permission.
  */
 @NeedsLab
+@Tag("release")
 class RbacPermissionsIT {
     private static final String SYSTEM = "metallb-system";
     /**
      * Permissions that are needed but do not appear in the audit log. The API server checks the first two when a
      * server-side apply creates an object, and logs the request as a patch. The speaker reads its own Pod only if its
      * Pod watch has not shown it, for example without gossip. It reads its DaemonSet only before a BGP graceful
-     * restart.
+     * restart. Only MetalLB's controller updates a Service's status, while it is being replaced.
      */
     private static final Set<String> UNAUDITED_PERMISSIONS = Set.of(
             "create ipaddresspools.metallb.io",
             "create l2advertisements.metallb.io",
             "get pods",
-            "get daemonsets.apps");
+            "get daemonsets.apps",
+            "update services/status");
 
     private static final String POOLS = """
             ipAddressPools:
@@ -114,6 +117,8 @@ class RbacPermissionsIT {
         lab.endpoints().setReady("default", "web", lab.nodes());
         await("a status", () -> count("ServiceL2Status") == 1);
         exerciseBgp();
+        controller.metrics();
+        awaitControllerRequest("watch", "endpointslices");
         statusPage("/overview");
         statusPage("/why?service=default/web");
         // A repeated Event is patched to increase its count.

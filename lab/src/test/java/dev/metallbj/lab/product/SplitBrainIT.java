@@ -29,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Alone
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("lifecycle")
 class SplitBrainIT {
     private static final String V4 = "192.0.2.53";
     private static final String V6 = "2001:db8:100::53";
@@ -231,6 +233,7 @@ class SplitBrainIT {
     /** An EVPN fabric replies to broadcast requests for a dead host, but not to unicast requests. */
     @Test
     @Order(4)
+    @Tag("release")
     void arpSuppressionDoesNotPreventFailover() {
         MacAddress dead = ProductFixture.mac(owner, "eth0");
         segment.suppressArp(V4);
@@ -244,6 +247,7 @@ class SplitBrainIT {
     /** A proxy ARP router replies with its own MAC to both broadcast and unicast requests. */
     @Test
     @Order(5)
+    @Tag("release")
     void proxyArpDoesNotPreventFailover() {
         Host router = product.lab().addClient("router", 7).host();
         router.proxyArp("192.0.2.0/24");
@@ -269,6 +273,7 @@ class SplitBrainIT {
     /** With kube-proxy in IPVS mode and without strictARP, the kernels of other nodes reply too. */
     @Test
     @Order(6)
+    @Tag("release")
     void aThirdNodesKernelRepliesDoNotPreventFailover() {
         LabNode other = nodes.stream()
                 .filter(node -> !node.equals(owner) && !node.equals(successor))
@@ -284,30 +289,27 @@ class SplitBrainIT {
         }
     }
 
-    /** The decision is per IP. The kernel replies only for IPv4, so that IP stays and the IPv6 address moves. */
+    /** A proxy could send the same replies, so they do not prove that the node works. */
     @Test
     @Order(7)
-    void aNodeWithoutASpeakerKeepsTheIpsForWhichItsKernelReplies() throws InterruptedException {
-        segment.enableArpInspection(); // otherwise a stand-in would keep the IPv6 address on the node too
+    @Tag("release")
+    void aKernelsRepliesDoNotKeepIpsOnANodeWithoutASpeaker() {
+        segment.enableArpInspection(); // otherwise a stand-in would keep the IPs on the node
         owner.host().namespace().sysctl("ipv4/conf/all/arp_ignore", "0");
         try {
             long begin = System.nanoTime();
             product.speaker(owner).kill();
             assertTrue(
-                    udp6.awaitResponses(successor.name(), begin, IN_A_ROW, TIMEOUT),
+                    Await.until(
+                            TIMEOUT,
+                            () -> product.replyingNodes(V4).equals(Set.of(owner, successor))
+                                    && product.replyingNodes(V6).equals(Set.of(successor))),
                     () -> ProductFixture.log(product.speaker(successor)));
-            try (ResolutionProbe arp = ResolutionProbe.start(product.lab().client(), V4)) {
-                Thread.sleep(2_000);
-                assertOnlyAnnouncer(arp.report(), owner);
-            }
-            assertEquals(0, since(udp4, begin).lost(), () -> since(udp4, begin).toString());
+            assertNothingLost(begin);
         } finally {
             owner.host().namespace().sysctl("ipv4/conf/all/arp_ignore", "1");
+            product.startSpeaker(owner).awaitReady(TIMEOUT);
         }
-        assertTrue(
-                Await.until(TIMEOUT, () -> product.replyingNodes(V4).equals(Set.of(successor))),
-                () -> ProductFixture.log(product.speaker(successor)));
-        product.startSpeaker(owner).awaitReady(TIMEOUT);
     }
 
     /** Half of the requests are for an announced IP. */

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Alone
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("lifecycle")
 class StandInIT {
     private static final String V4 = "192.0.2.53";
     private static final String V6 = "2001:db8:100::53";
@@ -217,6 +219,7 @@ class StandInIT {
 
     @Test
     @Order(4)
+    @Tag("release")
     void anotherSpeakerReplacesAStandInThatDies() {
         long begin = System.nanoTime();
         product.speaker(owner).kill();
@@ -250,6 +253,7 @@ class StandInIT {
     /** The speakers do not expect this, because such frames have passed so far. The second time, they remember it. */
     @Test
     @Order(6)
+    @Tag("release")
     void theSuccessorTakesOverWhenASwitchStartsDroppingStandInReplies() {
         restartOthers(); // resets the time for which they have already stood in
         lab.segment().enableArpInspection();
@@ -271,6 +275,7 @@ class StandInIT {
 
     @Test
     @Order(7)
+    @Tag("release")
     void aStandInExpiresWithoutPacketLoss() {
         restartOthers("--stand-in=3s");
         long begin = System.nanoTime();
@@ -282,6 +287,7 @@ class StandInIT {
 
     @Test
     @Order(8)
+    @Tag("release")
     void theSuccessorTakesOverWhenStandInsAreDisabled() {
         restartOthers("--stand-in=0");
         long begin = System.nanoTime();
@@ -295,6 +301,7 @@ class StandInIT {
     /** An upgrade replaces one speaker right after the other. */
     @Test
     @Order(9)
+    @Tag("release")
     void twoNodesStandInForEachOther() {
         LabNode other =
                 nodes.stream().filter(node -> !node.equals(owner)).findFirst().orElseThrow();

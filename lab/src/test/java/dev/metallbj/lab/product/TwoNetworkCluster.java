@@ -36,7 +36,7 @@ import java.util.stream.Collectors;
  * Service per network. The assertions use only what the clients see. Use from one thread.
  */
 final class TwoNetworkCluster implements AutoCloseable {
-    static final int SERVICE_PORT = 7;
+    static final int SERVICE_PORT = DualStackService.PORT;
 
     private static final int NODES = 4;
     private static final String NAMESPACE = "default";
@@ -57,17 +57,6 @@ final class TwoNetworkCluster implements AutoCloseable {
             kind: L2Advertisement
             metadata: {name: NETWORK}
             spec: {ipAddressPools: [NETWORK], interfaces: [NETWORK]}
-            """;
-    private static final String SERVICE = """
-            apiVersion: v1
-            kind: Service
-            metadata: {name: NAME, annotations: {metallb.io/loadBalancerIPs: "V4,V6"}}
-            spec:
-              type: LoadBalancer
-              allocateLoadBalancerNodePorts: false
-              ipFamilyPolicy: RequireDualStack
-              ipFamilies: [IPv4, IPv6]
-              ports: [{name: echo, port: 7, protocol: UDP}]
             """;
 
     /** A network, with the nodes' interface on it and the prefixes of its pool. */
@@ -189,13 +178,16 @@ final class TwoNetworkCluster implements AutoCloseable {
      * @param number the last part of both IPs, below 64
      */
     List<ServiceIp> createService(String name, Network network, int number, LabNode home) {
-        String v4 = network.v4Prefix + number;
-        String v6 = network.v6Prefix + number;
-        lab.apiServer().manifests().applyText(SERVICE, NAMESPACE, Map.of("NAME", name, "V4", v4, "V6", v6));
+        var service = new DualStackService(
+                NAMESPACE,
+                name,
+                IpAddress.parse(network.v4Prefix + number),
+                IpAddress.parse(network.v6Prefix + number));
+        service.create(lab, "Cluster");
         product.serveEverywhere(NAMESPACE, name);
-        return List.of(
-                new ServiceIp(name, IpAddress.parse(v4), network, home),
-                new ServiceIp(name, IpAddress.parse(v6), network, home));
+        return service.ips().stream()
+                .map(ip -> new ServiceIp(name, ip, network, home))
+                .toList();
     }
 
     void deleteService(String name) {

@@ -37,6 +37,15 @@ final class Dashboard {
         }
     }
 
+    /** Returns the first query of the first panel with this title. */
+    static String query(String title) {
+        return queries().entrySet().stream()
+                .filter(entry -> entry.getKey().startsWith(title + " A "))
+                .findFirst()
+                .orElseThrow()
+                .getValue();
+    }
+
     private static String substituteVariables(String expression) {
         return expression
                 .replace("$__rate_interval", "1m")

@@ -55,6 +55,23 @@ class DashboardIT {
         assertTrue(ids.size() > 30, "panels: " + ids.size());
     }
 
+    /** Grafana shows a tile without data in the color of its base threshold. */
+    @Test
+    void noTileIsGreenWithoutData() throws IOException {
+        List<JsonNode> tiles = file().path("panels")
+                .valueStream()
+                .filter(panel -> panel.path("type").asText().equals("stat"))
+                .toList();
+        assertEquals(8, tiles.size());
+        for (JsonNode tile : tiles) {
+            String base =
+                    tile.at("/fieldConfig/defaults/thresholds/steps/0/color").asText();
+            boolean defaultsToZero = tile.at("/targets/0/expr").asText().contains("vector(0)");
+            assertEquals(
+                    defaultsToZero ? "red" : "text", base, tile.path("title").asText());
+        }
+    }
+
     private static JsonNode file() throws IOException {
         return RenderedChart.YAML.readTree(
                 ProjectFiles.get("helm/metallb/dashboards/metallb.json").toFile());

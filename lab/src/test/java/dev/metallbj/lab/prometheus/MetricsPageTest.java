@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class MetricsPageTest {
     // Matches a declaration such as metrics.counter("name", "help", ...), on one or more lines.
     private static final Pattern DECLARED = Pattern.compile(
-            "[.\\s](gauge|counter|histogram)\\(\\s*\"(metallb_[a-z0-9_]+[a-z0-9])\",\\s*\"((?:[^\"\\\\]|\\\\.)*)\"");
+            "[.\\s](gauge|streamedGauge|durationGauge|counter|histogram)\\(\\s*\"(metallb_[a-z0-9_]+[a-z0-9])\",\\s*\"((?:[^\"\\\\]|\\\\.)*)\"");
     private static final Pattern NOTE = Pattern.compile("counter\\(metrics, \"(\\w+)\", \"([^\"]+)\"\\)");
     private static final Pattern POOL = Pattern.compile("family\\(metrics, \"(\\w+)\", \"([^\"]+)\"\\)");
 
@@ -49,7 +49,9 @@ class MetricsPageTest {
     private void read(String source) {
         // Join concatenated string literals.
         String joined = source.replaceAll("\"\\s*\\+\\s*\"", "");
-        add(DECLARED.matcher(joined), (type, name, help) -> type + " " + name + ": " + help);
+        add(
+                DECLARED.matcher(joined),
+                (type, name, help) -> type.replaceFirst(".+Gauge", "gauge") + " " + name + ": " + help);
         if (source.contains("class MemberlistMetrics")) {
             addNamed(NOTE.matcher(joined), "counter metallb_memberlist_%s_total: Number of %s");
         }

@@ -5,17 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.crd.L2Advertisement;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.probe.ClaimForm;
+import dev.metallbj.lab.probe.ClientHost;
 import dev.metallbj.lab.router.BgpManifests;
 import dev.metallbj.lab.router.Bird;
 import dev.metallbj.lab.router.Router;
 import dev.metallbj.lab.run.Await;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.AutoClose;
@@ -49,6 +51,7 @@ class PrometheusIT {
     private static final String OPERATOR = "metallb-system";
     private static final String V4 = "192.0.2.1";
     private static final String V6 = "2001:db8:100::1";
+    private static final String UNANNOUNCED_TABLE = "Services with an unannounced IP";
 
     /** The metrics that dashboards and alerts rely on (behaviour 9). */
     private static final Set<String> REQUIRED_METRICS = Set.of(
@@ -263,24 +266,26 @@ class PrometheusIT {
                     ip + " is announced");
         }
         lab.client().resolve("192.0.2.200", Duration.ofMillis(50)); // in the pool, but unassigned
+        ClientHost otherHost = lab.addClient("other", 1);
+        otherHost.host().namespace().ip("addr", "add", V4 + "/32", "dev", "eth0");
         byte[] claim = ClaimForm.GRATUITOUS_REPLY.frame(
-                MacAddress.parse("02:00:c6:33:65:f1"),
-                IpAddress.parse(V4),
-                lab.client().mac());
+                otherHost.mac(), IpAddress.parse(V4), lab.client().mac());
         // Repeat the claim, as a conflicting host would, because newly started speakers use the old rule set and ignore
         // it.
         assertTrue(
                 Await.until(TIMEOUT, () -> {
-                    lab.client().inject(claim);
+                    otherHost.inject(claim);
                     return states("MetalLBAddressConflict").equals(List.of("firing"));
                 }),
                 () -> "rules: " + prometheus.rules());
+        otherHost.host().unplug();
         assertEquals(
                 List.of(),
                 prometheus.rules().stream()
                         .filter(rule -> !rule.path("health").asText().equals("ok"))
                         .toList());
         Map<String, String> queries = Dashboard.queries();
+        queries.keySet().removeIf(panel -> panel.startsWith(UNANNOUNCED_TABLE)); // Empty until there is an outage.
         Await.until(TIMEOUT, () -> emptyPanels(queries).isEmpty());
         assertEquals(List.of(), emptyPanels(queries), "panels without series");
         queries.forEach((panel, query) -> {
@@ -331,6 +336,20 @@ class PrometheusIT {
         assertEquals(Set.of(), queried, "queried by a panel or an alert, but not scraped");
     }
 
+    /** The controller's job name depends on the chart's values, so no query may select by it. */
+    @Test
+    @Order(4)
+    void queriesWorkWithBothJobNamesOfTheController() {
+        awaitQuery(
+                "metallb_controller_ip_has_endpoints{endpoint=\"metrics\"}",
+                "/metric/job",
+                Set.of("metallb", "metallb-controller-monitor-service"));
+        List<String> queries = new ArrayList<>(Dashboard.queries().values());
+        prometheus.rules().forEach(rule -> queries.add(rule.path("query").asText()));
+        queries.removeIf(query -> !query.matches("(?s).*\\bjob\\s*[=!].*"));
+        assertEquals(List.of(), queries);
+    }
+
     @Test
     @Order(5)
     void theMetricsReferenceMatchesTheScrapes() throws IOException {
@@ -346,5 +365,50 @@ class PrometheusIT {
         Set<String> process = new TreeSet<>(page.rows().keySet());
         process.removeIf(name -> name.startsWith("metallb_") || seen.contains(name));
         assertEquals(Set.of(), process, "documented, but not scraped");
+    }
+
+    @Test
+    @Order(6)
+    void anIpWithoutAnnouncementRaisesTheAlertUnlessItsWorkloadIsScaledToZero() {
+        awaitUnannounced();
+        // BGP remains, and its only peer carries IPv4.
+        lab.kubernetes().resources(L2Advertisement.class).inNamespace(OPERATOR).delete();
+        awaitUnannounced(V6);
+
+        plain.kill();
+        secure.kill();
+        awaitUnannounced(V4, V6);
+        awaitQuery(Dashboard.query("Speakers"), "/value/1", Set.of("0"));
+        awaitQuery(Dashboard.query("Address conflicts"), "/value/1", Set.of());
+
+        lab.endpoints().setReady("default", "echo", List.of());
+        awaitUnannounced();
+    }
+
+    @Test
+    @Order(7)
+    void withoutAControllerItsAlertIsPendingAndItsTilesHaveNoData() {
+        assertEquals(List.of("inactive"), states("MetalLBNoController"));
+        controller.kill();
+        awaitQuery("ALERTS{alertname=\"MetalLBNoController\"}", "/metric/severity", Set.of("critical"));
+        awaitQuery(Dashboard.query("Controllers"), "/value/1", Set.of("0"));
+        for (String tile : List.of("Unannounced IPs", "Errors", "Pending Services")) {
+            awaitQuery(Dashboard.query(tile), "/value/1", Set.of());
+        }
+    }
+
+    private void awaitUnannounced(String... ips) {
+        awaitQuery("ALERTS{alertname=\"MetalLBIPNotAnnounced\"}", "/metric/ip", Set.of(ips));
+        awaitQuery(Dashboard.query(UNANNOUNCED_TABLE), "/metric/ip", Set.of(ips));
+        awaitQuery(Dashboard.query("Unannounced IPs"), "/value/1", Set.of(Integer.toString(ips.length)));
+    }
+
+    /** Waits until the series of a query have exactly these values at a JSON pointer. */
+    private void awaitQuery(String query, String pointer, Set<String> expected) {
+        Supplier<Set<String>> actual = () -> prometheus.query(query).stream()
+                .map(series -> series.at(pointer).asText())
+                .collect(Collectors.toSet());
+        Await.until(TIMEOUT, () -> actual.get().equals(expected));
+        assertEquals(expected, actual.get(), query);
     }
 }

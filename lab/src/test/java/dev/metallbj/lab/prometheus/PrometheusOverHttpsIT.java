@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * {@code scheme: https}, no certificate verification, and a token.
  */
 @NeedsLab
+@Tag("release")
 class PrometheusOverHttpsIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -51,6 +51,7 @@ class PrometheusRulesIT {
                         "prometheus.prometheusRule.addressPoolUsage.thresholds[0].percent=60",
                         "prometheus.prometheusRule.addressPoolUsage.thresholds[0].labels.team=net",
                         "prometheus.prometheusRule.addressPoolExhausted.excludePools=single|fixed\\\\d",
+                        "prometheus.prometheusRule.ipNotAnnounced.excludePools=external",
                         "prometheus.prometheusRule.additionalLabels.release=monitoring",
                         "prometheus.prometheusRule.extraAlerts[0].alert=Mine",
                         "prometheus.prometheusRule.extraAlerts[0].expr=vector(1)")
@@ -62,12 +63,24 @@ class PrometheusRulesIT {
         assertTrue(names.contains("MetalLBAddressPoolUsage60Percent"), names.toString());
         assertEquals("Mine", names.getLast());
         String text = RenderedChart.yaml(spec);
-        assertTrue(text.contains("pool!~\\\"single|fixed\\\\\\\\d\\\"}"), text);
-        assertTrue(text.contains("* 100 > 60"), text);
+        String expressions = String.join("\n", spec.findValuesAsText("expr"));
+        for (String family : List.of("ipv4", "ipv6")) {
+            String excluded = family + "_addresses_in_use_total{pool!~\"single|fixed\\\\d\"}";
+            assertTrue(expressions.contains(excluded), expressions);
+            assertTrue(expressions.contains(family + "_addresses_total * 100 > 60"), expressions);
+        }
+        assertTrue(expressions.contains("has_endpoints{pool!~\"external\"}"), expressions);
         assertTrue(text.contains("team: \"net\""), text);
         Files.writeString(directory.resolve("rules.yaml"), text);
         Commands.run(
                 "promtool", "check", "rules", directory.resolve("rules.yaml").toString());
+    }
+
+    @Test
+    void omitsTheAlertsThatNeedADisabledComponent() {
+        List<String> names = names(rendered("speaker.enabled=false").getFirst().path("spec"));
+        assertFalse(names.contains("MetalLBNoSpeaker") || names.contains("MetalLBIPNotAnnounced"), names.toString());
+        assertTrue(names.contains("MetalLBNoController"), names.toString());
     }
 
     @Test

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Runs Prometheus on a lab's control plane host until the lab ends. */
-final class PrometheusServer {
+public final class PrometheusServer {
     private static final int PORT = 9090;
     private static final Duration HTTP_TIMEOUT = Duration.ofSeconds(5);
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -38,7 +38,7 @@ final class PrometheusServer {
      *
      * @param directory its data directory
      */
-    static PrometheusServer start(Lab lab, Path configuration, Path directory) {
+    public static PrometheusServer start(Lab lab, Path configuration, Path directory) {
         Namespace namespace = lab.segment().namespace();
         List<String> argv = List.of(
                 Commands.find("prometheus").orElseThrow().toString(),
@@ -51,7 +51,7 @@ final class PrometheusServer {
     }
 
     /** Returns whether Prometheus is ready. Until then, the other requests fail. */
-    boolean isReady() {
+    public boolean isReady() {
         try {
             return Http.get(namespace, "http://127.0.0.1:" + PORT + "/-/ready", HTTP_TIMEOUT, Map.of())
                             .status()
@@ -67,7 +67,7 @@ final class PrometheusServer {
     }
 
     /** Runs an instant query, and returns one entry for each series. */
-    List<JsonNode> query(String expression) {
+    public List<JsonNode> query(String expression) {
         return list(get("/api/v1/query?query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8))
                 .path("result"));
     }
@@ -80,12 +80,12 @@ final class PrometheusServer {
     }
 
     /** Returns each rule with its health and, for alerts, its state. */
-    List<JsonNode> rules() {
+    public List<JsonNode> rules() {
         return list(get("/api/v1/rules").at("/groups/0/rules"));
     }
 
     /** Returns the end of its log. */
-    String log() {
+    public String log() {
         return child.logTail(15);
     }
 

@@ -94,7 +94,7 @@ final class ScrapeConfiguration {
     /** Returns the configuration, which loads the given rule file. */
     String text(Path alerts) {
         return """
-                global: {scrape_interval: 500ms, scrape_timeout: 500ms, evaluation_interval: 500ms}
+                global: {scrape_interval: 1s, scrape_timeout: 1s, evaluation_interval: 1s}
                 rule_files: [%s]
                 scrape_configs:
                 %s""".formatted(alerts, jobs);

@@ -3,15 +3,19 @@ package dev.metallbj.lab.release;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.metallbj.lab.bench.fixture.Build;
 import dev.metallbj.lab.cluster.LocalCluster;
 import dev.metallbj.lab.cluster.NeedsCluster;
 import dev.metallbj.lab.cluster.product.DisruptionReport;
 import dev.metallbj.lab.cluster.product.Disruptions;
 import dev.metallbj.lab.cluster.product.Installation;
+import dev.metallbj.lab.demo.Check;
+import dev.metallbj.lab.plugin.Plugin;
 import dev.metallbj.lab.probe.ResolutionReport;
 import dev.metallbj.lab.project.BuildScript;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.router.ClusterRouter;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -33,11 +37,23 @@ class RollbackE2eIT {
     /** The election rules change 10 s after the last 65ebaca speaker leaves; the IP gets a home node 22 s later. */
     private static final Duration ELECTION_CHANGE_TIME = Duration.ofSeconds(37);
 
+    private static final Duration PLUGIN_TIMEOUT = Duration.ofSeconds(60);
+
     private static final int NODES = 3;
 
     @Test
-    void upgradeFromF5da388bAndRollbackDoNotMoveTheIp() {
-        Path release = BuildScript.run("lab/previous/build.sh", "f5da388b");
+    void upgradeFromThePreviousReleaseAndRollbackDoNotMoveTheIp() throws IOException {
+        upgradeAndRollBack(Build.PREVIOUS_RELEASE);
+    }
+
+    @Test
+    @Tag("release")
+    void upgradeFromF5da388bAndRollbackDoNotMoveTheIp() throws IOException {
+        upgradeAndRollBack("f5da388b");
+    }
+
+    private static void upgradeAndRollBack(String commit) throws IOException {
+        Path release = BuildScript.run("lab/previous/build.sh", commit);
         try (LocalCluster cluster = startCluster(release)) {
             Installation installation = new Installation(cluster);
             String ip = install(installation, release);
@@ -48,11 +64,13 @@ class RollbackE2eIT {
             assertMoves(0, "upgrade", upgrade(disturbances));
             assertEquals(ip, installation.awaitAddress());
             router.awaitNodes(ip, NODES);
+            awaitPlugin(cluster, ip);
 
             assertMoves(0, "rollback", disturbances.rollBack());
             router.awaitNodes(ip, NODES);
             assertEquals(ip, installation.awaitAddress());
             installation.get(ip);
+            awaitPlugin(cluster, ip);
         }
     }
 
@@ -93,6 +111,17 @@ class RollbackE2eIT {
         installation.awaitAnnouncer(ip);
         installation.get(ip);
         return ip;
+    }
+
+    /** Waits until this version's plugin reaches the running controller through real port forwarding. */
+    private static void awaitPlugin(LocalCluster cluster, String ip) throws IOException {
+        try (Plugin plugin = Plugin.with(cluster.kubectl())) {
+            Check.await(
+                    PLUGIN_TIMEOUT,
+                    "the Service that has " + ip,
+                    () -> plugin.run("who " + ip),
+                    result -> result.exit() == 0 && result.out().contains("default/" + Installation.SERVICE));
+        }
     }
 
     private static DisruptionReport upgrade(Disruptions disturbances) {

@@ -120,28 +120,47 @@ class BgpSessionsIT {
 
     @Test
     void aRouterTwoHopsAwayGetsRoutesAndMultiHopBfd() {
-        Host between = bgp.host("between");
+        moveRouterBehindGateway("203.0.113.200", "203.0.113.201");
+        frr.start(text -> text + " neighbor nodes ebgp-multihop 2\n neighbor nodes update-source 203.0.113.201\n");
+        peer(ASNS + "ebgpMultiHop: true, bfdProfile: patient, peerAddress: 203.0.113.201");
+        awaitRoute();
+        bgp.await(1L, frr::bfdSessionsUp);
+    }
+
+    @Test
+    @Tag("release")
+    void bfdIsMultiHopForARoutedIbgpPeerInsideAWiderOnLinkPrefix() {
+        moveRouterBehindGateway("203.0.113.202", "203.0.113.203");
+        node.host().namespace().ip("route", "add", "203.0.113.192/28", "dev", "eth0");
+        frr.start(text -> text.replace("64513", "64512") + " neighbor nodes update-source 203.0.113.203\n");
+        peer("myASN: 64512, peerASN: 64512, bfdProfile: patient, peerAddress: 203.0.113.203");
+        bgp.await(1L, frr::bfdSessionsUp);
+        assertTrue(frr.show("bfd peers").findPath("multihop").asBoolean(false));
+        node.host().namespace().ip("route", "del", "203.0.113.192/28", "dev", "eth0");
+    }
+
+    /** Takes the two addresses of the /31 between the gateway and the router. */
+    private void moveRouterBehindGateway(String gateway, String router) {
+        Host between = bgp.host("between" + routers);
         between.namespace().sysctl("ipv4/ip_forward", "1");
         between.namespace()
                 .ipBatch(List.of(
                         "link add far type veth peer name far netns "
                                 + frr.host().namespace().name(),
-                        "addr add 203.0.113.200/31 dev far",
+                        "addr add " + gateway + "/31 dev far",
                         "link set far up"));
         frr.host()
                 .namespace()
                 .ipBatch(List.of(
                         "link set eth0 down",
-                        "addr add 203.0.113.201/31 dev far",
+                        // With this address, FRR would still consider the node to be directly connected.
+                        "addr flush dev eth0",
+                        "addr add " + router + "/31 dev far",
                         "link set far up",
-                        "route add 198.51.100.0/24 via 203.0.113.200"));
+                        "route add 198.51.100.0/24 via " + gateway));
         node.host()
                 .namespace()
-                .ip("route", "add", "203.0.113.201", "via", between.addresses().v4());
-        frr.start(text -> text + " neighbor nodes ebgp-multihop 2\n neighbor nodes update-source 203.0.113.201\n");
-        peer(ASNS + "ebgpMultiHop: true, bfdProfile: patient, peerAddress: 203.0.113.201");
-        awaitRoute();
-        bgp.await(1L, frr::bfdSessionsUp);
+                .ip("route", "add", router, "via", between.addresses().v4());
     }
 
     @ParameterizedTest
@@ -151,6 +170,7 @@ class BgpSessionsIT {
             false | enableGracefulRestart: true                  | true
             true  | enableGracefulRestart: false                 | true
             """)
+    @Tag("release")
     void aRouterWithStrictCapabilityMatchingGetsASession(
             boolean routerHasIpv6, String settings, boolean needsFallback) {
         frr.start(text -> (routerHasIpv6 ? text : text.replace("neighbor nodes activate", ""))
@@ -164,6 +184,7 @@ class BgpSessionsIT {
     /** DHCPv6 assigns a /128 address, and a router advertisement adds the route for the link. */
     @ParameterizedTest
     @ValueSource(ints = {64512, 64513})
+    @Tag("release")
     void bfdIsSingleHopFromAHostAddress(int routerAsn) {
         addLinkToRouter(
                 List.of("addr add 2001:db8:7::1/128 dev wan nodad", "route add 2001:db8:7::/64 dev wan"),
@@ -177,6 +198,7 @@ class BgpSessionsIT {
     }
 
     @Test
+    @Tag("release")
     void routesAreSentAgainWhenTheNextHopOfTheOtherFamilyChanges() {
         addLinkToRouter(
                 List.of("addr add 203.0.113.210/31 dev wan", "addr add 2001:db8:8::2/64 dev wan nodad"),
@@ -290,6 +312,7 @@ class BgpSessionsIT {
     }
 
     @Test
+    @Tag("release")
     void aPrefixLimitIsReportedAndTheSessionRecoversAfterARouterRestart() {
         Bird bird = new Bird(bgp.lab, frr.host());
         bird.start(text -> text.replace("export none;", "export none; import limit 1 action disable;"));
@@ -307,6 +330,7 @@ class BgpSessionsIT {
     }
 
     @Test
+    @Tag("release")
     void theSessionOfAnotherDaemonIsNotDisrupted() {
         frr.start();
         Bird other = new Bird(bgp.lab, node.host());

@@ -24,6 +24,7 @@ import dev.metallbj.runtime.kubernetes.model.Namespace;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import dev.metallbj.runtime.kubernetes.model.ServiceStatus;
 import dev.metallbj.runtime.metrics.Metrics;
+import dev.metallbj.text.EventReason;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -221,9 +222,10 @@ class RuntimeApiServerIT {
                 new EventRecorder(client, "metallb-controller", "node-1", new Metrics(), Clock.systemUTC())) {
             ObjectRef about = ObjectRef.of(service);
             for (int i = 0; i < 3; i++) {
-                events.record(about, EventRecorder.Type.NORMAL, "IPAllocated", "Assigned IP [\"198.51.100.1\"]");
+                events.record(
+                        about, EventRecorder.Type.NORMAL, EventReason.IP_ALLOCATED, "Assigned IP [\"198.51.100.1\"]");
             }
-            events.record(about, EventRecorder.Type.WARNING, "AllocationFailed", "no");
+            events.record(about, EventRecorder.Type.WARNING, EventReason.ALLOCATION_FAILED, "no");
             assertTrue(Await.until(TIMEOUT, () -> eventsAbout(service).size() == 2), () -> "" + eventsAbout(service));
         }
         Event counted = eventsAbout(service).stream()
@@ -248,8 +250,8 @@ class RuntimeApiServerIT {
         try (EventRecorder events =
                 new EventRecorder(client, "metallb-controller", "node-1", new Metrics(), Clock.systemUTC())) {
             for (String message : messages) {
-                services.forEach(
-                        service -> events.record(ObjectRef.of(service), EventRecorder.Type.NORMAL, "Step", message));
+                services.forEach(service -> events.record(
+                        ObjectRef.of(service), EventRecorder.Type.NORMAL, EventReason.NODE_ASSIGNED, message));
             }
             for (Service service : services) {
                 assertTrue(
@@ -276,10 +278,10 @@ class RuntimeApiServerIT {
         Service service = get(create());
         try (EventRecorder events =
                 new EventRecorder(client, "metallb-speaker", "node-1", new Metrics(), Clock.systemUTC())) {
-            events.record(ObjectRef.of(service), EventRecorder.Type.NORMAL, "nodeAssigned", "announcing");
+            events.record(ObjectRef.of(service), EventRecorder.Type.NORMAL, EventReason.NODE_ASSIGNED, "announcing");
             assertTrue(Await.until(TIMEOUT, () -> eventsAbout(service).size() == 1));
             admin.resourceList(List.copyOf(eventsAbout(service))).delete();
-            events.record(ObjectRef.of(service), EventRecorder.Type.NORMAL, "nodeAssigned", "announcing");
+            events.record(ObjectRef.of(service), EventRecorder.Type.NORMAL, EventReason.NODE_ASSIGNED, "announcing");
             assertTrue(Await.until(TIMEOUT, () -> eventsAbout(service).size() == 1));
         }
     }
@@ -397,6 +399,7 @@ class RuntimeApiServerIT {
 
     /** The scenarios share one test, because each restart of the API server takes seconds. */
     @Test
+    @Tag("release")
     void cachesSurviveApiServerOutages() {
         server.kill();
         Informers informers = new Informers(client);
@@ -420,7 +423,7 @@ class RuntimeApiServerIT {
             events.record(
                     ObjectRef.of(services.get(key(kept)).orElseThrow()),
                     EventRecorder.Type.NORMAL,
-                    "IPAllocated",
+                    EventReason.IP_ALLOCATED,
                     "while it was away");
             assertTrue(services.get(key(kept)).isPresent(), "the cache keeps its objects");
             // Long enough for several failed attempts.

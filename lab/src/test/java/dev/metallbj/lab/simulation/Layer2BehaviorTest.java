@@ -3,131 +3,77 @@ package dev.metallbj.lab.simulation;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpFamily;
-import dev.metallbj.lab.simulation.cluster.Layout;
-import dev.metallbj.lab.simulation.network.Port;
-import java.util.List;
-import java.util.Set;
+import dev.metallbj.lab.simulation.check.Limits;
+import dev.metallbj.lab.simulation.fault.Plan;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Behavior that the invariants alone do not demand: planned moves happen, needless ones do not, and probes are few. */
+/** Behavior that the invariants alone do not demand: planned moves happen, and needless ones do not. */
 class Layer2BehaviorTest {
-    private static final long SEED = 1;
-
-    /** Switches with ARP inspection shut a port down at 15 packets a second by default. */
-    private static final int MAX_IDLE_FRAMES_PER_SECOND = 10;
-
     @ParameterizedTest
-    @EnumSource(names = {"CORDON", "LABEL", "CABLE", "REBOOT"})
-    void theIpsOfANodeMoveWithinOneSecond(FaultKind kind) {
-        run(family -> Layout.of(4, family), history -> {
-            history.begin(kind, 1);
-            history.runSeconds(1);
+    @ValueSource(strings = {"CORDON n1", "LABEL n1", "CABLE n1 eth0", "REBOOT n1 4000"})
+    void theIpsOfANodeMoveWithinOneSecond(String fault) {
+        run("nodes=4; 15..16.1 " + fault, history -> {
+            history.runUntil(16);
             history.expect(
-                    history.checker()
+                    history.monitor()
                             .movedIps()
-                            .equals(history.checker()
+                            .equals(history.monitor()
                                     .originalIps(history.cluster().node(1))),
                     "exactly the IPs of n1 have moved");
         });
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SWITCH_STALL", "LOSS", "API_DOWN", "CONTROLLER_DOWN"})
-    void aFaultThatAffectsAllNodesMovesNothing(FaultKind kind) {
-        run(family -> Layout.of(4, family, Layout.Option.TWO_NETWORKS), history -> {
-            history.begin(kind, 1);
-            history.runSeconds(30);
-        });
+    @ValueSource(
+            strings = {"SWITCH_STALL eth1", "LOSS eth0", "LOSS eth1", "API_DOWN", "CONTROLLER_DOWN", "GATEWAY_DOWN"})
+    void aFaultThatAffectsAllNodesMovesNothing(String fault) {
+        run("nodes=4 TWO_NETWORKS; 15..45 " + fault, Scenario.noMovesUntil(70));
     }
 
     @Test
     void aRollingUpdateMovesNothing() {
-        run(family -> Layout.of(3, family), history -> {
-            for (int node = 1; node <= 3; node++) {
-                Runnable start = history.begin(FaultKind.REPLACE, node);
-                history.runSeconds(4);
-                start.run();
-                history.runSeconds(2);
-                history.expect(history.checker().movedIps().isEmpty(), "no IP has moved");
-            }
-        });
+        run("nodes=3; 15..19 REPLACE n1; 21..25 REPLACE n2; 27..31 REPLACE n3", Scenario.noMovesUntil(55));
     }
 
     @Test
     void isolatedPortsCauseNoTakeover() {
-        run(family -> Layout.of(4, family, Layout.Option.TWO_NETWORKS, Layout.Option.ISOLATED_PORTS), history -> {
-            for (int second = 0; second < 30; second++) {
-                history.runSeconds(1);
-                history.expect(history.checker().movedIps().isEmpty(), "no IP has moved");
-            }
-        });
+        run("nodes=4 TWO_NETWORKS ISOLATED_PORTS", Scenario.noMovesUntil(45));
     }
 
     @Test
     void onIsolatedPortsARestartedSpeakerConfirmsThatItHasItsIpsBack() {
-        run(family -> Layout.of(4, family, Layout.Option.TWO_NETWORKS, Layout.Option.ISOLATED_PORTS), history -> {
-            Runnable start = history.begin(FaultKind.KILL, 1);
-            history.runSeconds(5);
-            start.run();
-            history.runSeconds(10);
-        });
+        run("nodes=4 TWO_NETWORKS ISOLATED_PORTS; 15..20 KILL n1", _ -> {});
     }
 
     @Test
     void aSpeakerWithAFrozenViewTakesTheIpsThatAnotherWithdrawsForLackOfCandidates() {
-        run(family -> new Layout(2, 20, 0, List.of(family), Set.of(), 0, 0), history -> {
-            history.begin(FaultKind.API_BLOCKED, 2);
-            history.begin(FaultKind.LABEL, 2);
-            history.runSeconds(5);
-            history.begin(FaultKind.LABEL, 1);
-            history.runSeconds(10);
-        });
+        run("nodes=2 services=20; 15..30 API_BLOCKED n2; 15..30 LABEL n2; 20..30 LABEL n1", _ -> {});
     }
 
     @Test
-    void withTwoNodesTheOwnerKeepsItsIpsAfterItsUplinkHasRecovered() {
-        run(family -> Layout.of(2, family, Layout.Option.TWO_NETWORKS), history -> {
-            Runnable repair = history.begin(FaultKind.DEAD_PORT, 1);
-            history.runSeconds(40);
-            repair.run();
-            history.runSeconds(5);
-            history.expect(history.checker().movedIps().isEmpty(), "no IP has moved");
-        });
+    void withTwoNodesAndNoGatewayADeadUplinkMovesNothing() {
+        run("nodes=2 TWO_NETWORKS NO_GATEWAY; 15..55 DEAD_PORT n1 eth1", Scenario.noMovesUntil(80));
     }
 
     @Test
     void aDeadUplinkIsFoundWithinThreeSecondsAmongManyNodes() {
-        Layout layout = new Layout(24, 24, 0, List.of(IpFamily.IPV4), Set.of(Layout.Option.TWO_NETWORKS), 0, 0);
-        Outcome outcome = History.run(SEED, layout, Limits.THREE_SECONDS, history -> {
-            for (int node = 1; node <= 3; node++) {
-                history.begin(FaultKind.DEAD_PORT, node);
-                history.runSeconds(4);
-            }
-        });
+        Plan plan = Plan.parse("nodes=24 services=24 TWO_NETWORKS;"
+                + " 15..27 DEAD_PORT n1 eth1; 19..27 DEAD_PORT n2 eth1; 23..27 DEAD_PORT n3 eth1");
+        Outcome outcome = History.run(plan, Limits.THREE_SECONDS, _ -> {});
         assertTrue(outcome.violation().isEmpty(), outcome::toString);
     }
 
     @Test
-    void idleSpeakersWithManyIpsSendFewFrames() {
-        run(family -> new Layout(5, 100, 0, List.of(family), Set.of(), 0, 0), history -> {
-            // The clients confirm their entries 35 s after the Services were created.
-            Port port = history.cluster().node(1).servicePort();
-            history.runSeconds(5);
-            long before = port.sentFrames();
-            history.runSeconds(10);
-            long sent = port.sentFrames() - before;
-            history.expect(
-                    sent <= 10 * MAX_IDLE_FRAMES_PER_SECOND, "n1 is quiet, but it sent " + sent + " frames in 10 s");
-        });
+    void speakersWithManyIpsKeepTheFrameBudget() {
+        run("nodes=5 services=100; 15..20 REPLACE n1", _ -> {});
     }
 
-    private static void run(Function<IpFamily, Layout> layout, Consumer<History> script) {
+    private static void run(String plan, Consumer<History> expectations) {
         for (IpFamily family : IpFamily.values()) {
-            Outcome outcome = History.run(SEED, layout.apply(family), Limits.DEFAULT, script);
+            Outcome outcome = History.run(Plan.parse(plan).with(1, family), Limits.DEFAULT, expectations);
             assertTrue(outcome.violation().isEmpty(), outcome::toString);
         }
     }

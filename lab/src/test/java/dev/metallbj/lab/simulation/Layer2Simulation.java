@@ -1,17 +1,20 @@
 package dev.metallbj.lab.simulation;
 
 import dev.metallbj.config.IpFamily;
+import dev.metallbj.lab.simulation.fault.FaultKind;
+import dev.metallbj.lab.simulation.fault.Plan;
+import dev.metallbj.lab.simulation.fault.RandomPlan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.LongFunction;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Runs random histories or a scripted scenario for consecutive seeds, and exits with 1 if any fails. The system
- * properties are listed in docs/development/testing.md.
+ * Runs random histories, named scenarios or one plan, and exits with 1 if any fails. The system properties are listed in
+ * docs/development/testing.md.
  */
 public final class Layer2Simulation {
     private static final int SCENARIO_SEEDS = 5;
@@ -20,58 +23,84 @@ public final class Layer2Simulation {
     private Layer2Simulation() {}
 
     public static void main(String[] args) {
-        Optional<List<String>> scenarios = property("scenario").map(names -> List.of(names.split(",", -1)));
-        int failures = scenarios.isEmpty() ? runSeeds("random", Layer2Simulation::random, Long.MAX_VALUE) : 0;
-        for (Scenario scenario : Scenario.values()) {
-            if (scenarios
-                    .filter(names -> names.contains(scenario.name()) || names.contains("ALL"))
-                    .isPresent()) {
-                for (IpFamily family :
-                        property("family").map(IpFamily::valueOf).map(List::of).orElse(List.of(IpFamily.values()))) {
-                    failures += runSeeds(
-                            scenario + " " + family.name(), seed -> scenario.run(family, seed), SCENARIO_SEEDS);
-                }
-            }
+        long failures;
+        if (property("plan").isPresent()) {
+            failures = replay(Stream.of(Plan.parse(property("plan").get())));
+        } else if (property("scenario").isPresent()) {
+            failures = runScenarios(list("scenario"));
+        } else if (property("seed").isPresent()) {
+            failures = replay(list("seed").stream().map(seed -> RandomPlan.of(Long.parseLong(seed), kinds())));
+        } else {
+            failures = runRandomHistories();
         }
         System.exit(failures == 0 ? 0 : 1);
     }
 
-    /** Prints the results and returns the number of failures. */
-    private static int runSeeds(String title, LongFunction<Outcome> history, long defaultCount) {
-        Summary summary = new Summary();
-        Optional<String> seeds = property("seed");
-        if (seeds.isPresent()) {
-            for (String seed : seeds.get().split(",", -1)) {
-                Outcome outcome = history.apply(Long.parseLong(seed));
-                System.out.println(title + " " + outcome + "\n");
-                summary.add(outcome);
-            }
-            return summary.failures();
+    private static long replay(Stream<Plan> plans) {
+        List<Outcome> outcomes = plans.map(History::run).toList();
+        outcomes.forEach(outcome -> System.out.println(outcome + "\n"));
+        return outcomes.stream()
+                .filter(outcome -> outcome.violation().isPresent())
+                .count();
+    }
+
+    private static long runScenarios(List<String> prefixes) {
+        List<Scenario> scenarios = Stream.of(Scenario.values())
+                .filter(scenario ->
+                        prefixes.contains("ALL") || prefixes.stream().anyMatch(scenario.name()::startsWith))
+                .toList();
+        if (scenarios.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "simulation.scenario: " + prefixes + " matches none of " + List.of(Scenario.values()));
         }
+        long failures = 0;
+        for (Scenario scenario : scenarios) {
+            for (IpFamily family : IpFamily.values()) {
+                long first = number("first", 1);
+                long count = number("count", SCENARIO_SEEDS);
+                List<Outcome> failed = LongStream.range(first, first + count)
+                        .mapToObj(seed -> scenario.run(family, seed))
+                        .filter(outcome -> outcome.violation().isPresent())
+                        .toList();
+                System.out.println(scenario + " " + family.name() + ": " + failed.size() + " of " + count + " failed");
+                failed.stream().limit(1).forEach(outcome -> System.out.println("  " + outcome.headline()));
+                failures += failed.size();
+            }
+        }
+        return failures;
+    }
+
+    private static long runRandomHistories() {
+        Summary summary = new Summary();
         long end = System.nanoTime()
                 + Duration.ofSeconds(number("seconds", 60 * number("minutes", 30)))
                         .toNanos();
         long first = number("first", 1);
-        long count = number("count", defaultCount);
+        long count = number("count", Long.MAX_VALUE);
+        List<FaultKind> kinds = kinds();
         for (long seed = first; seed - first < count && System.nanoTime() - end < 0; seed++) {
-            summary.add(history.apply(seed));
+            summary.add(History.run(RandomPlan.of(seed, kinds)));
             if ((seed - first + 1) % PROGRESS_INTERVAL == 0) {
                 System.out.println(summary.totals() + " so far");
             }
         }
-        System.out.println(summary + " (" + title + ")");
+        System.out.println(summary.report());
         return summary.failures();
     }
 
-    private static Outcome random(long seed) {
-        List<FaultKind> kinds =
-                new ArrayList<>(property("faults").map(Layer2Simulation::kinds).orElse(List.of(FaultKind.values())));
-        property("without").map(Layer2Simulation::kinds).ifPresent(kinds::removeAll);
-        return RandomHistory.run(seed, kinds);
+    private static List<FaultKind> kinds() {
+        List<FaultKind> kinds = new ArrayList<>(
+                property("faults").isPresent()
+                        ? list("faults").stream().map(FaultKind::valueOf).toList()
+                        : List.of(FaultKind.values()));
+        list("without").forEach(name -> kinds.remove(FaultKind.valueOf(name)));
+        return kinds;
     }
 
-    private static List<FaultKind> kinds(String names) {
-        return Stream.of(names.split(",", -1)).map(FaultKind::valueOf).toList();
+    private static List<String> list(String name) {
+        return property(name)
+                .map(value -> List.of(value.toUpperCase(Locale.ROOT).split(",", -1)))
+                .orElse(List.of());
     }
 
     private static long number(String name, long fallback) {
@@ -79,8 +108,6 @@ public final class Layer2Simulation {
     }
 
     private static Optional<String> property(String name) {
-        return Optional.ofNullable(System.getProperty("simulation." + name))
-                .filter(value -> !value.isEmpty())
-                .map(value -> value.toUpperCase(Locale.ROOT));
+        return Optional.ofNullable(System.getProperty("simulation." + name)).filter(value -> !value.isEmpty());
     }
 }

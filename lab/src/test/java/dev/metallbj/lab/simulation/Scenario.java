@@ -1,149 +1,125 @@
 package dev.metallbj.lab.simulation;
 
-import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
-import dev.metallbj.lab.simulation.cluster.Cluster;
-import dev.metallbj.lab.simulation.cluster.Layout;
-import dev.metallbj.lab.simulation.cluster.Node;
-import dev.metallbj.lab.simulation.network.Client;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.SplittableRandom;
+import dev.metallbj.lab.simulation.check.Limits;
+import dev.metallbj.lab.simulation.fault.Plan;
+import java.util.function.Consumer;
 
-/** Scripted combinations of faults that once lost traffic or moved IPs. The invariants are checked throughout. */
+/** Networks and combinations of faults that once lost traffic, moved IPs or caused false warnings. */
+@SuppressWarnings("ImmutableEnumChecker") // Plans and limits are never modified, and the expectations have no state.
 enum Scenario {
-    /** A node is cordoned while another cannot reach the API server. */
-    C1,
-    /** The speaker and the data path are dead, the kernel is alive, and the Node becomes NotReady. */
-    C2A,
-    /** The speaker is dead, and then the node loses its cable to the clients' segment. */
-    C2B,
-    /** The switch forwards nothing for 2 s. */
-    C3,
-    /** The gossip network is down, and then a node loses power. */
-    C4,
-    /** The uplink to the clients is dead but has carrier. */
-    C5,
-    /** Gossip is blocked for a node that is then isolated for 7 s. */
-    C6,
-    /** A node is isolated for 16 s. */
-    C7,
-    /** All nodes start after a power cut, and the API server starts last. */
-    C8;
+    /** With this many Services, some IP of n2 ranks n1 next. */
+    C1_CORDON_WITH_FROZEN_VIEW("nodes=4 services=40; 15..32 API_BLOCKED n1; 17..32 CORDON n2"),
+    C2A_DEAD_DATA_PATH("nodes=4; 15..32 KILL_ALL n1; 17..32 NOT_READY n1"),
+    C2B_CABLE_LOST_DURING_STAND_IN("nodes=4 TWO_NETWORKS NAMED_INTERFACE; 15..32 KILL n1; 17..32 CABLE n1 eth1"),
+    C3_SWITCH_STALL("nodes=4; 135..137 SWITCH_STALL eth0", Limits.DEFAULT, noMovesUntil(160)),
+    C4_NODE_DIES_WITHOUT_GOSSIP("nodes=4 TWO_NETWORKS NAMED_INTERFACE; 15..30 SWITCH_OFF eth0; 20..30 REBOOT n1 4000"),
+    C5_DEAD_UPLINK("nodes=4 TWO_NETWORKS NAMED_INTERFACE; 15..45 DEAD_PORT n1 eth1", Limits.THREE_SECONDS, _ -> {}),
+    C6_TWO_OWNERS_WITHOUT_GOSSIP("nodes=4; 15..48 GOSSIP_BLOCKED n1; 20..27 ISOLATE n1", Limits.THREE_SECONDS, _ -> {}),
+    C7_ISOLATED_NODE_RETURNS("nodes=4; 135..151 ISOLATE n2"),
+    C8_COLD_START(
+            "nodes=4; 15..19 KILL_ALL n1; 15..23 KILL_ALL n2; 15..27 KILL_ALL n3; 15..31 KILL_ALL n4; 15..35 API_DOWN",
+            Limits.DEFAULT,
+            noMovesUntil(55)),
+
+    PORT_SECURITY("ARP_INSPECTION; always DROP eth0 from_none; always DROP eth0 from_other; 30..50 REBOOT n1 4000"),
+    PROXY_ARP_ROUTER("nodes=3; always PROXY_ROUTER; 15..60 REBOOT n1 4000"),
+    PROXY_ARP_ACCESS_POINT("nodes=3; always PROXY eth0 request; 15..60 FREEZE n1"),
+    NODE_WITH_PROXY_ARP("local=9; always KERNEL_REPLIES n1; 15..45 ENDPOINTS n2"),
+    EVPN_ARP_SUPPRESSION("services=15; always HIDE eth0 broadcast from_pool; always HIDE eth0 broadcast from_none;"
+            + " always PROXY eth0 request broadcast from_own; 20..40 CORDON n1"),
+    CALICO_VXLAN("services=15 OVERLAY; 15..50 CORDON n1"),
+    NODES_CANNOT_HEAR_EACH_OTHER("nodes=3; 15..55 PAIR_BLOCKED n1 eth0 2"),
+    BALANCE_ALB_BOND("nodes=3; 15.. REWRITE n1 eth0 reply"),
+    ARP_INSPECTION_DURING_UPGRADE("services=3; 15..19 REPLACE n1; 21..25 REPLACE n2; 27..31 REPLACE n3"),
+    STORAGE_NETWORK_FAILS("STORAGE_NETWORK; 15..45 DEAD_PORT n1 eth2"),
+
+    UPLINK_RETURNS_BESIDE_LOCAL_BRIDGE("LOCAL_BRIDGE; 15..25 CABLE n1 eth0"),
+    SWITCH_OFF("nodes=4; 15..45 SWITCH_OFF eth0", Limits.DEFAULT, noMovesUntil(70)),
+    SWITCH_RESTARTS("nodes=5 local=6; 15..15.6 SWITCH_OFF eth0; 20..20.1 SWITCH_OFF eth0"),
+    CLIENT_SWITCH_OFF("nodes=4 TWO_NETWORKS NAMED_INTERFACE; 15..25 SWITCH_OFF eth1"),
+    LONG_SWITCH_STALL("nodes=4; 15..30 SWITCH_STALL eth0", Limits.DEFAULT, noMovesUntil(70)),
+    DEAF_NODE("nodes=4; 15..25 DEAF n1 eth0"),
+    LATENCY_SPIKES("nodes=3; 15..16 SLOW n1 eth0 50; 20..21 SLOW n1 eth0 100; 25..26 SLOW n1 eth0 150"),
+    SECOND_NIC_TAKES_OVER("nodes=4 TWO_NETWORKS SECOND_NIC; 15..25 DEAF n1 eth1; 30..40 CABLE n2 eth1"),
+    LOSS_WITHOUT_UNICAST_REQUESTS("nodes=5 TWO_NETWORKS; always DROP eth1 request unicast; 15..45 LOSS eth1"),
+    CLAIMS_ARRIVE_BEFORE_REPORTS("nodes=4 STORAGE_NETWORK; 14.032..15.197 PARTITION n3 eth0 2"),
+    ONE_OF_TWO_NODES_RETURNS("nodes=2; 15..32 ISOLATE n2; 45..55 MUTE n2 eth0"),
+    GATEWAY_DOWN_ON_ISOLATED_PORTS("nodes=4 TWO_NETWORKS ISOLATED_PORTS; 15..45 GATEWAY_DOWN"),
+    RELEASE_TO_FROZEN_VIEW("nodes=5 services=15 TWO_NETWORKS; 14.586..24.233 CABLE n1 eth0; 16.264..40 LABEL n3"),
+    GOSSIP_FAILS_AFTER_FAILOVER(
+            "nodes=4 TWO_NETWORKS; 14.159..16.5 PARTITION n2 eth1 1; 19.698..28.813 SWITCH_OFF eth0"),
+    PROOFS_FOR_SEVERAL_SPEAKERS("nodes=5; 15.755..26.617 GOSSIP_BLOCKED n4; 15.811..33.864 ISOLATE n5"),
+    PARTITION_HEALS_DURING_DETECTION("nodes=3; 14.498..14.797 PARTITION n2 eth0 1"),
+    ISOLATED_NODE_RETURNS_WITH_ALL_IPS("nodes=3; 14.79..32.11 PARTITION n3 eth0 1"),
+    OTHER_NODE_CLAIMS_AND_FAILS("nodes=2; 14.935..15.761 PAIR_BLOCKED n1 eth0 2; 15.454..31.475 CABLE n1 eth0"),
+    GOSSIP_CARRIER_LOST_ON_ISOLATED_PORTS(
+            "nodes=2 TWO_NETWORKS ISOLATED_PORTS; 15..19 SWITCH_OFF eth0", Limits.DEFAULT, noMovesUntil(44)),
+    PAUSES_WITHIN_FAILOVER_TIME(
+            "nodes=4 SLOW_FAILOVER; 15..18 FREEZE n1; 25..28 ISOLATE n3", Limits.DEFAULT, noMovesUntil(50)),
+    REPEATED_FREEZES(
+            "nodes=4; 15..16 FREEZE n1; 25..26 FREEZE n1; 30..31 FREEZE n1; 35..36 FREEZE n1; 45..60 CABLE n2 eth0",
+            Limits.DEFAULT,
+            onlyFirstFaultMoves(20, 44).andThen(failsOverQuickly(45))),
+    REPEATED_LATENCY_SPIKES(
+            "nodes=3; 15..16 SLOW n1 eth0 150; 20..21 SLOW n1 eth0 150; 25..26 SLOW n1 eth0 100; 30..45 SLOW n1 eth0 150",
+            Limits.DEFAULT,
+            onlyFirstFaultMoves(19, 60)),
+    OUTAGES_THAT_TEACH_NOTHING(
+            "nodes=3 NO_STAND_IN; 15..17 SWITCH_STALL eth0; 22..23 CABLE n2 eth0; 28..29 KILL n2; 45..60 ISOLATE n2",
+            Limits.DEFAULT,
+            noFalseFailoverUntil(70));
+
+    private final Plan plan;
+    private final Limits limits;
+    private final Consumer<History> expectations;
+
+    Scenario(String plan) {
+        this(plan, Limits.DEFAULT, _ -> {});
+    }
+
+    Scenario(String plan, Limits limits, Consumer<History> expectations) {
+        this.plan = Plan.parse(plan);
+        this.limits = limits;
+        this.expectations = expectations;
+    }
 
     Outcome run(IpFamily family, long seed) {
-        Layout layout = switch (this) {
-            case C2B, C4, C5 -> Layout.of(4, family, Layout.Option.TWO_NETWORKS, Layout.Option.NAMED_INTERFACE);
-            // With this many Services, some IP of n2 ranks n1 next.
-            case C1 -> new Layout(4, 40, 0, List.of(family), Set.of(), 0, 0);
-            default -> Layout.of(4, family);
+        return History.run(plan.with(seed, family), limits, expectations);
+    }
+
+    static Consumer<History> noMovesUntil(int seconds) {
+        return history -> {
+            history.runUntil(seconds);
+            history.expect(history.monitor().moves() == 0, "no client was directed to another node");
         };
-        return History.run(seed, layout, this == C5 || this == C6 ? Limits.THREE_SECONDS : Limits.DEFAULT, history -> {
-            history.runSeconds(new SplittableRandom(seed).nextDouble());
-            play(history);
-        });
     }
 
-    private void play(History history) {
-        switch (this) {
-            case C1 -> overlap(history, FaultKind.API_BLOCKED, FaultKind.CORDON, 2);
-            case C2A -> overlap(history, FaultKind.KILL_ALL, FaultKind.NOT_READY, 1);
-            case C2B -> overlap(history, FaultKind.KILL, FaultKind.CABLE, 1);
-            case C3 -> stallSwitch(history);
-            case C4 -> loseGossipNetwork(history);
-            case C5 -> loseUplink(history);
-            case C6 -> isolateWithoutGossip(history);
-            case C7 -> isolate(history);
-            case C8 -> coldStart(history);
-        }
+    /** The first fault, which has ended by {@code from}, may move IPs, and none of the others does. */
+    private static Consumer<History> onlyFirstFaultMoves(int from, int until) {
+        return history -> {
+            history.runUntil(from);
+            int moves = history.monitor().moves();
+            history.runUntil(until);
+            history.expect(history.monitor().moves() == moves, "no client was directed to another node again");
+        };
     }
 
-    /** The first fault hits n1. */
-    private static void overlap(History history, FaultKind first, FaultKind second, int secondNode) {
-        history.begin(first, 1);
-        history.runSeconds(2);
-        history.begin(second, secondNode);
-        history.runSeconds(15);
+    private static Consumer<History> failsOverQuickly(int faultAt) {
+        return history -> {
+            history.runUntil(faultAt);
+            int moves = history.monitor().moves();
+            history.runUntil(faultAt + 0.5);
+            history.expect(history.monitor().moves() > moves, "the failover took at most 0.5 s");
+        };
     }
 
-    private static void stallSwitch(History history) {
-        history.runSeconds(120);
-        history.begin(FaultKind.SWITCH_STALL, 1);
-        history.runSeconds(2);
-    }
-
-    private static void loseGossipNetwork(History history) {
-        Cluster cluster = history.cluster();
-        history.begin(FaultKind.SWITCH_OFF, cluster.node(1), cluster.segments().getFirst());
-        history.runSeconds(5);
-        history.begin(FaultKind.REBOOT, 1);
-        history.runSeconds(10);
-    }
-
-    private static void loseUplink(History history) {
-        Node node = history.cluster().node(1);
-        List<IpAddress> ips = history.checker().originalIps(node);
-        history.begin(FaultKind.DEAD_PORT, 1);
-        history.runSeconds(30);
-        for (Client client : history.cluster().clients()) {
+    private static Consumer<History> noFalseFailoverUntil(int seconds) {
+        return history -> {
+            history.runUntil(seconds);
             history.expect(
-                    ips.stream().allMatch(ip -> history.checker().observe(ip).isAvailableTo(client)),
-                    "other nodes keep the IPs of n1 while its uplink is dead");
-        }
-    }
-
-    private static void isolateWithoutGossip(History history) {
-        history.begin(FaultKind.GOSSIP_BLOCKED, 1);
-        history.runSeconds(5);
-        Runnable reconnect = history.begin(FaultKind.ISOLATE, 1);
-        history.runSeconds(7);
-        reconnect.run();
-        history.runSeconds(6);
-        for (Node node : history.cluster().nodes()) {
-            for (IpAddress ip : history.checker().originalIps(node)) {
-                List<Optional<MacAddress>> announced = history.checker().observe(ip).replies().stream()
-                        .map(reply -> Optional.of(reply.mac()))
-                        .toList();
-                history.expect(
-                        history.cluster().clients().stream().allMatch(client -> announced.contains(client.cached(ip))),
-                        "the clients have the announced MAC address for " + ip);
-            }
-        }
-        history.runSeconds(15);
-    }
-
-    private static void isolate(History history) {
-        history.runSeconds(120);
-        history.begin(FaultKind.ISOLATE, 2);
-        history.runSeconds(16);
-    }
-
-    private static void coldStart(History history) {
-        List<Runnable> boots = new ArrayList<>();
-        for (int node = 1; node <= 4; node++) {
-            boots.add(history.begin(FaultKind.KILL_ALL, node));
-        }
-        boots.add(history.begin(FaultKind.API_DOWN, 1));
-        for (Runnable boot : boots) {
-            history.runSeconds(4);
-            boot.run();
-        }
-        for (int millis = 0; millis < 15_000; millis += 5) {
-            history.runSeconds(0.005);
-            for (Node home : history.cluster().nodes()) {
-                for (IpAddress ip : history.checker().originalIps(home)) {
-                    Observation seen = history.checker().observe(ip);
-                    if (!seen.replies().stream()
-                            .allMatch(reply ->
-                                    reply.mac().equals(home.servicePort().mac()))) {
-                        history.expect(false, "only " + home + " announces " + ip + ", not " + seen);
-                    }
-                }
-            }
-        }
-        history.expect(history.checker().movedIps().isEmpty(), "every IP is on its home node");
+                    history.cluster().timeline().lines().stream().noneMatch(line -> line.contains("FalseFailover")),
+                    "no node reported a false failover");
+        };
     }
 }

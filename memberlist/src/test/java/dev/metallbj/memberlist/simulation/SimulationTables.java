@@ -18,6 +18,9 @@ public final class SimulationTables {
     private static final double LOSS = 0.01;
     private static final List<String> PUBLISHED = List.of("detection", "partition", "alarms", "sizes");
 
+    /** The page omits the slow profiles, and the lower packet loss under load. */
+    private static final String UNPUBLISHED_ROWS = "(?m)^\\| ([lw]an|.* busy \\| 1%) \\|.*\\R";
+
     private SimulationTables() {}
 
     /**
@@ -33,7 +36,8 @@ public final class SimulationTables {
                 String table = table(name);
                 System.out.println(table);
                 if (!args[0].equals("-") && PUBLISHED.contains(name)) {
-                    Files.writeString(page, replaceTable(Files.readString(page), name, table));
+                    String published = table.replaceAll(UNPUBLISHED_ROWS, "");
+                    Files.writeString(page, replaceTable(Files.readString(page), name, published));
                 }
             }
         }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.metallbj.memberlist.VectorCases;
 import dev.metallbj.memberlist.wire.Bytes;
 import dev.metallbj.memberlist.wire.DatagramDecoder;
 import dev.metallbj.memberlist.wire.Encryption;
@@ -13,6 +12,7 @@ import dev.metallbj.memberlist.wire.Message;
 import dev.metallbj.memberlist.wire.NodeState;
 import dev.metallbj.memberlist.wire.VectorMessages;
 import dev.metallbj.memberlist.wire.Versions;
+import dev.metallbj.vectors.Vectors;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,7 +33,7 @@ final class MemberlistStateVectorsTest {
 
     @Test
     void updatesHaveTheSameEffectAsInHashicorpMemberlist() {
-        for (JsonNode c : VectorCases.of("memberlist-state.json")) {
+        for (JsonNode c : Vectors.cases("memberlist-state.json")) {
             now = 0;
             Membership membership = new Membership(self(), hashicorpParameters(), meta -> false, 0, new Random(1), now);
             membership.queue().removeAll();
@@ -47,7 +47,7 @@ final class MemberlistStateVectorsTest {
     }
 
     private static Self self() {
-        JsonNode me = VectorCases.file("memberlist-state.json").get("me");
+        JsonNode me = Vectors.json("memberlist-state.json").get("me");
         Endpoint endpoint = new Endpoint(
                 InetAddress.ofLiteral(me.get("addr").asText()), me.get("port").asInt());
         Bytes meta = Bytes.of(HexFormat.of().parseHex(me.get("meta").asText()));

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.metallbj.memberlist.VectorCases;
+import dev.metallbj.vectors.Vectors;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -149,7 +149,7 @@ final class MemberlistTablesVectorsTest {
     }
 
     private static JsonNode table(String name) {
-        JsonNode table = VectorCases.file("memberlist-tables.json").path(name);
+        JsonNode table = Vectors.json("memberlist-tables.json").path(name);
         assertFalse(table.isEmpty(), () -> "no table " + name);
         return table;
     }

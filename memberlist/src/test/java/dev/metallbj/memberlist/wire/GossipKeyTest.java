@@ -19,6 +19,14 @@ final class GossipKeyTest {
         assertEquals("GossipKey", GossipKey.of(new byte[16]).toString());
     }
 
+    /** The expected value was computed with Python's hmac module. */
+    @Test
+    void aDerivedKeyIsTheHmacOfItsPurpose() {
+        assertEquals(
+                "51f8c3de471e4b1dd9f0714da6927c37bf05139957ffe5c99cf0486823ad9460",
+                HexFormat.of().formatHex(GossipKey.of(new byte[16]).derive("layer2 proof")));
+    }
+
     /** AES-GCM test case 2 of the GCM specification (McGrew, Viega): key, nonce and 16 plain bytes are all zero. */
     @Test
     void encryptionMatchesTheGcmTestVector() {

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.metallbj.memberlist.VectorCases;
+import dev.metallbj.vectors.Vectors;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +18,7 @@ final class LzwVectorsTest {
 
     @Test
     void decompressesAsGoDoes() {
-        for (JsonNode c : VectorCases.of("lzw.json")) {
+        for (JsonNode c : Vectors.cases("lzw.json")) {
             byte[] compressed = HEX.parseHex(c.get("compressed").asText());
             ByteWriter plain = new ByteWriter();
             if (c.has("error")) {
@@ -38,7 +38,7 @@ final class LzwVectorsTest {
     @Test
     void compressesAsGoDoes() {
         int compared = 0;
-        for (JsonNode c : VectorCases.of("lzw.json")) {
+        for (JsonNode c : Vectors.cases("lzw.json")) {
             String theirs = c.get("compressed").asText();
             if (!c.has("error") && isEncoderOutput(HEX.parseHex(theirs))) {
                 ByteWriter compressed = new ByteWriter();

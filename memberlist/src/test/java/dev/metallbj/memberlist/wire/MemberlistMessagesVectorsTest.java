@@ -1,7 +1,7 @@
 package dev.metallbj.memberlist.wire;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.metallbj.memberlist.VectorCases;
+import dev.metallbj.vectors.Vectors;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -23,13 +23,13 @@ final class MemberlistMessagesVectorsTest {
 
     @Test
     void acceptsAndRejectsTheSameInput() {
-        VectorCases.of("memberlist-messages.json").forEach(c -> WireVectorChecks.decodes(new WireVector(c)));
+        Vectors.cases("memberlist-messages.json").forEach(c -> WireVectorChecks.decodes(new WireVector(c)));
     }
 
     @Test
     void writesTheSameCanonicalBytes() {
         int compared = 0;
-        for (JsonNode c : VectorCases.of("memberlist-messages.json")) {
+        for (JsonNode c : Vectors.cases("memberlist-messages.json")) {
             WireVector vector = new WireVector(c);
             boolean constructed =
                     CONSTRUCTED_NOTES.stream().anyMatch(c.get("note").asText()::startsWith);

@@ -1,7 +1,7 @@
 package dev.metallbj.memberlist.wire;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.metallbj.memberlist.VectorCases;
+import dev.metallbj.vectors.Vectors;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -10,6 +10,7 @@ import java.util.Random;
 
 /** Mutates packets from a seed: it flips bits, inserts long lengths, truncates, and splices in other packets. */
 public final class Mutations {
+    private static final String CAPTURES = "memberlist-captures.json";
     private final Random random;
 
     public Mutations(Random random) {
@@ -115,7 +116,7 @@ public final class Mutations {
     /** Returns the unencrypted hashicorp/memberlist captures, or none if the vectors are missing. */
     private static List<byte[]> captured(String transport) {
         List<byte[]> wires = new ArrayList<>();
-        for (JsonNode c : VectorCases.ifThere("memberlist-captures.json")) {
+        for (JsonNode c : Vectors.exists(CAPTURES) ? Vectors.cases(CAPTURES) : List.<JsonNode>of()) {
             if (c.get("key").isNull() && c.get("transport").asText().equals(transport)) {
                 wires.add(HexFormat.of().parseHex(c.get("wire").asText()));
             }

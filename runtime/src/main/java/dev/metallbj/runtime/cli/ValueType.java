@@ -64,6 +64,12 @@ public record ValueType<T>(
                 "DURATION", "a duration such as 300ms, 10s or 1m30s", GoDuration::parse, GoDuration::print, false);
     }
 
+    /** Accepts a Go duration from {@code min} to {@code max}, inclusive. */
+    public static ValueType<Duration> duration(Duration min, Duration max) {
+        String expected = "a duration from " + GoDuration.print(min) + " to " + GoDuration.print(max);
+        return new ValueType<>("DURATION", expected, text -> readDuration(text, min, max), GoDuration::print, false);
+    }
+
     /** Accepts the lower-case name of an enum constant. */
     public static <E extends Enum<E>> ValueType<E> oneOf(Class<E> type) {
         List<E> constants = List.of(type.getEnumConstants());
@@ -81,6 +87,14 @@ public record ValueType<T>(
     private static int readInteger(String text, int min, int max) {
         int value = Integer.parseInt(text);
         if (value < min || value > max) {
+            throw new IllegalArgumentException();
+        }
+        return value;
+    }
+
+    private static Duration readDuration(String text, Duration min, Duration max) {
+        Duration value = GoDuration.parse(text);
+        if (value.compareTo(min) < 0 || value.compareTo(max) > 0) {
             throw new IllegalArgumentException();
         }
         return value;

@@ -1,5 +1,6 @@
 package dev.metallbj.runtime.jvm;
 
+import dev.metallbj.runtime.log.LogEvent;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
@@ -117,7 +118,7 @@ public record JvmSetup(long heapMaxMiB, List<String> flags, Cache cache) {
     /** Logs the settings in one line, and a warning if the AOT cache is not used. */
     public void log(Logger log) {
         log.atInfo()
-                .addKeyValue("event", "jvm")
+                .addKeyValue("event", LogEvent.JVM)
                 .addKeyValue("java", Runtime.version().toString())
                 .addKeyValue("heapMaxMiB", heapMaxMiB)
                 .addKeyValue("aotCache", cache instanceof Cache.Used)
@@ -125,7 +126,7 @@ public record JvmSetup(long heapMaxMiB, List<String> flags, Cache cache) {
                 .log("JVM");
         if (cache instanceof Cache.Ignored ignored) {
             log.atWarn()
-                    .addKeyValue("event", "aotCacheIgnored")
+                    .addKeyValue("event", LogEvent.AOT_CACHE_IGNORED)
                     .addKeyValue("file", ignored.file)
                     .log("the AOT cache is not used, so startup takes longer: " + ignored.reason);
         }

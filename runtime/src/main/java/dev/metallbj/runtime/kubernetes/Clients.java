@@ -6,6 +6,7 @@ import dev.metallbj.runtime.kubernetes.filter.GzipInterceptor;
 import dev.metallbj.runtime.kubernetes.filter.MetadataFilterInterceptor;
 import dev.metallbj.runtime.kubernetes.filter.WatchEscapingInterceptor;
 import dev.metallbj.runtime.kubernetes.http.ApiHttpClientFactory;
+import dev.metallbj.runtime.kubernetes.http.ApiProxy;
 import dev.metallbj.runtime.kubernetes.http.ApiTimeouts;
 import dev.metallbj.runtime.kubernetes.model.EndpointSlice;
 import dev.metallbj.runtime.kubernetes.model.Lease;
@@ -26,11 +27,13 @@ import io.fabric8.kubernetes.client.http.Interceptor;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.kubernetes.client.utils.TokenRefreshInterceptor;
 import java.io.File;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Creates Kubernetes clients that are configured for low memory use and for recovery from outages. Thread-safe. */
 public final class Clients {
@@ -62,11 +65,11 @@ public final class Clients {
      * may be down.
      *
      * @param component the User-Agent, for example {@code metallb-speaker}
-     * @throws StartupException if neither source exists, or if it cannot be read
+     * @throws StartupException if neither source exists, if it cannot be read, or if the proxy is not supported
      */
     public static KubernetesClient connect(String component) throws StartupException {
         Map<String, String> environment = System.getenv();
-        requireAccess(
+        Optional<Config> kubeconfig = requireAccess(
                 environment.getOrDefault("KUBECONFIG", ""),
                 Path.of(environment.getOrDefault(TOKEN_VARIABLE, SERVICE_ACCOUNT_TOKEN)));
         // fabric8 finds the same source, and reads it again when a token expires.
@@ -74,7 +77,13 @@ public final class Clients {
         if (config.getCaCertFile() != null || config.getCaCertData() != null) {
             trustOnlyClusterCa();
         }
-        return connect(config, component);
+        // As in client-go, the kubeconfig's proxy-url takes precedence over the environment.
+        Optional<String> proxyUrl =
+                kubeconfig.map(read -> read.getHttpsProxy() != null ? read.getHttpsProxy() : read.getHttpProxy());
+        Optional<ApiProxy> proxy = proxyUrl.isPresent()
+                ? ApiProxy.parse("proxy-url", proxyUrl.get())
+                : ApiProxy.fromEnvironment(environment, URI.create(config.getMasterUrl()));
+        return connect(config, component, ApiTimeouts.DEFAULT, proxy);
     }
 
     /**
@@ -87,15 +96,19 @@ public final class Clients {
         }
     }
 
-    /** Checks that credentials exist, because fabric8 would silently fall back to a default address. */
-    static void requireAccess(String kubeconfig, Path token) throws StartupException {
+    /**
+     * Checks that credentials exist, because fabric8 would silently fall back to a default address.
+     *
+     * @return the settings in the kubeconfig, if one is used
+     */
+    static Optional<Config> requireAccess(String kubeconfig, Path token) throws StartupException {
         if (kubeconfig.isEmpty()) {
             if (!Files.isReadable(token)) {
                 throw new StartupException(
                         "no access to the API server: set KUBECONFIG=FILE, or run with a service account (" + token
                                 + ")");
             }
-            return;
+            return Optional.empty();
         }
         // KUBECONFIG may list several files. fabric8 uses the first.
         File first = new File(kubeconfig.split(File.pathSeparator, -1)[0]);
@@ -108,6 +121,7 @@ public final class Clients {
                 throw new StartupException(
                         "KUBECONFIG=" + kubeconfig + ": set its current-context to a context that exists");
             }
+            return Optional.of(read);
         } catch (RuntimeException e) {
             throw new StartupException("KUBECONFIG=" + kubeconfig + ": " + Causes.line(e), e);
         }
@@ -119,9 +133,14 @@ public final class Clients {
     }
 
     /** Creates a client with a given configuration and timeouts, for tests. */
-    public static KubernetesClient connect(Config original, String component, ApiTimeouts timeouts) {
+    public static KubernetesClient connect(Config config, String component, ApiTimeouts timeouts) {
+        return connect(config, component, timeouts, Optional.empty());
+    }
+
+    private static KubernetesClient connect(
+            Config original, String component, ApiTimeouts timeouts, Optional<ApiProxy> proxy) {
         Config config = configure(original, component, timeouts);
-        ApiHttpClientFactory factory = new ApiHttpClientFactory(config, timeouts);
+        ApiHttpClientFactory factory = new ApiHttpClientFactory(config, timeouts, proxy);
         WatchSupervisor watches = new WatchSupervisor(timeouts, factory::runOnReader);
         // Later interceptors see a response body earlier: it is decompressed, then filtered, so that lists and watches
         // keep the same fields, and then escaped.

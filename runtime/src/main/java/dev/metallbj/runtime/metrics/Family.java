@@ -92,11 +92,7 @@ abstract sealed class Family<S> permits GaugeFamily, CounterFamily {
                 text.write(descriptor.header());
                 first = false;
             }
-            text.append(descriptor.name())
-                    .append(entry.getKey())
-                    .append(' ')
-                    .append(Long.toString(value))
-                    .append('\n');
+            descriptor.writeSample(text, entry.getKey(), value);
         }
     }
 }

@@ -1,6 +1,8 @@
 package dev.metallbj.runtime.metrics;
 
 import io.micrometer.core.instrument.Tags;
+import java.io.IOException;
+import java.io.Writer;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -91,6 +93,15 @@ record MetricDescriptor(String name, String help, String type, List<String> labe
     /** Returns the HELP and TYPE lines. */
     String header() {
         return "# HELP " + name + " " + escape(help) + "\n# TYPE " + name + " " + type + "\n";
+    }
+
+    /** Writes the line of one series, given the result of {@link #labelText}. */
+    void writeSample(Writer text, String labelText, long value) throws IOException {
+        text.append(name)
+                .append(labelText)
+                .append(' ')
+                .append(Long.toString(value))
+                .append('\n');
     }
 
     private void checkCount(String... values) {

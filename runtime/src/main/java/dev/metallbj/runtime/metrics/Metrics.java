@@ -1,21 +1,26 @@
 package dev.metallbj.runtime.metrics;
 
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 
 /** All metrics of one process. Each family is declared once, and its series can be added and removed. Thread-safe. */
 public final class Metrics {
@@ -28,6 +33,8 @@ public final class Metrics {
             .throwExceptionOnRegistrationFailure();
     private final Set<String> names = ConcurrentHashMap.newKeySet();
     private final Map<String, Family<?>> families = new ConcurrentSkipListMap<>();
+    private final Map<MetricDescriptor, GaugeSource> sources =
+            new ConcurrentSkipListMap<>(Comparator.comparing(MetricDescriptor::name));
     private final List<Runnable> refreshers = new CopyOnWriteArrayList<>();
 
     /**
@@ -40,6 +47,17 @@ public final class Metrics {
         GaugeFamily family = new GaugeFamily(declare(name, help, "gauge", labels), registry);
         families.put(name, family);
         return family;
+    }
+
+    /** Declares a family of gauges that each scrape computes. See {@link #gauge} for the other parameters and errors. */
+    public void streamedGauge(String name, String help, GaugeSource source, String... labels) {
+        sources.put(declare(name, help, "gauge", labels), source);
+    }
+
+    /** Declares a gauge without labels that shows nanoseconds as seconds. See {@link #gauge} for the errors. */
+    public void durationGauge(String name, String help, LongSupplier nanos) {
+        declare(name, help, "gauge");
+        Gauge.builder(name, () -> nanos.getAsLong() / 1e9).description(help).register(registry);
     }
 
     /** Declares a family of counters. See {@link #gauge} for the parameters and errors. */
@@ -91,12 +109,26 @@ public final class Metrics {
      */
     public void writeTo(OutputStream stream) throws IOException {
         refreshers.forEach(Runnable::run);
-        Writer text = new OutputStreamWriter(stream, StandardCharsets.UTF_8);
+        // Without the buffer, each part of each sample would be a separate call to the encoder.
+        Writer text = new BufferedWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8));
         MicrometerText.write(registry.scrape(), text);
         for (Family<?> family : families.values()) {
             family.writeTo(text);
         }
+        for (Map.Entry<MetricDescriptor, GaugeSource> entry : sources.entrySet()) {
+            writeStreamed(entry.getKey(), entry.getValue(), text);
+        }
         text.flush();
+    }
+
+    private static void writeStreamed(MetricDescriptor descriptor, GaugeSource source, Writer text) throws IOException {
+        AtomicBoolean isFirst = new AtomicBoolean(true);
+        source.writeTo((value, labelValues) -> {
+            if (isFirst.getAndSet(false)) {
+                text.write(descriptor.header());
+            }
+            descriptor.writeSample(text, descriptor.labelText(labelValues), value);
+        });
     }
 
     private MetricDescriptor declare(String name, String help, String type, String... labels) {

@@ -1,6 +1,7 @@
 package dev.metallbj.runtime.report;
 
 import dev.metallbj.runtime.kubernetes.Backoff;
+import dev.metallbj.runtime.log.LogEvent;
 import dev.metallbj.runtime.thread.WorkThreads;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -251,7 +252,7 @@ public final class BatchedWrites {
         unreachableCount++;
         if (unreachableCount == 1) {
             LOG.atWarn()
-                    .addKeyValue("event", "writeFailed")
+                    .addKeyValue("event", LogEvent.WRITE_FAILED)
                     .addKeyValue("object", write.object())
                     .addKeyValue("cause", cause)
                     .log("cannot write the " + description + " to the API server, trying again");
@@ -262,7 +263,7 @@ public final class BatchedWrites {
     private void logRejections(List<Result> rejected) {
         if (!rejected.isEmpty() && rejected.getFirst().outcome() instanceof WriteOutcome.Rejected(String cause)) {
             LOG.atWarn()
-                    .addKeyValue("event", "writeFailed")
+                    .addKeyValue("event", LogEvent.WRITE_FAILED)
                     .addKeyValue("object", rejected.getFirst().write().object())
                     .addKeyValue("others", rejected.size() - 1)
                     .addKeyValue("cause", cause)

@@ -3,12 +3,15 @@ package dev.metallbj.runtime.report;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.runtime.kubernetes.model.Times;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -24,6 +27,9 @@ import java.util.stream.Stream;
  * @param starting whether the Node has not been Ready since the speaker started
  * @param complete whether {@code interfaces} lists every interface that the speaker can announce on
  * @param deadPeers the nodes that gossip declared dead, with the time of the declaration
+ * @param standInFor the nodes for which the speaker stands in; empty if its version does not report them
+ * @param heartbeat a recent time, while the speaker is cut off from the group; it shows that the node is up
+ * @param failoverTime how long the node may be silent before others take over; empty without gossip, or before 0.3.0
  */
 public record ElectionReport(
         int ruleSet,
@@ -32,15 +38,23 @@ public record ElectionReport(
         boolean starting,
         boolean complete,
         List<UsableInterface> interfaces,
-        Map<String, Instant> deadPeers) {
+        Map<String, Instant> deadPeers,
+        Optional<Set<String>> standInFor,
+        Optional<Instant> heartbeat,
+        Optional<Duration> failoverTime) {
+    /** How long a heartbeat is valid. It is written about every three seconds. */
+    public static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(10);
+
     private static final String SETTINGS_TYPE = "electionSettings";
     private static final String DEAD_PEERS_TYPE = "deadPeers";
+    private static final String HEARTBEAT_TYPE = "gossipIsolated";
 
     /** Keeps the message within the condition's limit of 32,768 characters, even with the longest node names. */
     private static final int MAX_DEAD_PEERS = 100;
 
     private static final Pattern SETTINGS = Pattern.compile(
-            "ruleSet=(\\d{1,3}) ignoreExcludeLB=(\\w+) gossipPort=(\\d{1,5}) starting=(\\w+) complete=(\\w+)");
+            "ruleSet=(\\d{1,3}) ignoreExcludeLB=(\\w+) gossipPort=(\\d{1,5}) starting=(\\w+) complete=(\\w+)"
+                    + "(?: standInFor=(\\S*))?(?: failoverMillis=(\\d{1,9}))?");
     private static final Pattern INTERFACE = Pattern.compile("\n(\\S+) families=(\\S*) networks=(\\S*)");
     private static final Pattern NETWORK = Pattern.compile("(IPV[46])/(\\d{1,3})/(\\p{XDigit}{1,8})");
     private static final Pattern DEAD_PEER = Pattern.compile("([^\\s,]+) since ([^\\s,]+)");
@@ -60,7 +74,17 @@ public record ElectionReport(
 
     /** Returns the report of a speaker that runs without gossip. */
     public static ElectionReport withoutGossip(boolean ignoreExcludeLabel) {
-        return new ElectionReport(0, ignoreExcludeLabel, 0, false, false, List.of(), Map.of());
+        return new ElectionReport(
+                0,
+                ignoreExcludeLabel,
+                0,
+                false,
+                false,
+                List.of(),
+                Map.of(),
+                Optional.of(Set.of()),
+                Optional.empty(),
+                Optional.empty());
     }
 
     List<DesiredCondition> statements() {
@@ -68,13 +92,24 @@ public record ElectionReport(
                 SETTINGS_TYPE,
                 "ruleSet=" + ruleSet + " ignoreExcludeLB=" + ignoreExcludeLabel + " gossipPort=" + gossipPort
                         + " starting=" + starting + " complete=" + complete
+                        + standInFor
+                                .map(nodes -> " standInFor=" + String.join(",", new TreeSet<>(nodes)))
+                                .orElse("")
+                        + failoverTime
+                                .map(time -> " failoverMillis=" + time.toMillis())
+                                .orElse("")
                         + interfaces.stream().map(UsableInterface::line).collect(Collectors.joining()));
         String dead = new TreeMap<>(deadPeers)
                 .entrySet().stream()
                         .limit(MAX_DEAD_PEERS)
                         .map(peer -> peer.getKey() + " since " + peer.getValue())
                         .collect(Collectors.joining(", "));
-        return dead.isEmpty() ? List.of(settings) : List.of(settings, NodeReport.reported(DEAD_PEERS_TYPE, dead));
+        List<DesiredCondition> all = new ArrayList<>(List.of(settings));
+        if (!dead.isEmpty()) {
+            all.add(NodeReport.reported(DEAD_PEERS_TYPE, dead));
+        }
+        heartbeat.ifPresent(time -> all.add(NodeReport.reported(HEARTBEAT_TYPE, time.toString())));
+        return all;
     }
 
     /**
@@ -105,7 +140,11 @@ public record ElectionReport(
                             .results()
                             .map(line -> parseInterface(line.group(1), line.group(2), line.group(3)))
                             .toList(),
-                    dead));
+                    dead,
+                    Optional.ofNullable(settings.group(6))
+                            .map(nodes -> nodes.isEmpty() ? Set.of() : Set.copyOf(List.of(nodes.split(",")))),
+                    Optional.ofNullable(messages.get(HEARTBEAT_TYPE)).map(Times::parse),
+                    Optional.ofNullable(settings.group(7)).map(millis -> Duration.ofMillis(Long.parseLong(millis)))));
         } catch (IllegalArgumentException e) {
             return Optional.empty(); // a prefix length is out of range
         }

@@ -205,7 +205,7 @@ class SlimObjectsTest {
         assertSame(one.home().orElseThrow().name(), other.home().orElseThrow().name());
         assertEquals(Map.of(), one.annotations());
         Service shared = JSON.unmarshal(SERVICE.replace("address-pool", "allow-shared-ip"), Service.class);
-        store.put("default/web", shared);
+        store.put("default/shared", shared);
         assertEquals(Map.of("metallb.io/allow-shared-ip", "green"), shared.annotations());
         assertEquals(Optional.empty(), shared.home());
     }

@@ -2,13 +2,11 @@ package dev.metallbj.runtime.metrics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.metallbj.vectors.Vectors;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,11 +17,9 @@ class ClientMetricsVectorsTest {
     @ParameterizedTest
     @ValueSource(strings = {"metrics-controller.txt", "metrics-speaker.txt"})
     void theInitialScrapeMatchesMetalLb(String name) throws IOException {
-        Path file = locate(name);
-        assumeTrue(Files.exists(file), () -> "no MetalLB test vectors: " + file + " is missing; set -Dvectors=DIR");
-        String[] stages = Files.readString(file).split("(?m)^### .*\n");
+        String[] stages = Vectors.text(name).split("(?m)^### .*\n");
         ExpositionText wanted = ExpositionText.parse(stages[1]);
-        assertFalse(wanted.names().isEmpty(), "stage 1 of " + file);
+        assertFalse(wanted.names().isEmpty(), "stage 1 of " + name);
 
         Metrics metrics = new Metrics();
         declareClientSeries(metrics);
@@ -35,12 +31,5 @@ class ClientMetricsVectorsTest {
 
     private static ClientMetrics declareClientSeries(Metrics metrics) {
         return new ClientMetrics(metrics);
-    }
-
-    private static Path locate(String name) {
-        // Maven sets the property. An IDE does not, and runs tests in the project root or in the module.
-        String parentOfRoot = Files.isDirectory(Path.of(".mvn")) ? ".." : "../..";
-        return Path.of(System.getProperty("vectors", parentOfRoot + "/shared/vectors"), name)
-                .toAbsolutePath();
     }
 }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,28 @@ class MetricsTest {
                 # HELP metallb_layer2_requests_received Number of layer2 requests received for owned IPs
                 # TYPE metallb_layer2_requests_received counter
                 metallb_layer2_requests_received{ip="198.51.100.77"} 3
+                """, scrape());
+    }
+
+    @Test
+    void aStreamedGaugeIsComputedForEachScrape() {
+        List<String> services = new ArrayList<>();
+        metrics.streamedGauge(
+                "metallb_name_length",
+                "Help.",
+                writer -> {
+                    for (String service : services) {
+                        writer.write(service.length(), service);
+                    }
+                },
+                "service");
+        assertEquals("", scrape());
+        services.addAll(List.of("web", "a\"b\n"));
+        assertEquals("""
+                # HELP metallb_name_length Help.
+                # TYPE metallb_name_length gauge
+                metallb_name_length{service="web"} 3
+                metallb_name_length{service="a\\"b\\n"} 4
                 """, scrape());
     }
 

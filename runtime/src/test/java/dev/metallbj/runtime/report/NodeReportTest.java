@@ -15,6 +15,7 @@ import dev.metallbj.crd.ParsedConfig;
 import dev.metallbj.runtime.report.NodeReport.Link;
 import dev.metallbj.runtime.report.NodeReport.Problem;
 import dev.metallbj.runtime.report.NodeReport.Severity;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -84,9 +85,50 @@ class NodeReportTest {
                                         NetworkDigest.containing(IpAddress.parse("192.0.2.1"), 24),
                                         NetworkDigest.containing(IpAddress.parse("2001:db8::1"), 64))),
                         new ElectionReport.UsableInterface("eth1", Set.of(), List.of())),
-                Map.of("n2", Instant.parse("2026-01-01T10:00:00Z"), "n3", Instant.parse("2026-01-01T10:00:05Z")));
+                Map.of("n2", Instant.parse("2026-01-01T10:00:00Z"), "n3", Instant.parse("2026-01-01T10:00:05Z")),
+                Optional.of(Set.of("n2", "n4")),
+                Optional.of(Instant.parse("2026-01-01T10:00:09Z")),
+                Optional.of(Duration.ofMillis(2_500)));
         NodeReport report = new NodeReport("1.0.0", List.of(), List.of(), Optional.of(election));
         assertEquals(report, NodeReport.of(written(report)));
+    }
+
+    @Test
+    void readsTheElectionSettingsOfStoredFormatSix() {
+        String stored = "ruleSet=4 ignoreExcludeLB=false gossipPort=7946 starting=false complete=true"
+                + "\neth0 families=IPV4 networks=";
+        ElectionReport expected = new ElectionReport(
+                4,
+                false,
+                7946,
+                false,
+                true,
+                List.of(new ElectionReport.UsableInterface("eth0", Set.of(IpFamily.IPV4), List.of())),
+                Map.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+        assertEquals(Optional.of(expected), ElectionReport.parse(Map.of("electionSettings", stored)));
+    }
+
+    /** Earlier controllers match only the beginning of the first line, and then search for the interfaces. */
+    @Test
+    void storedFormatSevenOnlyAppendsToTheFirstLine() {
+        ElectionReport report = new ElectionReport(
+                5,
+                false,
+                7946,
+                false,
+                true,
+                List.of(new ElectionReport.UsableInterface("eth0", Set.of(IpFamily.IPV4), List.of())),
+                Map.of(),
+                Optional.of(Set.of("n2")),
+                Optional.empty(),
+                Optional.of(Duration.ofSeconds(2)));
+        assertEquals(
+                "ruleSet=5 ignoreExcludeLB=false gossipPort=7946 starting=false complete=true"
+                        + " standInFor=n2 failoverMillis=2000\neth0 families=IPV4 networks=",
+                report.statements().getFirst().message());
     }
 
     @Test

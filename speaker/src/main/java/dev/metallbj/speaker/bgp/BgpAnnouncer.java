@@ -32,6 +32,7 @@ import dev.metallbj.speaker.cluster.ClusterListener;
 import dev.metallbj.speaker.layer2.ownership.ClusterView.Lookup;
 import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
 import dev.metallbj.speaker.status.BgpStatuses;
+import dev.metallbj.speaker.status.OtherNodesRoutes;
 import dev.metallbj.speaker.status.StatusReporter;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -86,6 +87,7 @@ public final class BgpAnnouncer implements ClusterListener {
     private final SessionReporter sessionReporter;
     private final ConfigurationReporter configurationReporter;
     private final UncarriedFamilyReporter uncarriedFamilies;
+    private final RouteLossReporter routeLosses;
     private final SuccessorCheck successorCheck;
     private final LocalDelay localDelay;
     private final Optional<Health.Condition> starting;
@@ -113,9 +115,13 @@ public final class BgpAnnouncer implements ClusterListener {
         metrics = new PeerMetrics(shared.metrics());
         serviceReporter = new ServiceReporter(settings.node(), cluster, shared.announced(), statuses, table);
         sessionReporter = new SessionReporter(
-                settings.node(), thread, caches, shared.events(), statuses, reports, this::updateReadiness);
+                settings.node(), thread, caches, shared.events(), statuses, reports, this::sessionChanged);
         configurationReporter = new ConfigurationReporter(caches, shared.events(), reports);
         uncarriedFamilies = new UncarriedFamilyReporter(settings.node(), cluster, reports);
+        OtherNodesRoutes others =
+                new OtherNodesRoutes(shared.client(), settings.namespace(), settings.node(), cluster::isNodeUp);
+        routeLosses = new RouteLossReporter(
+                settings.node(), thread, table, others, cluster, reports::group, shared.metrics());
         successorCheck = new SuccessorCheck(shared.client(), settings.namespace(), settings.pod(), settings.node());
         localDelay = new LocalDelay(settings.localDelay());
         // A speaker that is already ready stays ready when the first peer is created.
@@ -199,6 +205,7 @@ public final class BgpAnnouncer implements ClusterListener {
         boolean reconfigured = configChanged.getAndSet(false);
         if (reconfigured) {
             caches.objects().ifPresentOrElse(this::configure, this::retryLater);
+            routeLosses.nodesChanged();
         }
         if (rules.isEmpty()) {
             changedServices.clear();
@@ -242,6 +249,7 @@ public final class BgpAnnouncer implements ClusterListener {
             rules = Optional.of(next);
             table.configure(next.config());
             usesGracefulRestart = next.config().peers().stream().anyMatch(Peer::gracefulRestart);
+            updateWorkingPeers();
             changedServices.addAll(table.services());
             cluster.forEachService(changedServices::add);
         }
@@ -282,6 +290,7 @@ public final class BgpAnnouncer implements ClusterListener {
         }
         table.put(service, decision);
         serviceReporter.decided(service, before, decision);
+        routeLosses.decided(service, before, decision, lookup instanceof Lookup.Present);
     }
 
     private void send(RouteRules currentRules, Map<Cidr, Route> changes) throws IOException {
@@ -316,6 +325,20 @@ public final class BgpAnnouncer implements ClusterListener {
                     checksum.update(node.name().getBytes(UTF_8));
                     return Integer.reverseBytes((int) Math.max(1, checksum.getValue()));
                 });
+    }
+
+    private void sessionChanged() {
+        updateReadiness();
+        updateWorkingPeers();
+    }
+
+    private void updateWorkingPeers() {
+        // A speaker that leaves closes its sessions on purpose.
+        if (!leaving && rules.isPresent()) {
+            routeLosses.setWorkingPeers(rules.get().config().peers().stream()
+                    .filter(peer -> !sessionReporter.hasFailed(peer))
+                    .toList());
+        }
     }
 
     private void updateReadiness() {

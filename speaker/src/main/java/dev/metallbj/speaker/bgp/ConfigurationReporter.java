@@ -4,10 +4,12 @@ import dev.metallbj.config.ConfigProblem;
 import dev.metallbj.crd.ParsedConfig;
 import dev.metallbj.crd.bgp.ParsedBgp;
 import dev.metallbj.runtime.kubernetes.events.EventRecorder;
+import dev.metallbj.runtime.log.LogEvent;
 import dev.metallbj.runtime.report.NodeReport.Problem;
 import dev.metallbj.runtime.report.NodeReport.Severity;
 import dev.metallbj.speaker.status.ProblemSource;
 import dev.metallbj.speaker.status.StatusReporter;
+import dev.metallbj.text.EventReason;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,7 +20,6 @@ import org.slf4j.LoggerFactory;
  */
 final class ConfigurationReporter {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigurationReporter.class);
-    private static final String REASON = "ConfigurationWarning";
 
     private final BgpCaches caches;
     private final EventRecorder events;
@@ -38,7 +39,7 @@ final class ConfigurationReporter {
                 parsed.warnings().stream().map(ConfigProblem::toString).toList());
         if (!parsed.problems().isEmpty() && !parsed.problems().equals(problems)) {
             LOG.atWarn()
-                    .addKeyValue("event", "configuration")
+                    .addKeyValue("event", LogEvent.CONFIGURATION)
                     .addKeyValue("problems", new ParsedConfig.Invalid(parsed.problems()).summary())
                     .log("some BGP objects are invalid: each keeps its last valid version or is"
                             + " ignored; all other objects stay in effect");
@@ -59,18 +60,19 @@ final class ConfigurationReporter {
 
     private void warn(ConfigProblem warning) {
         LOG.atWarn()
-                .addKeyValue("event", "configuration")
+                .addKeyValue("event", LogEvent.CONFIGURATION)
                 .addKeyValue("problems", warning.toString())
                 .log("a BGP object contains a likely mistake");
         caches.find(warning.object())
-                .ifPresent(object -> events.record(object, EventRecorder.Type.WARNING, REASON, warning.toString()));
+                .ifPresent(object -> events.record(
+                        object, EventRecorder.Type.WARNING, EventReason.CONFIGURATION_WARNING, warning.toString()));
     }
 
     private static Problem nodeProblem(ConfigProblem warning) {
         String[] textAndRemedy = warning.explanation().split("; ", 2);
         return new Problem(
                 Severity.WARNING,
-                REASON,
+                EventReason.CONFIGURATION_WARNING.toString(),
                 warning.object() + " " + warning.field(),
                 "\"" + warning.value() + "\" " + textAndRemedy[0],
                 SessionReporter.capitalize(textAndRemedy[textAndRemedy.length - 1]));

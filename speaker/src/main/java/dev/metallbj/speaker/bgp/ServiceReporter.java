@@ -8,6 +8,7 @@ import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
 import dev.metallbj.speaker.layer2.telemetry.ServiceEvents;
 import dev.metallbj.speaker.layer2.telemetry.ServiceLogFormatter;
 import dev.metallbj.speaker.status.BgpStatuses;
+import dev.metallbj.text.EventReason;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
@@ -69,7 +70,7 @@ final class ServiceReporter {
                 if (!now.ips().equals(before)) {
                     metrics.byBgp(service, before, now.ips());
                     lines.announced(service, now.pool(), now.ips());
-                    events.normal(service, "nodeAssigned", lines.assigned(), Map.of());
+                    events.normal(service, EventReason.NODE_ASSIGNED, lines.assigned(), Map.of());
                 }
                 reportConflict(service, table.conflicting(now));
             }
@@ -88,7 +89,7 @@ final class ServiceReporter {
         } else if (conflicting.add(service)) {
             events.warning(
                     service,
-                    "ConflictingAdvertisements",
+                    EventReason.CONFLICTING_ADVERTISEMENTS,
                     "the BGPAdvertisements "
                             + String.join(", ", advertisements)
                             + " set different localPref values for the same route, so node \""

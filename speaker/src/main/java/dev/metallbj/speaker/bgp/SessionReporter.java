@@ -2,6 +2,7 @@ package dev.metallbj.speaker.bgp;
 
 import dev.metallbj.config.bgp.Peer;
 import dev.metallbj.runtime.kubernetes.events.EventRecorder;
+import dev.metallbj.runtime.log.LogEvent;
 import dev.metallbj.runtime.report.NodeReport.Problem;
 import dev.metallbj.runtime.report.NodeReport.Severity;
 import dev.metallbj.speaker.bgp.peering.PeerListener;
@@ -12,6 +13,7 @@ import dev.metallbj.speaker.bgp.state.SessionWarning;
 import dev.metallbj.speaker.status.BgpStatuses;
 import dev.metallbj.speaker.status.ProblemSource;
 import dev.metallbj.speaker.status.StatusReporter;
+import dev.metallbj.text.EventReason;
 import dev.metallbj.text.ProblemFormats;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -67,19 +69,27 @@ final class SessionReporter implements PeerListener {
                 && (tracked.status().isUp() || !tracked.status().reason().isEmpty());
     }
 
+    /** Returns whether the session is down for a known reason. It has none during the first connection attempt. */
+    boolean hasFailed(Peer peer) {
+        TrackedSession tracked = sessions.get(peer.name());
+        return tracked != null
+                && !tracked.status().isUp()
+                && !tracked.status().reason().isEmpty();
+    }
+
     @Override
     public void changed(PeerStatus status) {
         thread.execute(() -> {
             Peer peer = status.peer();
             TrackedSession before = sessions.get(peer.name());
             if (before == null) {
-                withPeerKeys(peer, LOG.atInfo().addKeyValue("event", "peerAdded"))
+                withPeerKeys(peer, LOG.atInfo().addKeyValue("event", LogEvent.PEER_ADDED))
                         .log("BGP peer added, connecting");
             }
             if (before == null
                     || before.status().state() != status.state()
                     || before.status().bfdUp() != status.bfdUp()) {
-                withPeerKeys(peer, LOG.atDebug().addKeyValue("event", "sessionState"))
+                withPeerKeys(peer, LOG.atDebug().addKeyValue("event", LogEvent.SESSION_STATE))
                         .addKeyValue(
                                 "from",
                                 (before == null
@@ -92,7 +102,7 @@ final class SessionReporter implements PeerListener {
                         .log("the state of the BGP or BFD session changed");
             }
             if (status.isUp() && (before == null || before.status().announced() != status.announced())) {
-                withPeerKeys(peer, LOG.atInfo().addKeyValue("event", "updatedAdvertisements"))
+                withPeerKeys(peer, LOG.atInfo().addKeyValue("event", LogEvent.UPDATED_ADVERTISEMENTS))
                         .addKeyValue("numAds", status.announced())
                         .log("routes sent to the BGP peer");
             }
@@ -117,41 +127,41 @@ final class SessionReporter implements PeerListener {
                 case UP ->
                     emit(
                             peer,
-                            LOG.atInfo().addKeyValue("event", "sessionUp"),
+                            LOG.atInfo().addKeyValue("event", LogEvent.SESSION_UP),
                             EventRecorder.Type.NORMAL,
-                            "SessionUp",
+                            EventReason.SESSION_UP,
                             "is up: " + text);
                 case ENDED ->
                     emit(
                             peer,
-                            LOG.atInfo().addKeyValue("event", "sessionDown"),
+                            LOG.atInfo().addKeyValue("event", LogEvent.SESSION_DOWN),
                             EventRecorder.Type.NORMAL,
-                            "SessionDown",
+                            EventReason.SESSION_DOWN,
                             "was closed: " + text);
                 case DOWN ->
                     emit(
                             peer,
-                            LOG.atWarn().addKeyValue("event", "sessionDown"),
+                            LOG.atWarn().addKeyValue("event", LogEvent.SESSION_DOWN),
                             EventRecorder.Type.WARNING,
-                            "SessionDown",
+                            EventReason.SESSION_DOWN,
                             "is down: " + text);
                 case REFUSED ->
                     emit(
                             peer,
-                            LOG.atWarn().addKeyValue("event", "sessionRefused"),
+                            LOG.atWarn().addKeyValue("event", LogEvent.SESSION_REFUSED),
                             EventRecorder.Type.WARNING,
-                            "SessionRefused",
+                            EventReason.SESSION_REFUSED,
                             "cannot be established: " + text);
                 case EXISTS ->
                     emit(
                             peer,
-                            LOG.atWarn().addKeyValue("event", "sessionExists"),
+                            LOG.atWarn().addKeyValue("event", LogEvent.SESSION_EXISTS),
                             EventRecorder.Type.WARNING,
-                            "SessionExists",
+                            EventReason.SESSION_EXISTS,
                             "was not started: " + text);
 
                 case NOTIFICATION ->
-                    withPeerKeys(peer, LOG.atInfo().addKeyValue("event", "peerNotification"))
+                    withPeerKeys(peer, LOG.atInfo().addKeyValue("event", LogEvent.PEER_NOTIFICATION))
                             .addKeyValue("code", text)
                             .log("the BGP peer sent a NOTIFICATION");
             }
@@ -164,7 +174,8 @@ final class SessionReporter implements PeerListener {
             sessions.remove(peer.name());
             publishWarnings();
             statuses.removeSession(peer.name());
-            withPeerKeys(peer, LOG.atInfo().addKeyValue("event", "peerRemoved")).log("BGP peer removed");
+            withPeerKeys(peer, LOG.atInfo().addKeyValue("event", LogEvent.PEER_REMOVED))
+                    .log("BGP peer removed");
         });
     }
 
@@ -174,7 +185,7 @@ final class SessionReporter implements PeerListener {
             if (!before.contains(warning)) {
                 emit(
                         peer,
-                        LOG.atWarn().addKeyValue("event", "sessionDegraded"),
+                        LOG.atWarn().addKeyValue("event", LogEvent.SESSION_DEGRADED),
                         EventRecorder.Type.WARNING,
                         warning.reason(),
                         "is degraded: " + warning.text() + ": " + warning.remedy());
@@ -192,7 +203,7 @@ final class SessionReporter implements PeerListener {
                 .collect(Collectors.groupingBy(SessionWarning::reason))
                 .forEach((reason, warnings) -> problems.add(new Problem(
                         Severity.WARNING,
-                        reason,
+                        reason.toString(),
                         ProblemFormats.formatPeer(peer),
                         warnings.stream().map(SessionWarning::text).collect(Collectors.joining("; ")),
                         capitalize(warnings.stream().map(SessionWarning::remedy).collect(Collectors.joining("; ")))))));
@@ -204,7 +215,7 @@ final class SessionReporter implements PeerListener {
         return Character.toUpperCase(clause.charAt(0)) + clause.substring(1);
     }
 
-    private void emit(Peer peer, LoggingEventBuilder line, EventRecorder.Type type, String reason, String what) {
+    private void emit(Peer peer, LoggingEventBuilder line, EventRecorder.Type type, EventReason reason, String what) {
         String message = "the BGP session of node \"" + node + "\" " + what;
         withPeerKeys(peer, line).log(message);
         caches.peer(peer.name()).ifPresent(object -> events.record(object, type, reason, message));

@@ -2,11 +2,13 @@ package dev.metallbj.speaker.bgp;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
+import dev.metallbj.runtime.log.LogEvent;
 import dev.metallbj.runtime.report.NodeReport.Problem;
 import dev.metallbj.runtime.report.NodeReport.Severity;
 import dev.metallbj.speaker.layer2.telemetry.ServiceEvents;
 import dev.metallbj.speaker.status.ProblemSource;
 import dev.metallbj.speaker.status.StatusReporter;
+import dev.metallbj.text.EventReason;
 import dev.metallbj.text.ProblemFormats;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,7 +21,6 @@ import org.slf4j.LoggerFactory;
  */
 final class UncarriedFamilyReporter {
     private static final Logger LOG = LoggerFactory.getLogger(UncarriedFamilyReporter.class);
-    private static final String REASON = "AddressFamilyNotCarried";
 
     private record PoolFamily(String pool, IpFamily family) {
         String remedy() {
@@ -29,7 +30,7 @@ final class UncarriedFamilyReporter {
         Problem problem() {
             return new Problem(
                     Severity.WARNING,
-                    REASON,
+                    EventReason.ADDRESS_FAMILY_NOT_CARRIED.toString(),
                     ProblemFormats.formatPoolFamily(pool, family == IpFamily.IPV6),
                     "Services have such addresses, but no BGP session of this node carries " + family
                             + " routes for them",
@@ -60,10 +61,10 @@ final class UncarriedFamilyReporter {
         String message =
                 "node \"" + node + "\" does not advertise " + ip + ", because none of its BGP sessions for pool " + pool
                         + " carries " + ip.family() + " routes. " + key.remedy();
-        events.warning(service, REASON, message);
+        events.warning(service, EventReason.ADDRESS_FAMILY_NOT_CARRIED, message);
         if (serviceCounts.merge(key, 1, Integer::sum) == 1) {
             LOG.atWarn()
-                    .addKeyValue("event", "addressFamilyNotCarried")
+                    .addKeyValue("event", LogEvent.ADDRESS_FAMILY_NOT_CARRIED)
                     .addKeyValue("service", service)
                     .log(message);
             publish();

@@ -23,6 +23,7 @@ import dev.metallbj.speaker.layer2.ownership.ClusterView;
 import dev.metallbj.speaker.layer2.ownership.ClusterView.Lookup;
 import dev.metallbj.speaker.layer2.telemetry.ServiceEvents;
 import dev.metallbj.speaker.membership.SpeakerPod;
+import dev.metallbj.text.EventReason;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -298,7 +299,7 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     }
 
     @Override
-    public void node(String reason, String message) {
+    public void node(EventReason reason, String message) {
         warnNode(reason, message);
     }
 
@@ -329,6 +330,12 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
         return nodes.isUp(name);
     }
 
+    /** Returns the number of {@link #speakerPods} whose Node is up. Thread-safe. */
+    public int countSpeakersOnUpNodes() {
+        return (int)
+                speakerPods.all().stream().filter(pod -> nodes.isUp(pod.node())).count();
+    }
+
     /** As {@link #onSpeakerPods}, for {@link #nodeNames}. */
     public void onNodes(Runnable listener) {
         nodeListener = listener;
@@ -340,7 +347,7 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     }
 
     /** Emits a Warning Event on this speaker's Pod, if its name is known. */
-    public void warnOwnPod(String reason, String message) {
+    public void warnOwnPod(EventReason reason, String message) {
         if (!scope.ownPod().isEmpty()) {
             ObjectRef pod = ownPod().map(ObjectRef::of)
                     .orElse(new ObjectRef("v1", "Pod", scope.namespace(), scope.ownPod(), "", ""));
@@ -351,22 +358,22 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     /**
      * Emits a Warning Event on this speaker's Node, for {@code kubectl describe node}. Thread-safe and non-blocking.
      */
-    public void warnNode(String reason, String message) {
+    public void warnNode(EventReason reason, String message) {
         events.record(ObjectRef.node(scope.node()), EventRecorder.Type.WARNING, reason, message);
     }
 
     @Override
-    public void normal(String service, String reason, String message, Map<String, String> annotations) {
+    public void normal(String service, EventReason reason, String message, Map<String, String> annotations) {
         record(service, EventRecorder.Type.NORMAL, reason, message, annotations);
     }
 
     @Override
-    public void warning(String service, String reason, String message) {
+    public void warning(String service, EventReason reason, String message) {
         record(service, EventRecorder.Type.WARNING, reason, message, Map.of());
     }
 
     @Override
-    public void speaker(String reason, String message) {
+    public void speaker(EventReason reason, String message) {
         warnOwnPod(reason, message);
     }
 
@@ -379,7 +386,11 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
 
     // Records an Event, unless the Service has been deleted.
     private void record(
-            String service, EventRecorder.Type type, String reason, String message, Map<String, String> annotations) {
+            String service,
+            EventRecorder.Type type,
+            EventReason reason,
+            String message,
+            Map<String, String> annotations) {
         services.get(service)
                 .ifPresent(found -> events.record(ObjectRef.of(found), type, reason, message, annotations));
     }

@@ -6,6 +6,7 @@ import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.crd.L2Advertisement;
 import dev.metallbj.crd.ParsedConfig;
 import dev.metallbj.runtime.kubernetes.informer.ObjectCache;
+import dev.metallbj.runtime.log.LogEvent;
 import dev.metallbj.runtime.metrics.ClientMetrics;
 import java.util.List;
 import java.util.function.Consumer;
@@ -91,7 +92,7 @@ final class LastValidConfig {
     private void warnOnChange(String details, String sentence) {
         if (!details.isEmpty() && !details.equals(lastWarning)) {
             LOG.atWarn()
-                    .addKeyValue("event", "configuration")
+                    .addKeyValue("event", LogEvent.CONFIGURATION)
                     .addKeyValue("problems", details)
                     .log(sentence);
         }

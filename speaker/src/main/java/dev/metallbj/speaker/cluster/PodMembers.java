@@ -5,6 +5,7 @@ import dev.metallbj.runtime.kubernetes.informer.Informers;
 import dev.metallbj.runtime.kubernetes.informer.ObjectCache;
 import dev.metallbj.runtime.kubernetes.informer.Selection;
 import dev.metallbj.runtime.kubernetes.model.Pod;
+import dev.metallbj.runtime.log.LogEvent;
 import dev.metallbj.runtime.metrics.ClientMetrics;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -117,7 +118,7 @@ public final class PodMembers implements AutoCloseable {
 
     private void logMembers(Set<String> present, Set<String> before) {
         LOG.atInfo()
-                .addKeyValue("event", "members")
+                .addKeyValue("event", LogEvent.MEMBERS)
                 .addKeyValue("count", present.size())
                 .addKeyValue("joined", missing(present, before))
                 .addKeyValue("left", missing(before, present))
@@ -126,7 +127,7 @@ public final class PodMembers implements AutoCloseable {
 
     private void logUnknownMembers(String reason) {
         LOG.atWarn()
-                .addKeyValue("event", "members")
+                .addKeyValue("event", LogEvent.MEMBERS)
                 .addKeyValue("namespace", namespace)
                 .addKeyValue("labels", labels)
                 .log(reason + ": until this is fixed, every node counts as a member, even if it has no speaker");

@@ -7,6 +7,7 @@ import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.config.Pool;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.election.NodeView;
+import dev.metallbj.runtime.log.LogEvent;
 import dev.metallbj.runtime.metrics.GaugeFamily;
 import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.speaker.datapath.analysis.AdvertisedPool;
@@ -21,6 +22,7 @@ import dev.metallbj.speaker.membership.meta.MemberMeta;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.speaker.netlink.LocalAddress;
 import dev.metallbj.speaker.netlink.NodeNetwork;
+import dev.metallbj.text.EventReason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -68,18 +70,16 @@ public final class DataPathCheck {
     /** Emits a Warning Event on this Node. Must not block. */
     @FunctionalInterface
     public interface NodeWarnings {
-        void warn(String reason, String message);
+        void warn(EventReason reason, String message);
     }
 
     /** Emits a Warning Event on a Service, given by namespace/name. Must not block. */
     @FunctionalInterface
     public interface ServiceWarnings {
-        void warn(String service, String reason, String message);
+        void warn(String service, EventReason reason, String message);
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(DataPathCheck.class);
-    private static final String REASON = "DataPathRisk";
-    private static final String OUTSIDE_SUBNET_REASON = "AnnouncedOutsideSubnet";
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(60);
     /** How often the inputs are polled for changes. A burst of changes within this time causes one check. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
@@ -252,7 +252,7 @@ public final class DataPathCheck {
         for (Finding before : activeFindings.values()) {
             if (!now.containsKey(before.key())) {
                 LOG.atInfo()
-                        .addKeyValue("event", "dataPathRiskGone")
+                        .addKeyValue("event", LogEvent.DATA_PATH_RISK_GONE)
                         .addKeyValue("kind", before.risk().label())
                         .addKeyValue("subject", before.subject())
                         .log("a data path problem is resolved");
@@ -269,7 +269,7 @@ public final class DataPathCheck {
 
     private void reportNew(Finding finding) {
         (finding.risk().isWarning() ? LOG.atWarn() : LOG.atInfo())
-                .addKeyValue("event", "dataPathRisk")
+                .addKeyValue("event", LogEvent.DATA_PATH_RISK)
                 .addKeyValue("kind", finding.risk().label())
                 .addKeyValue("subject", finding.subject())
                 .log(finding.message());
@@ -277,9 +277,9 @@ public final class DataPathCheck {
             reportedOnNode.clear();
         }
         if (finding.risk() == Risk.OUTSIDE_SUBNET) {
-            serviceWarnings.warn(finding.subject(), OUTSIDE_SUBNET_REASON, finding.message());
+            serviceWarnings.warn(finding.subject(), EventReason.ANNOUNCED_OUTSIDE_SUBNET, finding.message());
         } else if (finding.risk().isWarning() && reportedOnNode.add(finding.key())) {
-            warnings.warn(REASON, finding.message());
+            warnings.warn(EventReason.DATA_PATH_RISK, finding.message());
         }
     }
 }

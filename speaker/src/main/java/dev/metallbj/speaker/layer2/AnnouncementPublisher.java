@@ -61,12 +61,13 @@ final class AnnouncementPublisher {
             // IPs that other nodes may have taken are claimed before the first reply.
             claimAgain(inputs.now());
             claim(result.changes(), next, before, inputs);
-            publish(next);
+            published.set(next);
         } else {
-            publish(next);
+            published.set(next);
             claim(result.changes(), next, before, inputs);
         }
-        components.probes().send(inputs.now());
+        components.probes().send(dependencies.cluster(), now);
+        components.context().standIns().collectKernelChecks(now, dependencies.gossip()::checkKernel);
     }
 
     /** Publishes the final state when the speaker exits. */
@@ -86,17 +87,11 @@ final class AnnouncementPublisher {
         List<Announcement> announced = components.table().announcements();
         // The filter must pass replies before the first probe is sent.
         filter.watch(announced, watched);
+        dependencies
+                .inbox()
+                .wakeFor(ip -> watched.contains(ip) || published.get().watches(ip));
         dependencies.open().joinGroups(announced);
         return Announcements.of(announced, validity);
-    }
-
-    private void publish(Announcements next) {
-        components
-                .table()
-                .publishing(
-                        dependencies.nanoTime().getAsLong(),
-                        dependencies.wallMillis().getAsLong());
-        published.set(next);
     }
 
     // After a short pause a takeover is unlikely, so a full burst for every IP would only be noise.
@@ -124,7 +119,7 @@ final class AnnouncementPublisher {
         if (inputs.closedInterface().isEmpty() && !before.closedInterface().isEmpty()) {
             components.sender().refresh(now);
         }
-        components.sender().followLinks(now);
+        components.sender().followLinks(components.context().interfaces().failed(), now);
         components.foreign().follow(inputs.open(), components.table()::ownedOn, now);
         for (IpAddress ip : components.foreign().takeDefenses()) {
             components.sender().defend(ip, current);

@@ -1,6 +1,8 @@
 package dev.metallbj.speaker.layer2;
 
+import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
+import dev.metallbj.election.NodeSnapshot;
 import dev.metallbj.speaker.layer2.listen.CaptureFilter;
 import dev.metallbj.speaker.layer2.members.Fence;
 import dev.metallbj.speaker.layer2.members.GossipAddress;
@@ -8,19 +10,23 @@ import dev.metallbj.speaker.layer2.members.GossipCarrier;
 import dev.metallbj.speaker.layer2.members.GroupChange;
 import dev.metallbj.speaker.layer2.members.LiveSpeakers;
 import dev.metallbj.speaker.layer2.members.OwnMetadataPublisher;
-import dev.metallbj.speaker.layer2.ownership.OpenInterfaces;
-import dev.metallbj.speaker.layer2.packet.Claim;
-import dev.metallbj.speaker.layer2.packet.LivenessProbe;
+import dev.metallbj.speaker.layer2.ownership.AnnouncementPlanner;
+import dev.metallbj.speaker.layer2.ownership.PlanningContext;
+import dev.metallbj.speaker.layer2.plan.Notice;
+import dev.metallbj.speaker.layer2.probe.OpenInterfaces;
 import dev.metallbj.speaker.layer2.table.Announcements;
 import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
 import dev.metallbj.speaker.layer2.telemetry.AnnouncementLog;
 import dev.metallbj.speaker.layer2.telemetry.OwnershipMetrics;
+import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
+import dev.metallbj.speaker.membership.meta.FalseFailover;
+import dev.metallbj.speaker.membership.meta.HoldingReport;
+import dev.metallbj.speaker.membership.meta.SpoofCheckAck;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.speaker.netlink.Links;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +38,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Reconciles what this node announces with what it should announce.
  *
- * <p>Each loop iteration takes a snapshot ({@link IterationInputs}), processes received claims, evaluates the queued
+ * <p>Each loop iteration takes a snapshot ({@link IterationInputs}), processes received messages and frames, evaluates the queued
  * Services ({@link IterationResult}), publishes the result, sends frames, and finally writes logs and Events. It works
  * on the current state, so late, duplicate or reordered notifications are harmless. All methods run on the
  * {@link AnnouncerLoop} thread; other threads only read what it publishes.
@@ -43,6 +49,7 @@ public final class Announcer {
     /** The longest time between two iterations. Timeouts that need not be exact rely on it. */
     private static final long MAX_IDLE_TIME = Duration.ofSeconds(1).toNanos();
 
+    private static final long GATEWAY_CHECK_INTERVAL = Duration.ofMinutes(1).toNanos();
     private static final long IDLE_LOG_INTERVAL = Duration.ofMinutes(10).toNanos();
 
     /** Limits the log lines and Events per iteration, so that they do not delay frames. */
@@ -54,10 +61,15 @@ public final class Announcer {
     /** If an iteration is this late, the process was paused for long enough to have missed a round of probes. */
     private static final long LATE_ITERATION = Duration.ofMillis(150).toNanos();
 
+    /** After an outage, gossip finds all members within this time. */
+    private static final long RETURN_PERIOD = Duration.ofMillis(800).toNanos();
+
     private final AnnouncerDependencies dependencies;
     private final Set<String> thisNode;
+    private final boolean sendsProbes;
     private final AnnouncementLog log;
     private final AnnounceMetrics metrics;
+    private final OwnershipMetrics ownershipMetrics;
     private final Fence fence;
     private final GossipCarrier carrier;
     private final GossipAddress gossipAddress;
@@ -80,12 +92,14 @@ public final class Announcer {
     /** Whether everything has been withdrawn. No Service is evaluated after that. */
     private boolean withdrawn;
 
-    /** Whether all IPs should be claimed again, because a node that was out of reach may have announced them. */
-    private boolean refreshDue;
+    /** When to claim all IPs again, because a node that was out of reach may have announced them. */
+    private long refreshAt = Long.MAX_VALUE;
 
     private boolean initialSyncDone;
 
     private String unreadyReason = "not started";
+    private Map<String, IpAddress> gateways = Map.of();
+    private long nextGatewayCheck = Long.MIN_VALUE;
     private long nextIdleLog;
     private long iterationDueAt = Long.MAX_VALUE;
 
@@ -106,12 +120,13 @@ public final class Announcer {
         this.thisNode = Set.of(settings.node());
         this.log = new AnnouncementLog(settings.node(), around.events(), around.announced());
         this.metrics = metrics;
+        this.ownershipMetrics = ownershipMetrics;
         this.fence = new Fence(around.gossip(), now);
         this.carrier = new GossipCarrier(around.gossip(), around.carrier());
         this.gossipAddress = new GossipAddress(settings.gossipAddress(), log);
         this.speakers = new LiveSpeakers(
                 settings.node(), settings.ignoreExcludeLabel(), settings.newestRules(), around.cluster(), log);
-        this.ownMetadata = new OwnMetadataPublisher(around.gossip(), settings.newestRules());
+
         this.components = AnnouncerComponents.of(
                 settings,
                 around.cluster(),
@@ -121,12 +136,12 @@ public final class Announcer {
                 log,
                 metrics,
                 ownershipMetrics,
+                around.wallMillis().getAsLong(),
                 now);
+        this.ownMetadata = new OwnMetadataPublisher(around.gossip(), settings.newestRules(), components.failoverTime());
         this.filter = new CaptureFilter(around.cluster(), around.open(), components.table());
         this.publisher = new AnnouncementPublisher(around, components, filter, published);
-        around.inbox()
-                .wakeFor(
-                        ip -> ip.equals(LivenessProbe.TARGET) || published.get().watches(ip));
+        this.sendsProbes = settings.sendsProbes();
         this.nextIdleLog = now + IDLE_LOG_INTERVAL;
     }
 
@@ -152,20 +167,23 @@ public final class Announcer {
         if (fence.takeOpened()) {
             publisher.resumeAfter(fence.lastPauseNanos());
             nodesChanged = true;
-            components.planner().resumed(now);
+            components.context().proofs().resumed(now);
         }
         // Nothing is fenced while gossip considers all other speakers dead, but they may be running.
-        refreshDue |= !group.hasLive() && !group.peers().isEmpty() && now - LATE_ITERATION > iterationDueAt;
+        if (!group.hasLive() && !group.peers().isEmpty() && now - LATE_ITERATION > iterationDueAt) {
+            refreshAt = now + RETURN_PERIOD;
+        }
         // Checked first, so that this iteration neither uses nor gossips state from before the caches synced.
         isSynced = dependencies.cluster().isSynced();
         IterationInputs before = inputs;
         inputs = observe(group, now);
         applyChanges(before);
-        processClaims(before.now());
+        processInbox();
         IterationResult result = decide(before);
         long written = dependencies.nanoTime().getAsLong();
         if (fence.isOpen(written)) {
             publisher.apply(result, before, inputs, written);
+            reportHoldings(written);
         }
         // A fenced speaker sends nothing, because other nodes may have taken over its IPs. It publishes and claims
         // everything when the fence opens.
@@ -182,11 +200,17 @@ public final class Announcer {
      */
     public void leave(boolean isReplaced) {
         leaving = true;
-        boolean stays = isReplaced && components.planner().rules().standsIn();
+        boolean stays =
+                isReplaced && sendsProbes && components.context().rules().standsIn();
         components.planner().leave(stays);
         nodesChanged = true;
+        // In the first two cases, gossip continues until other nodes have taken over.
         if (stays) {
-            ownMetadata.replaced(); // Gossip continues until other nodes have taken over.
+            ownMetadata.replaced();
+            return;
+        }
+        if (components.context().rules().reportsHoldings()) {
+            ownMetadata.leaving();
             return;
         }
         dependencies.gossip().leave();
@@ -237,10 +261,21 @@ public final class Announcer {
         if (!inputs.links().all().equals(before.links().all())) {
             log.links(inputs.links().all());
         }
-        components.planner().follow(inputs.group(), inputs.open(), inputs.mayTakeOver(), inputs.now());
+        if (inputs.now() >= nextGatewayCheck || !inputs.links().equals(before.links())) {
+            // Routes appear a moment after the addresses that they depend on.
+            nextGatewayCheck =
+                    inputs.now() + (inputs.links().equals(before.links()) ? GATEWAY_CHECK_INTERVAL : MAX_IDLE_TIME);
+            gateways = dependencies.gateways().get();
+        }
+        components
+                .planner()
+                .follow(
+                        inputs.group(),
+                        new AnnouncementPlanner.Network(
+                                inputs.links(), inputs.open(), inputs.closedInterface(), gateways),
+                        inputs.mayTakeOver(),
+                        inputs.now());
         nodesChanged |= inputs.mayTakeOver() != before.mayTakeOver();
-        nodesChanged |= ownMetadata.update(
-                inputs.open(), inputs.links().local(), !dependencies.cluster().hasBeenReady());
         if (!inputs.group().equals(before.group())) {
             GroupChange change = new GroupChange(before.group(), inputs.group());
             components.macs().follow(inputs.group());
@@ -248,22 +283,54 @@ public final class Announcer {
                 nodesChanged = true;
                 components.planner().ownerships().forEachInvolving(nodes, due::addUrgent);
             });
-            refreshDue |= change.hasReturned();
+            if (change.hasReturned()) {
+                // More members may be about to return, and their IPs must not be claimed.
+                refreshAt = inputs.now()
+                        + (inputs.group().live().size() < inputs.group().peers().size() ? RETURN_PERIOD : 0);
+            }
         }
     }
 
-    private void processClaims(long previousIteration) {
-        dependencies.inbox().drainSpoofCheckAcks(components.planner().standIns()::spoofCheckAcknowledged);
-        // Their earliest possible time applies. Otherwise a dead node's last claim would look like a sign of life.
-        dependencies
-                .inbox()
-                .drainObserved(claim -> components.listener().process(claim, inputs.links(), previousIteration));
-        List<Claim> claims = new ArrayList<>();
-        dependencies.inbox().drainClaims(claims);
-        for (Claim claim : claims) {
-            components.listener().process(claim, inputs.links(), inputs.now());
+    private void processInbox() {
+        long now = inputs.now();
+        PlanningContext context = components.context();
+        FailoverTime failoverTime = components.failoverTime();
+        failoverTime.follow(
+                inputs.group(),
+                !inputs.mayTakeOver() || !inputs.closedInterface().isEmpty(),
+                now,
+                dependencies.gossip()::send);
+        dependencies.inbox().drainMessages(message -> {
+            switch (message) {
+                case HoldingReport report -> context.sync().received(report, now);
+                case SpoofCheckAck ack -> context.standIns().spoofCheckAcknowledged(ack.station());
+                case FalseFailover report -> {
+                    if (failoverTime.learn(report, now)) {
+                        log.report(new Notice.FalseFailover(report.pause(), failoverTime.current()));
+                    }
+                }
+            }
+        });
+        context.interfaces().tolerate(failoverTime.current());
+        if (inputs.group().phase() != Phase.OFF) {
+            ownershipMetrics.failoverTime(FailoverTime.effective(failoverTime.current(), inputs.group())
+                    .toNanos());
         }
-        components.listener().conclude(inputs.now()).forEach(due::addUrgent);
+        dependencies.inbox().drainKernelResponses(node -> context.standIns().kernelResponded(node, now));
+        dependencies.inbox().drainFrames(frame -> components.listener().process(frame, inputs.links(), now));
+        components.listener().conclude(now, due::addUrgent, due::add);
+        nodesChanged |= ownMetadata.update(
+                inputs.open(),
+                inputs.links().local(),
+                context.interfaces().failed(),
+                !dependencies.cluster().hasBeenReady());
+    }
+
+    /** Runs after the publication, so that a speaker that hands over an IP stops only when this one replies. */
+    private void reportHoldings(long now) {
+        boolean isEvaluated = started && inputs.mayTakeOver() && due.isEmpty();
+        boolean isSettled = isEvaluated && !components.planner().ownerships().hasUndecided();
+        components.context().sync().send(isEvaluated, isSettled, now, dependencies.gossip()::send);
     }
 
     private IterationResult decide(IterationInputs before) {
@@ -280,9 +347,11 @@ public final class Announcer {
         due.take(this::decide);
         components.planner().tick(inputs.now(), due::add);
         components.services().tick(inputs.now());
-        if (refreshDue && due.isEmpty()) {
+        if (inputs.now() >= refreshAt
+                && due.isEmpty()
+                && !components.context().sync().isPending()) {
             // Only now is it known which IPs this node should keep. Claiming the others would misdirect clients.
-            refreshDue = false;
+            refreshAt = Long.MAX_VALUE;
             components.sender().refresh(inputs.now());
         }
         return new IterationResult(isAny, begun, components.table().takeChanges());
@@ -295,10 +364,12 @@ public final class Announcer {
                 || inputs.now() >= speakers.nextRuleCheck()) {
             started = true;
             nodesChanged = false;
+            NodeSnapshot nodes = speakers.snapshot(inputs.group(), ownMetadata.visible(), leaving, inputs.now());
             components
                     .planner()
                     .follow(
-                            speakers.snapshot(inputs.group(), ownMetadata.visible(), leaving, inputs.now()),
+                            nodes,
+                            speakers.withoutFailures(nodes, inputs.group(), ownMetadata.visible()),
                             inputs.group());
             components.planner().ownerships().forEachInvolving(speakers.takeGone(), due::addUrgent);
             due.requestFullSync();
@@ -326,20 +397,15 @@ public final class Announcer {
             metrics.reconciled(dependencies.nanoTime().getAsLong() - result.startedAt());
         }
         if (isSynced) {
-            long newestHome = dependencies.cluster().homeRevision();
             ownMetadata.update(
-                    inputs.group(),
-                    newestHome,
-                    components.planner().takeovers(),
-                    !result.changes().isEmpty(),
-                    now);
+                    inputs.group(), dependencies.cluster(), !result.changes().isEmpty(), now);
         }
         ownMetadata.publish(
                 inputs.group(),
                 speakers.rulesInUse(),
                 components.table().size() > 0,
                 components.planner().servicesFirst(),
-                components.planner().standIns().gossiped(),
+                components.context().standIns().gossiped(),
                 now);
         boolean listens = !dependencies.open().open(IpFamily.IPV4).isEmpty()
                 || inputs.links().usable(IpFamily.IPV4).isEmpty();
@@ -356,8 +422,7 @@ public final class Announcer {
             log.idle(components.table().addresses());
         }
         if (!initialSyncDone && started && inputs.mayTakeOver() && due.isEmpty()) {
-            components.planner().started();
-            initialSyncDone = !components.planner().ownerships().isDiscovering();
+            initialSyncDone = !components.planner().ownerships().hasUndecided();
             if (initialSyncDone) {
                 log.allDecided();
             }
@@ -374,7 +439,7 @@ public final class Announcer {
         }
         if (!initialSyncDone) {
             return due.isEmpty()
-                    ? "probing whether other nodes announce the IPs"
+                    ? "checking whether other nodes announce the IPs"
                     : "Services not processed yet: " + due;
         }
         int arp = countClosed(IpFamily.IPV4);
@@ -397,11 +462,11 @@ public final class Announcer {
         }
         long next = now + MAX_IDLE_TIME;
         next = Math.min(next, Math.min(inputs.retryAt(), components.sender().nextDue()));
-        next = Math.min(next, Math.min(components.foreign().nextDue(now), speakers.nextRuleCheck()));
+        next = Math.min(next, Math.min(components.probes().nextDue(now), speakers.nextRuleCheck()));
+        next = Math.min(next, components.context().sync().nextDue(now));
         next = Math.min(
                 next,
-                Math.min(
-                        components.planner().nextDue(now), components.services().nextDue()));
-        return Math.max(now, Math.min(next, nextIdleLog));
+                Math.min(components.planner().nextDue(), components.services().nextDue()));
+        return Math.max(now, Math.min(next, Math.min(nextIdleLog, refreshAt > now ? refreshAt : next)));
     }
 }

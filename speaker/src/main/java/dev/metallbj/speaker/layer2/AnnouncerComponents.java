@@ -6,21 +6,23 @@ import dev.metallbj.speaker.layer2.members.SpeakerMacs;
 import dev.metallbj.speaker.layer2.ownership.AnnouncementPlanner;
 import dev.metallbj.speaker.layer2.ownership.ClusterView;
 import dev.metallbj.speaker.layer2.ownership.ForeignHosts;
+import dev.metallbj.speaker.layer2.ownership.PlanningContext;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.plan.Notice;
-import dev.metallbj.speaker.layer2.probe.Neighbors;
-import dev.metallbj.speaker.layer2.probe.ProbeRateLimiter;
-import dev.metallbj.speaker.layer2.probe.Prober;
 import dev.metallbj.speaker.layer2.send.FrameSender;
 import dev.metallbj.speaker.layer2.send.GratuitousSender;
 import dev.metallbj.speaker.layer2.send.OpenLinks;
 import dev.metallbj.speaker.layer2.send.ProbeSender;
+import dev.metallbj.speaker.layer2.sync.HoldingSync;
 import dev.metallbj.speaker.layer2.table.AddressTable;
 import dev.metallbj.speaker.layer2.table.ServiceAnnouncements;
 import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
 import dev.metallbj.speaker.layer2.telemetry.AnnouncementLog;
 import dev.metallbj.speaker.layer2.telemetry.OwnershipMetrics;
+import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.membership.Gossip;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -28,6 +30,8 @@ import java.util.function.Supplier;
 
 /** The announcer's components, in the order in which data flows through them. */
 record AnnouncerComponents(
+        FailoverTime failoverTime,
+        PlanningContext context,
         ForeignHosts foreign,
         AnnouncementPlanner planner,
         AddressTable table,
@@ -36,8 +40,6 @@ record AnnouncerComponents(
         GratuitousSender sender,
         ProbeSender probes,
         ClaimListener listener) {
-    /** Turned off only by {@code make bench ONLY=wire-check}, which measures what probes add to a failover. */
-    private static final boolean PROBING = !"false".equals(System.getProperty("metallb.wireCheck"));
 
     /** Creates and connects the components, in their initial state. */
     static AnnouncerComponents of(
@@ -49,28 +51,34 @@ record AnnouncerComponents(
             AnnouncementLog log,
             AnnounceMetrics metrics,
             OwnershipMetrics ownershipMetrics,
+            long wallMillis,
             long now) {
         String node = settings.node();
+        FailoverTime failoverTime = new FailoverTime(settings.failoverTime(), now);
         Consumer<Notice> notices = notice -> {
+            if (notice instanceof Notice.Failover failover && failover.isDead()) {
+                failoverTime.tookOver(failover.from(), failover.heardAt());
+            }
             log.report(notice);
             ownershipMetrics.record(notice);
         };
-        ProbeRateLimiter rateLimiter = new ProbeRateLimiter();
-        Neighbors neighbors = new Neighbors(PROBING);
-        Prober prober = new Prober(neighbors, rateLimiter);
+        // Session ids count up from here, and stay below the first one of a speaker that starts later.
+        HoldingSync sync = new HoldingSync(
+                node, settings.newestRules() >= MemberMeta.FIRST_RULE_SET_WITH_HOLDINGS, wallMillis << 16, now);
+        Duration standIn = settings.sendsProbes() ? settings.standIn() : Duration.ZERO;
+        PlanningContext context = new PlanningContext(node, cluster, sync, gossip.proofKey(), standIn, notices);
         ForeignHosts foreign = new ForeignHosts(settings.refuseConflicts(), notices);
-        AnnouncementPlanner planner =
-                new AnnouncementPlanner(node, cluster, neighbors, prober, foreign, settings.standIn(), notices);
-
+        AnnouncementPlanner planner = new AnnouncementPlanner(context, foreign, settings.sendsProbes());
         AddressTable table = new AddressTable(metrics);
         ServiceAnnouncements services = new ServiceAnnouncements(cluster, planner, table, log);
 
         SpeakerMacs macs = new SpeakerMacs(neighborTable);
         GratuitousSender sender = new GratuitousSender(open, table, settings.refresh(), log, now);
         ProbeSender probes =
-                new ProbeSender(prober, planner, foreign, macs, rateLimiter, new FrameSender(open), ownershipMetrics);
-
-        ClaimListener listener = new ClaimListener(node, gossip, cluster, macs, foreign, planner, services, notices);
-        return new AnnouncerComponents(foreign, planner, table, services, macs, sender, probes, listener);
+                new ProbeSender(context, planner.ownerships(), foreign, new FrameSender(open), ownershipMetrics);
+        ClaimListener listener =
+                new ClaimListener(gossip, cluster, macs, foreign, context, planner.ownerships(), services, notices);
+        return new AnnouncerComponents(
+                failoverTime, context, foreign, planner, table, services, macs, sender, probes, listener);
     }
 }

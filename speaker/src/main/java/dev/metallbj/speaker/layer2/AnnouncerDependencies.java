@@ -21,6 +21,7 @@ import java.util.function.Supplier;
  * @param links this node's interfaces
  * @param carrier the carrier state of the gossip interface, if it is known
  * @param neighborTable the kernel's neighbor table
+ * @param gateways the gateway of each interface that has one; called once a minute, and when the interfaces change
  * @param events receives Events about Services
  * @param announced is notified of the Services that this node announces
  * @param nanoTime monotonic nanoseconds, on the same clock as the argument of {@link Announcer#iterate}
@@ -32,6 +33,7 @@ public record AnnouncerDependencies(
         Supplier<Links> links,
         Supplier<Optional<Carrier>> carrier,
         Supplier<Map<MacAddress, List<IpAddress>>> neighborTable,
+        Supplier<Map<String, IpAddress>> gateways,
         OpenLinks open,
         Inbox inbox,
         ServiceEvents events,

@@ -14,6 +14,8 @@ import java.util.Optional;
  * @param refresh {@code --garp-interval}; zero turns it off
  * @param refuseConflicts {@code --on-conflict refuse}: do not announce an IP that another host uses
  * @param standIn {@code --stand-in}: how long to stand in for a speaker whose node is up; zero turns it off
+ * @param sendsProbes {@code --layer2-probes}: whether to send any frame that MetalLB does not send
+ * @param failoverTime {@code --failover-time}
  * @param newestRules the highest rule set that this speaker supports. It is {@link RuleNegotiation#NEWEST} except in
  *     mixed-version tests
  */
@@ -24,4 +26,6 @@ public record AnnouncerSettings(
         Duration refresh,
         boolean refuseConflicts,
         Duration standIn,
+        boolean sendsProbes,
+        Duration failoverTime,
         int newestRules) {}

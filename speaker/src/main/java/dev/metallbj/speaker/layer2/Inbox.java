@@ -2,13 +2,11 @@ package dev.metallbj.speaker.layer2;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.layer2.packet.Claim;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
-import dev.metallbj.speaker.layer2.probe.Target;
+import dev.metallbj.speaker.layer2.packet.ReceivedFrame;
+import dev.metallbj.speaker.membership.GossipInbox;
+import dev.metallbj.speaker.membership.meta.DirectMessage;
 import java.util.Collection;
 import java.util.Iterator;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,14 +22,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>All public methods are thread-safe and never block.
  */
-public final class Inbox {
-    private static final int MAX_CLAIMS = 1024;
-    private static final int MAX_OBSERVED = 16_384;
+public final class Inbox implements GossipInbox {
+    private static final int MAX_QUEUED = 1024;
 
     private final Set<String> services = ConcurrentHashMap.newKeySet();
-    private final ArrayBlockingQueue<Claim> claims = new ArrayBlockingQueue<>(MAX_CLAIMS);
-    private final Set<MacAddress> spoofCheckAcks = ConcurrentHashMap.newKeySet();
-    private final Map<Target, Claim> observed = new ConcurrentHashMap<>();
+    private final ArrayBlockingQueue<ReceivedFrame> frames = new ArrayBlockingQueue<>(MAX_QUEUED);
+    private final ArrayBlockingQueue<DirectMessage> messages = new ArrayBlockingQueue<>(MAX_QUEUED);
+    private final Set<String> kernelResponses = ConcurrentHashMap.newKeySet();
     private volatile Predicate<IpAddress> urgent = _ -> true;
     private volatile boolean clusterChanged;
     private volatile boolean hasUpdates;
@@ -63,35 +60,33 @@ public final class Inbox {
     }
 
     /**
-     * Queues a received claim.
+     * Queues a received frame.
      *
      * @return false if the queue is full
      */
-    public boolean offer(Claim claim) {
-        if (claim.form().isGratuitous() && !urgent.test(claim.ip())) {
-            // A takeover between two other nodes causes thousands of claims. The latest one for each IP is enough, and
-            // it can wait for the next iteration.
-            if (observed.size() >= MAX_OBSERVED) {
-                wake();
-                return false;
-            }
-            observed.put(new Target(claim.ip(), claim.interfaceName()), claim);
-            return true;
+    public boolean offer(ReceivedFrame frame) {
+        if (frame instanceof Claim claim && claim.form().isGratuitous() && !urgent.test(claim.ip())) {
+            return true; // A takeover between two other nodes causes thousands of claims, which do not matter here.
         }
-        boolean taken = claims.offer(claim);
+        boolean taken = frames.offer(frame);
         wake();
         return taken;
     }
 
-    /** Records that another speaker has acknowledged the anti-spoofing check sent from this MAC address. */
-    public void spoofCheckAcknowledged(MacAddress station) {
-        if (spoofCheckAcks.size() < MAX_CLAIMS) {
-            spoofCheckAcks.add(station);
+    @Override
+    public void received(DirectMessage message) {
+        if (messages.offer(message)) {
             wake();
         }
     }
 
-    /** Sets the IPs whose claims wake the loop. */
+    @Override
+    public void kernelResponded(String node) {
+        kernelResponses.add(node);
+        wake();
+    }
+
+    /** Sets the IPs whose unsolicited claims are queued. */
     void wakeFor(Predicate<IpAddress> ips) {
         urgent = ips;
     }
@@ -124,29 +119,29 @@ public final class Inbox {
 
     /** Removes and passes on the names of the changed Services. */
     void drainServices(Consumer<String> target) {
-        for (Iterator<String> names = services.iterator(); names.hasNext(); ) {
-            target.accept(names.next());
-            names.remove();
-        }
+        drain(services, target);
     }
 
-    /** Removes and passes on the MAC addresses recorded by {@link #spoofCheckAcknowledged}. */
-    void drainSpoofCheckAcks(Consumer<MacAddress> target) {
-        for (Iterator<MacAddress> stations = spoofCheckAcks.iterator(); stations.hasNext(); ) {
-            target.accept(stations.next());
-            stations.remove();
-        }
+    /** Removes and passes on the nodes whose kernels have responded. */
+    void drainKernelResponses(Consumer<String> target) {
+        drain(kernelResponses, target);
     }
 
-    /** Passes on the claims that did not wake the loop. They arrived at some time since the previous call. */
-    void drainObserved(Consumer<Claim> target) {
-        for (Target key : List.copyOf(observed.keySet())) {
-            Optional.ofNullable(observed.remove(key)).ifPresent(target);
-        }
+    void drainMessages(Consumer<DirectMessage> target) {
+        drain(messages, target);
     }
 
-    /** Moves the claims that woke the loop to the target. */
-    void drainClaims(Collection<Claim> target) {
-        claims.drainTo(target);
+    void drainFrames(Consumer<ReceivedFrame> target) {
+        drain(frames, target);
+    }
+
+    /** Takes only what is there now, so that a flood cannot keep the loop from its other work. */
+    private static <T> void drain(Collection<T> source, Consumer<T> target) {
+        Iterator<T> items = source.iterator();
+        for (int left = source.size(); left > 0 && items.hasNext(); left--) {
+            T item = items.next();
+            items.remove();
+            target.accept(item);
+        }
     }
 }

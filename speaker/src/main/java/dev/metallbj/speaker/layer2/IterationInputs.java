@@ -1,6 +1,6 @@
 package dev.metallbj.speaker.layer2;
 
-import dev.metallbj.speaker.layer2.ownership.OpenInterfaces;
+import dev.metallbj.speaker.layer2.probe.OpenInterfaces;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.netlink.Links;
 

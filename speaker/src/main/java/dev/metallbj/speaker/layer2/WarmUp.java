@@ -18,13 +18,14 @@ import dev.metallbj.election.ServiceView;
 import dev.metallbj.election.ServiceView.TrafficPolicy;
 import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.speaker.layer2.listen.CaptureFilter;
+import dev.metallbj.speaker.layer2.ownership.AnnouncementPlanner;
 import dev.metallbj.speaker.layer2.ownership.ClusterView;
 import dev.metallbj.speaker.layer2.ownership.ClusterView.Lookup;
-import dev.metallbj.speaker.layer2.ownership.OpenInterfaces;
 import dev.metallbj.speaker.layer2.packet.Claim;
-import dev.metallbj.speaker.layer2.packet.LivenessProbe;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.layer2.probe.OpenInterfaces;
 import dev.metallbj.speaker.layer2.send.OpenLinks;
+import dev.metallbj.speaker.layer2.sync.HoldingSync;
 import dev.metallbj.speaker.layer2.table.AddressTable.Change;
 import dev.metallbj.speaker.layer2.table.Announcement;
 import dev.metallbj.speaker.layer2.table.Announcements;
@@ -33,15 +34,22 @@ import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
 import dev.metallbj.speaker.layer2.telemetry.AnnouncementLog;
 import dev.metallbj.speaker.layer2.telemetry.OwnershipMetrics;
 import dev.metallbj.speaker.layer2.telemetry.ServiceEvents;
+import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.membership.Gossip;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import dev.metallbj.speaker.membership.SpeakerPod;
+import dev.metallbj.speaker.membership.meta.DirectMessage;
+import dev.metallbj.speaker.membership.meta.Holding;
+import dev.metallbj.speaker.membership.meta.Holding.Standing;
+import dev.metallbj.speaker.membership.meta.Holding.Tenure;
+import dev.metallbj.speaker.membership.meta.HoldingReport;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.speaker.netlink.Links;
+import dev.metallbj.text.EventReason;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -96,12 +104,21 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
             Optional.empty(),
             Set.of(NETWORK));
 
+    private static final Links LINKS = new Links(List.of(LINK), Map.of(IpAddress.parse("198.51.100.253"), LINK.name()));
     private static final OpenInterfaces OPEN = new OpenInterfaces(Map.of(IpFamily.IPV4, List.of(LINK)));
 
     private final Config config = sampleConfig();
     private final AnnouncerComponents components = AnnouncerComponents.of(
             new AnnouncerSettings(
-                    NODE, Optional.empty(), false, Duration.ZERO, false, STAND_IN, RuleNegotiation.NEWEST),
+                    NODE,
+                    Optional.empty(),
+                    false,
+                    Duration.ZERO,
+                    false,
+                    STAND_IN,
+                    true,
+                    FailoverTime.DEFAULT,
+                    RuleNegotiation.NEWEST),
             this,
             Gossip.OFF,
             this,
@@ -109,7 +126,11 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
             new AnnouncementLog(NODE, this),
             new AnnounceMetrics(new Metrics(), NODE),
             new OwnershipMetrics(new Metrics()),
+            0,
             0);
+
+    /** The simulated peer's side of the replication. */
+    private HoldingSync peer = new HoldingSync(PEER, true, 0, 0);
 
     /** The node that has the exclusion label, or the empty string. */
     private String excluded = "";
@@ -129,19 +150,17 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
     }
 
     void simulate(Pause pause) throws InterruptedException {
-        components.sender().followLinks(0);
+        components.sender().followLinks(Set.of(), 0);
         for (int round = 0; round < ROUNDS; round++) {
             long start = round * ROUND_INTERVAL;
+            peer = new HoldingSync(PEER, true, start, start);
             excluded = PEER;
-            iterate(Status.ALIVE, start, start);
+            exchangeHoldings(false, start, start);
             pause.take();
-
             excluded = NODE;
             iterate(Status.ALIVE, start, start + STEP_INTERVAL);
-            receiveClaims(start + STEP_INTERVAL);
-            iterate(Status.ALIVE, start, start + STEP_INTERVAL);
+            exchangeHoldings(true, start, start + STEP_INTERVAL);
             pause.take();
-
             excluded = "";
             probe(Status.SUSPECT, start + 2 * STEP_INTERVAL);
             long diedAt = start + 2 * STEP_INTERVAL + PROBES * PROBE_INTERVAL;
@@ -150,7 +169,6 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
             pause.take();
             iterate(Status.DEAD, diedAt, diedAt + STEP_INTERVAL);
             iterate(Status.ALIVE, diedAt + 2 * STEP_INTERVAL, diedAt + 2 * STEP_INTERVAL);
-            receiveReply(LivenessProbe.TARGET, diedAt + 2 * STEP_INTERVAL);
             pause.take();
         }
     }
@@ -158,30 +176,40 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
     /** Returns how many IPs the simulated node replies for, and whether it stands in for its peer. */
     String describe() {
         return components.table().size()
-                + (components.planner().standIns().gossiped().isEmpty() ? "" : ", standing in");
+                + (components.context().standIns().gossiped().isEmpty() ? "" : ", standing in");
     }
 
-    private void receiveClaims(long now) {
+    private void exchangeHoldings(boolean peerAnnounces, long since, long now) {
+        iterate(Status.ALIVE, since, now);
+        peer.follow(group(NODE, Status.ALIVE, since));
+        Holding holding = new Holding(Standing.ELECTED, Tenure.FAILED_OVER, 0, Optional.empty());
         for (int i = 0; i < SERVICES; i++) {
-            IpAddress ip = IpAddress.parse("198.51.100." + i);
-            components
-                    .listener()
-                    .process(new Claim(ip, PEER_MAC, Claim.Form.GRATUITOUS_REPLY, LINK.name()), Links.NONE, now);
+            peer.hold(IpAddress.parse("198.51.100." + i), Optional.of(holding).filter(_ -> peerAnnounces));
         }
+        HoldingSync own = components.context().sync();
+        for (int i = 0; i < PROBES; i++) {
+            peer.send(true, true, now, (_, report) -> own.received(transmit(report), now));
+            own.send(true, true, now, (_, report) -> peer.received(transmit(report), now));
+        }
+        iterate(Status.ALIVE, since, now);
     }
 
-    private void receiveReply(IpAddress ip, long now) {
-        components.listener().process(new Claim(ip, PEER_MAC, Claim.Form.REPLY, LINK.name()), Links.NONE, now);
+    private static HoldingReport transmit(HoldingReport report) {
+        return (HoldingReport) DirectMessage.decode(report.encode()).orElseThrow();
+    }
+
+    private static GroupSnapshot group(String other, Status status, long since) {
+        return new GroupSnapshot(
+                Phase.JOINED, 0, Map.of(other, new Peer(status, Optional.of(META), since, since)), 0, Long.MAX_VALUE);
     }
 
     private void iterate(Status other, long since, long now) {
-        Peer peer = new Peer(other, Optional.of(META), since, since);
-        GroupSnapshot group = new GroupSnapshot(Phase.JOINED, 0, Map.of(PEER, peer), 0, Long.MAX_VALUE);
-        Members members = Members.of(group.live()).with(NODE);
+        GroupSnapshot group = group(PEER, other, since);
+        NodeSnapshot nodes = new NodeSnapshot(nodes(), Members.of(group.live()).with(NODE), false, RuleSet.newest());
         components.macs().follow(group);
-        components.planner().follow(group, OPEN, true, now);
-        components.planner().follow(new NodeSnapshot(nodes(), members, false, RuleSet.newest()), group);
-        components.listener().conclude(now);
+        components.planner().follow(group, new AnnouncementPlanner.Network(LINKS, OPEN, "", Map.of()), true, now);
+        components.planner().follow(nodes, nodes, group);
+        components.listener().conclude(now, _ -> {}, _ -> {});
         for (int i = 0; i < SERVICES; i++) {
             components.services().reconcile("warm-up/" + i, now, _ -> {});
         }
@@ -198,16 +226,23 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
         components.planner().takeSuccessions();
     }
 
-    /** Changes the simulated peer's status. Its IPs are probed and do not reply. */
+    /** Changes the simulated peer's status. Its speaker sends no proof, but its kernel responds. */
     private void probe(Status status, long now) {
         iterate(status, now, now);
         for (int i = 0; i < PROBES; i++) {
-            components.listener().conclude(now + i * PROBE_INTERVAL);
-            components.probes().send(now + i * PROBE_INTERVAL);
-            // Its kernel still replies.
-            receiveReply(PEER_ADDRESS, now + i * PROBE_INTERVAL);
+            long time = now + i * PROBE_INTERVAL;
+            components.listener().conclude(time, _ -> {}, _ -> {});
+            components.probes().send(this, time);
+            components
+                    .context()
+                    .standIns()
+                    .collectKernelChecks(
+                            time, node -> components.context().standIns().kernelResponded(node, time));
+            components
+                    .listener()
+                    .process(new Claim(PEER_ADDRESS, PEER_MAC, Claim.Form.REPLY, LINK.name()), LINKS, time);
         }
-        components.planner().standIns().spoofCheckAcknowledged(LINK.mac());
+        components.context().standIns().spoofCheckAcknowledged(LINK.mac());
     }
 
     private static Config sampleConfig() {
@@ -316,8 +351,8 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
     public void close() {}
 
     @Override
-    public void normal(String service, String reason, String message, Map<String, String> annotations) {}
+    public void normal(String service, EventReason reason, String message, Map<String, String> annotations) {}
 
     @Override
-    public void warning(String service, String reason, String message) {}
+    public void warning(String service, EventReason reason, String message) {}
 }

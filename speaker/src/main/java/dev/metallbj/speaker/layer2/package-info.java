@@ -10,10 +10,11 @@
  * ownership ranks the nodes, steps the ownership state machines and returns a plan for each Service (pure)
  * table    applies the plans to the table of IPs that this node replies for
  * send     sends claims and probes
- * listen   delivers received claims and replies, and returns the Services to evaluate again
+ * listen   delivers received frames, and returns the Services to evaluate again
  * </pre>
  *
- * <p>{@code members} is the announcer's view of gossip, and {@code telemetry} has the log lines, Events and metrics.
+ * <p>{@code members} is the announcer's view of gossip, and {@code sync} replicates which speaker replies for which IP.
+ * {@code telemetry} has the log lines, Events and metrics.
  * These packages must not depend on pcap4j, sysfs or the Kubernetes client. See behaviour 5, 6, 7, 9 and 10.
  */
 @NullMarked

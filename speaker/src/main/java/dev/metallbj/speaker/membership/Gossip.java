@@ -1,6 +1,6 @@
 package dev.metallbj.speaker.membership;
 
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.membership.meta.DirectMessage;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
 import java.util.Set;
 
@@ -24,8 +24,16 @@ public interface Gossip {
     /** Sets this speaker's metadata. */
     void setMetadata(MemberMeta meta);
 
-    /** Acknowledges a live speaker's anti-spoofing check. Delivery is not guaranteed. */
-    void acknowledgeSpoofCheck(String node, MacAddress station);
+    /** Sends a message to a live speaker. Delivery is not guaranteed. */
+    void send(String node, DirectMessage message);
+
+    /** Connects to a node's gossip port. {@link GossipInbox#kernelResponded} follows if the node is running. */
+    void checkKernel(String node);
+
+    /** Returns the key for proof frames, which is derived from the gossip key. It is public if there is no such key. */
+    default byte[] proofKey() {
+        return new byte[1];
+    }
 
     /** Sets the nodes from which this one would take over an IP. They are probed more closely when they fall silent. */
     void setWatchedNodes(Set<String> nodes);
@@ -66,7 +74,10 @@ public interface Gossip {
         public void setMetadata(MemberMeta meta) {}
 
         @Override
-        public void acknowledgeSpoofCheck(String node, MacAddress station) {}
+        public void send(String node, DirectMessage message) {}
+
+        @Override
+        public void checkKernel(String node) {}
 
         @Override
         public void setWatchedNodes(Set<String> nodes) {}

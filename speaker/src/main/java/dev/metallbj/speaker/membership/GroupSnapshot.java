@@ -59,6 +59,12 @@ public record GroupSnapshot(Phase phase, long joinedAt, Map<String, Peer> peers,
             return meta.isEmpty();
         }
 
+        /** Returns whether the speaker has reported that it is exiting, so that it is no longer a candidate. */
+        public boolean isExiting() {
+            return isReplaced()
+                    || meta.filter(reported -> reported.takeovers().isLeaving()).isPresent();
+        }
+
         /** Returns whether the speaker has reported that it is exiting and that another will start on its node. */
         public boolean isReplaced() {
             return meta.filter(reported -> reported.absence().isReplaced()).isPresent();
@@ -78,6 +84,18 @@ public record GroupSnapshot(Phase phase, long joinedAt, Map<String, Peer> peers,
     /** Returns what a peer reports about its takeovers. */
     public MemberMeta.Takeovers takeovers(String node) {
         return meta(node).map(MemberMeta::takeovers).orElse(MemberMeta.Takeovers.NONE);
+    }
+
+    /** Returns a node's status. A node that gossip does not know counts as dead. */
+    public Status status(String node) {
+        Peer peer = peers.get(node);
+        return peer == null ? Status.DEAD : peer.status();
+    }
+
+    /** Returns whether a node's speaker is alive or suspect. */
+    public boolean isLive(String node) {
+        Peer peer = peers.get(node);
+        return peer != null && peer.isLive();
     }
 
     /** Returns whether any peer is live. */

@@ -1,12 +1,16 @@
 package dev.metallbj.speaker.netlink;
 
+import com.google.re2j.Pattern;
+import com.google.re2j.PatternSyntaxException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
+import java.util.function.Predicate;
 
-/** The interfaces that are never used, as regular expressions that may match any part of the name (behaviour 6.3). */
+/**
+ * The interfaces that are never used, as regular expressions in Go's syntax that may match any part of the name
+ * (behaviour 6.3). Immutable.
+ */
 public final class InterfaceExcludes {
     /** The default list. It omits {@code br-*}, because such bridges often carry the node's own address. */
     public static final List<String> DEFAULT_EXPRESSIONS = List.of(
@@ -23,11 +27,13 @@ public final class InterfaceExcludes {
             "^kube-ipvs.*",
             "^cni.*",
             "^nodelocaldns.*",
-            "^lxc.*");
+            "^lxc.*",
+            "^vxlan\\.calico$",
+            "^vxlan-v6\\.calico$");
 
-    private final List<Pattern> patterns;
+    private final List<Predicate<String>> patterns;
 
-    private InterfaceExcludes(List<Pattern> patterns) {
+    private InterfaceExcludes(List<Predicate<String>> patterns) {
         this.patterns = List.copyOf(patterns);
     }
 
@@ -37,16 +43,30 @@ public final class InterfaceExcludes {
      * @param problems receives one message for each invalid expression, which is skipped
      */
     public static InterfaceExcludes of(List<String> expressions, Consumer<String> problems) {
-        List<Pattern> patterns = new ArrayList<>();
+        List<Predicate<String>> patterns = new ArrayList<>();
         for (String expression : expressions) {
             try {
-                patterns.add(Pattern.compile(expression));
+                patterns.add(compile(expression));
             } catch (PatternSyntaxException e) {
                 problems.accept("announcedInterfacesToExclude: \"" + expression + "\" is not a regular expression ("
-                        + e.getDescription() + " at position " + e.getIndex() + "); the other entries are used");
+                        + e.getDescription() + ": " + e.getPattern() + "); the other entries are used");
             }
         }
         return new InterfaceExcludes(patterns);
+    }
+
+    private static Predicate<String> compile(String expression) {
+        try {
+            Pattern pattern = Pattern.compile(expression);
+            return name -> pattern.matcher(name).find();
+        } catch (PatternSyntaxException e) {
+            try {
+                // Files written for 0.2.0 may use syntax that only Java has, such as lookahead.
+                return java.util.regex.Pattern.compile(expression).asPredicate();
+            } catch (java.util.regex.PatternSyntaxException _) {
+                throw e;
+            }
+        }
     }
 
     /** Returns the exclusions of {@link #DEFAULT_EXPRESSIONS}. */
@@ -57,8 +77,8 @@ public final class InterfaceExcludes {
     }
 
     public boolean excludes(String interfaceName) {
-        for (Pattern pattern : patterns) {
-            if (pattern.matcher(interfaceName).find()) {
+        for (Predicate<String> pattern : patterns) {
+            if (pattern.test(interfaceName)) {
                 return true;
             }
         }

@@ -223,8 +223,8 @@ public final class LinkMonitor implements AutoCloseable {
             case RouteMessage.DumpInterrupted interrupted -> relistNeeded |= interrupted.sequence() == sequence;
             case RouteMessage.EndOfDump end -> onDumpEnd(end.sequence());
             case RouteMessage.Acknowledgement ack -> onAcknowledgement(ack);
-            case RouteMessage.NeighborEntry _ -> {
-                // This socket does not request neighbors.
+            case RouteMessage.NeighborEntry _, RouteMessage.Route _ -> {
+                // This socket requests neither neighbors nor routes.
             }
         }
     }

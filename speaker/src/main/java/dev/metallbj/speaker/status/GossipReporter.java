@@ -5,6 +5,7 @@ import dev.metallbj.runtime.report.ElectionReport;
 import dev.metallbj.runtime.report.ElectionReport.UsableInterface;
 import dev.metallbj.runtime.report.NodeReport.Problem;
 import dev.metallbj.runtime.report.NodeReport.Severity;
+import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
 import java.time.Duration;
@@ -18,6 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
 
 /**
  * Reports this speaker's election inputs and the peers that its gossip cannot reach. Public methods may be called on
@@ -32,6 +35,9 @@ public final class GossipReporter {
      */
     private static final Duration BLOCKED_HOLD_TIME = Duration.ofSeconds(15);
 
+    /** A peer that has never joined is not dead in gossip. The problem lasts until gossip reports it as unreachable. */
+    private static final Duration NEVER_JOINED_HOLD_TIME = Duration.ofSeconds(60);
+
     /**
      * Only the first live speakers by name report dead peers, so a failure costs few writes in a cluster of any size.
      */
@@ -42,6 +48,7 @@ public final class GossipReporter {
     private final String node;
     private final boolean ignoreExcludeLabel;
     private final int port;
+    private final IntSupplier speakerCount;
     private final BatchedWrites.Scheduling machine;
     private final NodeReportAggregator reports;
     private final AtomicBoolean scheduled = new AtomicBoolean();
@@ -51,16 +58,19 @@ public final class GossipReporter {
     private final Map<String, Long> blocked = new ConcurrentHashMap<>();
 
     private final Map<String, Instant> deadSince = new HashMap<>();
+    private Optional<Instant> heartbeat = Optional.empty();
 
     GossipReporter(
             String node,
             boolean ignoreExcludeLabel,
             int port,
+            IntSupplier speakerCount,
             BatchedWrites.Scheduling machine,
             NodeReportAggregator reports) {
         this.node = node;
         this.ignoreExcludeLabel = ignoreExcludeLabel;
         this.port = port;
+        this.speakerCount = speakerCount;
         this.machine = machine;
         this.reports = reports;
         schedule();
@@ -70,6 +80,11 @@ public final class GossipReporter {
     public void changed(MemberMeta own, GroupSnapshot group) {
         inputs = Optional.of(new Inputs(own, group));
         schedule();
+    }
+
+    /** Returns the current members. */
+    GroupSnapshot group() {
+        return inputs.map(Inputs::group).orElse(GroupSnapshot.OFF);
     }
 
     /** Records whether a peer that is dead in gossip replied to an ownership probe. */
@@ -98,6 +113,7 @@ public final class GossipReporter {
         MemberMeta own = current.get().own();
         GroupSnapshot group = current.get().group();
         trackDeadPeers(group);
+        updateHeartbeat(group);
         boolean isReporter =
                 group.live().stream().filter(peer -> peer.compareTo(node) < 0).count() < MAX_REPORTERS;
         reports.election(
@@ -108,8 +124,30 @@ public final class GossipReporter {
                         own.starting(),
                         !own.truncated(),
                         interfaces(own),
-                        isReporter ? Map.copyOf(deadSince) : Map.of()),
-                blockedPeers());
+                        isReporter ? Map.copyOf(deadSince) : Map.of(),
+                        Optional.of(standInFor(own, group)),
+                        heartbeat,
+                        Optional.of(FailoverTime.effective(FailoverTime.of(own), group))),
+                blockedPeers(group));
+    }
+
+    /**
+     * To the other speakers, a node behind a firewall looks like a dead one. So a speaker that reaches at most half of the
+     * group keeps writing the time. The last value remains until it expires, while its peers report the rejoin.
+     */
+    private void updateHeartbeat(GroupSnapshot group) {
+        long reached = 1
+                + group.peers().values().stream()
+                        .filter(peer -> peer.status() == GroupSnapshot.Status.ALIVE)
+                        .count();
+        Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        heartbeat = group.phase() != GroupSnapshot.Phase.STARTING && 2 * reached <= speakerCount.getAsInt()
+                ? Optional.of(now)
+                : heartbeat.filter(
+                        last -> last.plus(ElectionReport.HEARTBEAT_TIMEOUT).isAfter(now));
+        if (heartbeat.isPresent()) {
+            schedule();
+        }
     }
 
     private void trackDeadPeers(GroupSnapshot group) {
@@ -127,10 +165,13 @@ public final class GossipReporter {
         deadSince.keySet().retainAll(dead);
     }
 
-    private List<Problem> blockedPeers() {
+    private List<Problem> blockedPeers(GroupSnapshot group) {
         long now = machine.nanos().getAsLong();
         blocked.replaceAll((peer, time) -> deadSince.containsKey(peer) ? now : time);
-        blocked.values().removeIf(time -> now - time > BLOCKED_HOLD_TIME.toNanos());
+        blocked.entrySet().removeIf(entry -> {
+            Duration hold = group.peers().containsKey(entry.getKey()) ? BLOCKED_HOLD_TIME : NEVER_JOINED_HOLD_TIME;
+            return now - entry.getValue() > hold.toNanos();
+        });
         if (!blocked.isEmpty()) {
             schedule();
         }
@@ -143,6 +184,13 @@ public final class GossipReporter {
                         "gossip cannot reach node " + peer + ", which still replies for its IPs",
                         "Allow TCP and UDP port " + port + " between all nodes"))
                 .toList();
+    }
+
+    private static Set<String> standInFor(MemberMeta own, GroupSnapshot group) {
+        Set<Integer> digests = own.absence().standsInFor().keySet();
+        return group.peers().keySet().stream()
+                .filter(peer -> digests.contains(MemberMeta.StandInState.digest(peer)))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     private static List<UsableInterface> interfaces(MemberMeta own) {

@@ -16,6 +16,7 @@ import dev.metallbj.runtime.report.WritePermission;
 import dev.metallbj.speaker.datapath.analysis.Finding;
 import dev.metallbj.speaker.datapath.analysis.Risk;
 import dev.metallbj.speaker.layer2.telemetry.AnnouncedServices;
+import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.netlink.Link;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -92,11 +94,21 @@ public final class StatusReporter implements AnnouncedServices {
         machine.timer().after(STARTUP_TIMEOUT, this::startConfigurationReport);
     }
 
-    /** Starts to report the election inputs, given the values of the speaker's flags. Call it once. */
-    public GossipReporter reportElection(boolean ignoreExcludeLabel, int gossipPort) {
-        GossipReporter reporter = new GossipReporter(node, ignoreExcludeLabel, gossipPort, machine, nodeReports);
+    /**
+     * Starts to report the election inputs, given the values of the speaker's flags. Call it once.
+     *
+     * @param speakerCount returns the number of speakers that gossip should reach, including this one
+     */
+    public GossipReporter reportElection(boolean ignoreExcludeLabel, int gossipPort, IntSupplier speakerCount) {
+        GossipReporter reporter =
+                new GossipReporter(node, ignoreExcludeLabel, gossipPort, speakerCount, machine, nodeReports);
         gossip = Optional.of(reporter);
         return reporter;
+    }
+
+    /** Returns the gossip members on which the report is based. */
+    public GroupSnapshot group() {
+        return gossip.map(GossipReporter::group).orElse(GroupSnapshot.OFF);
     }
 
     @Override

@@ -19,15 +19,18 @@ import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
 import dev.metallbj.speaker.layer2.telemetry.AnnouncedServices;
 import dev.metallbj.speaker.layer2.telemetry.OwnershipMetrics;
 import dev.metallbj.speaker.layer2.telemetry.ServiceEvents;
+import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.netlink.Carrier;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.speaker.netlink.Links;
+import dev.metallbj.text.EventReason;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** Runs an announcer (on node-1 by default) with a virtual clock, and records its frames, Events and status updates. */
 public final class AnnouncerFixture implements OpenLinks, ServiceEvents, AnnouncedServices {
@@ -49,8 +52,8 @@ public final class AnnouncerFixture implements OpenLinks, ServiceEvents, Announc
     final Inbox inbox = new Inbox();
     final AtomicReference<Announcements> published = new AtomicReference<>(Announcements.none(0));
     final List<ArpPacket> sent = new ArrayList<>();
-    /** Receives the interface name and packet of each ARP frame that is sent. */
-    BiConsumer<String, ArpPacket> onSend = (_, _) -> {};
+    /** Receives each ARP frame that is sent, with its padding. */
+    Consumer<byte[]> onSend = _ -> {};
 
     final List<NdpPacket> sentNdp = new ArrayList<>();
     final List<String> events = new ArrayList<>();
@@ -104,6 +107,8 @@ public final class AnnouncerFixture implements OpenLinks, ServiceEvents, Announc
                         refresh,
                         refuseConflicts,
                         STAND_IN_LIMIT,
+                        true,
+                        FailoverTime.DEFAULT,
                         RuleNegotiation.NEWEST),
                 now);
     }
@@ -121,6 +126,7 @@ public final class AnnouncerFixture implements OpenLinks, ServiceEvents, Announc
                         () -> links,
                         () -> carrier,
                         () -> neighbors,
+                        Map::of,
                         this,
                         inbox,
                         this,
@@ -188,8 +194,10 @@ public final class AnnouncerFixture implements OpenLinks, ServiceEvents, Announc
         iterate();
     }
 
+    /** Runs one iteration. Returns when the next one is due, which is now if a response has arrived meanwhile. */
     long iterate() {
-        return announcer.iterate(now);
+        long due = announcer.iterate(now);
+        return inbox.hasUpdates() ? now : due;
     }
 
     /** Advances the clock by the given time and runs each iteration that becomes due. */
@@ -261,9 +269,12 @@ public final class AnnouncerFixture implements OpenLinks, ServiceEvents, Announc
 
     @Override
     public boolean send(int interfaceIndex, byte[] frame, int length) {
+        if (links.all().stream().noneMatch(link -> link.index() == interfaceIndex)) {
+            throw new AssertionError("frame sent on interface " + interfaceIndex + ", which is not open");
+        }
         if (ArpPacket.decode(frame, length) instanceof ArpPacket.Decoded.Valid(ArpPacket packet)) {
             sent.add(packet);
-            onSend.accept(nameOf(interfaceIndex), packet);
+            onSend.accept(Arrays.copyOf(frame, length));
             return true;
         }
         if (NdpPacket.decode(frame, length) instanceof NdpPacket.Decoded.Valid(NdpPacket packet)) {
@@ -287,33 +298,24 @@ public final class AnnouncerFixture implements OpenLinks, ServiceEvents, Announc
         return text.toString(StandardCharsets.UTF_8);
     }
 
-    private String nameOf(int index) {
-        for (Link link : links.all()) {
-            if (link.index() == index) {
-                return link.name();
-            }
-        }
-        throw new AssertionError("frame sent on interface " + index + ", which is not open");
-    }
-
     @Override
     public void close() {
         closed = true;
     }
 
     @Override
-    public void normal(String service, String reason, String message, Map<String, String> annotations) {
+    public void normal(String service, EventReason reason, String message, Map<String, String> annotations) {
         Move.of(annotations).ifPresent(moves::add);
         events.add("Normal " + service + " " + reason + ": " + message);
     }
 
     @Override
-    public void speaker(String reason, String message) {
+    public void speaker(EventReason reason, String message) {
         speakerEvents.add(reason + ": " + message);
     }
 
     @Override
-    public void warning(String service, String reason, String message) {
+    public void warning(String service, EventReason reason, String message) {
         events.add("Warning " + service + " " + reason + ": " + message);
     }
 

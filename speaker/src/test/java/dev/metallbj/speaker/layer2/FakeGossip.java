@@ -7,9 +7,9 @@ import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import dev.metallbj.speaker.membership.PauseDetector;
+import dev.metallbj.speaker.membership.meta.DirectMessage;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Records the announcer's calls and serves a membership that the test defines. Gossip is disabled until the test sets a
@@ -29,8 +30,8 @@ final class FakeGossip implements Gossip {
     private final Map<String, Peer> peers = new TreeMap<>();
     private GroupSnapshot group = GroupSnapshot.OFF;
     private long confirmedAt = Long.MIN_VALUE / 2;
-    final List<String> spoofCheckAcks = new ArrayList<>();
-    BiConsumer<String, MacAddress> onAcknowledge = (_, _) -> {};
+    BiConsumer<String, DirectMessage> onSend = (_, _) -> {};
+    Consumer<String> onKernelCheck = _ -> {};
     boolean opened;
     boolean left;
     int rejoins;
@@ -45,7 +46,7 @@ final class FakeGossip implements Gossip {
         stops = new PauseDetector(now);
     }
 
-    /** Adds a metallb-java speaker with one interface whose MAC ends in its number: node-2 has 02:00:5e:10:02:02. */
+    /** Adds a speaker of rule set 1 with one interface whose MAC ends in its number: node-2 has 02:00:5e:10:02:02. */
     void speaker(int number, Status status, long now) {
         MemberMeta.Interface eth0 = new MemberMeta.Interface("eth0", mac(number));
         peer(
@@ -109,9 +110,13 @@ final class FakeGossip implements Gossip {
     }
 
     @Override
-    public void acknowledgeSpoofCheck(String node, MacAddress station) {
-        spoofCheckAcks.add(node + " " + station);
-        onAcknowledge.accept(node, station);
+    public void send(String node, DirectMessage message) {
+        onSend.accept(node, message);
+    }
+
+    @Override
+    public void checkKernel(String node) {
+        onKernelCheck.accept(node);
     }
 
     @Override

@@ -36,14 +36,15 @@ class ForeignHostTest {
     }
 
     private void prepare() {
-        bench.gossip.speaker(2, Status.ALIVE, 0); // No Node has this name, so it is not a candidate.
+        new ReportingPeer(bench, 2); // No Node has this name, so it is not a candidate.
         bench.onSend = this::answer;
+        bench.advance(Duration.ofSeconds(1));
     }
 
     @Test
     void broadcastsOneProbeTwoSecondsAfterAnnouncing() {
         bench.cluster.service("web", IP);
-        bench.iterate();
+        bench.serviceChanged("web");
         bench.advance(Duration.ofMillis(1_990));
         assertEquals(0, probes());
         bench.advance(Duration.ofSeconds(60));
@@ -55,7 +56,7 @@ class ForeignHostTest {
     void reportsAReplyAsAConflictAndKeepsAnnouncing() {
         foreignHostReplies = true;
         bench.cluster.service("web", IP);
-        bench.iterate();
+        bench.serviceChanged("web");
         bench.advance(Duration.ofSeconds(60));
         assertTrue(bench.announces(IP));
         assertEquals(1, events("AddressConflict"));
@@ -71,7 +72,7 @@ class ForeignHostTest {
     @Test
     void reportsEachConflictingHostOnceAndDefendsEveryTenSeconds() {
         bench.cluster.service("web", IP);
-        bench.iterate();
+        bench.serviceChanged("web");
         bench.advance(Duration.ofSeconds(20));
         bench.sent.clear();
         for (int i = 0; i < 200; i++) {
@@ -94,15 +95,31 @@ class ForeignHostTest {
     @Test
     void duplicateAddressDetectionIsNotAConflict() {
         bench.cluster.service("web", IP);
-        bench.iterate();
+        bench.serviceChanged("web");
         claim(FOREIGN, Claim.Form.DUPLICATE_ADDRESS_DETECTION);
         assertEquals(0, events("AddressConflict"));
     }
 
     @Test
+    void claimThatNoProbeConfirmsIsNotAConflict() {
+        refuse();
+        bench.cluster.service("web", IP);
+        bench.serviceChanged("web");
+        bench.advance(Duration.ofSeconds(20));
+        bench.sent.clear();
+        claim(FOREIGN, Claim.Form.REPLY);
+        claim(FOREIGN, Claim.Form.GRATUITOUS_REPLY);
+        claim(FakeGossip.mac(2), Claim.Form.GRATUITOUS_REPLY);
+        bench.advance(Duration.ofSeconds(3));
+        assertEquals(2, probes(), "one at once, and one for the claims that followed it");
+        assertEquals(0, events("AddressConflict") + events("DuplicateAnswer"));
+        assertTrue(bench.announces(IP));
+    }
+
+    @Test
     void claimFromALocalInterfaceIsNotAConflict() {
         bench.cluster.service("web", IP);
-        bench.iterate();
+        bench.serviceChanged("web");
         claim(MacAddress.parse("02:00:5e:10:00:02"), Claim.Form.REPLY);
         assertEquals(0, events("AddressConflict"));
     }
@@ -110,8 +127,9 @@ class ForeignHostTest {
     @Test
     void clearsTheConflictWhenTheIpIsWithdrawn() {
         bench.cluster.service("web", IP);
-        bench.iterate();
-        claim(FOREIGN, Claim.Form.REPLY);
+        bench.serviceChanged("web");
+        foreignHostReplies = true;
+        bench.advance(Duration.ofSeconds(3));
         assertTrue(bench.scrape().contains(CONFLICT));
         bench.cluster.services.clear();
         bench.serviceChanged("web");
@@ -122,7 +140,7 @@ class ForeignHostTest {
     void refuseModeProbesBeforeAnnouncing() {
         refuse();
         bench.cluster.service("web", IP);
-        bench.iterate();
+        bench.serviceChanged("web");
         bench.advance(Duration.ofMillis(149));
         assertFalse(bench.announces(IP));
         assertEquals(3, probes());
@@ -135,7 +153,7 @@ class ForeignHostTest {
         refuse();
         foreignHostReplies = true;
         bench.cluster.service("web", IP);
-        bench.iterate();
+        bench.serviceChanged("web");
         bench.advance(Duration.ofSeconds(60));
         assertFalse(bench.announces(IP));
         assertEquals(1, events("AddressConflict"));
@@ -150,11 +168,14 @@ class ForeignHostTest {
     void refuseModeWithdrawsAnIpThatAnotherHostClaims() {
         refuse();
         bench.cluster.service("web", IP);
-        bench.iterate();
+        bench.serviceChanged("web");
         bench.advance(Duration.ofSeconds(10));
         assertTrue(bench.announces(IP));
+        foreignHostReplies = true;
         claim(FOREIGN, Claim.Form.GRATUITOUS_REPLY);
+        bench.iterate();
         assertFalse(bench.announces(IP));
+        foreignHostReplies = false;
         bench.advance(Duration.ofSeconds(20));
         assertTrue(bench.announces(IP));
     }
@@ -164,7 +185,7 @@ class ForeignHostTest {
         refuse();
         foreignHostReplies = true;
         bench.cluster.service("web", IP);
-        bench.iterate();
+        bench.serviceChanged("web");
         bench.advance(Duration.ofSeconds(5));
         bench.cluster.services.clear();
         bench.serviceChanged("web");
@@ -178,7 +199,7 @@ class ForeignHostTest {
     void classicRulesDisableConflictDetection() {
         bench.gossip.peer("node-2", new Peer(Status.ALIVE, Optional.empty(), 0, 0));
         bench.cluster.service("web", IP);
-        bench.iterate();
+        bench.serviceChanged("web");
         bench.advance(Duration.ofSeconds(10));
         claim(FOREIGN, Claim.Form.REPLY);
         assertEquals(0, probes());
@@ -190,7 +211,7 @@ class ForeignHostTest {
         foreignHostReplies = true;
         replyMac = FakeGossip.mac(2);
         bench.cluster.service("web", IP);
-        bench.iterate();
+        bench.serviceChanged("web");
         bench.advance(Duration.ofSeconds(10));
         for (int i = 0; i < 20; i++) {
             claim(replyMac, Claim.Form.REPLY);
@@ -212,7 +233,7 @@ class ForeignHostTest {
     @Test
     void lateReplyFromThePreviousOwnerIsNotADuplicate() {
         bench.cluster.service("web", IP);
-        bench.iterate();
+        bench.serviceChanged("web");
         bench.advance(Duration.ofMillis(1_900));
         claim(FakeGossip.mac(2), Claim.Form.REPLY);
         assertEquals(0, events("DuplicateAnswer"));
@@ -222,13 +243,14 @@ class ForeignHostTest {
     @Test
     void announcingASecondIpDoesNotHideDuplicatesForTheFirst() {
         bench.cluster.service("web", IP, IPV6);
-        bench.iterate();
+        bench.serviceChanged("web");
         bench.advance(Duration.ofMillis(1_100));
         bench.links = new Links(List.of(AnnouncerFixture.dualStack(2, "eth0", "02:00:5e:10:00:02")), Map.of());
         bench.iterate();
         assertTrue(bench.announces(IPV6));
-        bench.advance(Duration.ofSeconds(1));
-        claim(FakeGossip.mac(2), Claim.Form.REPLY);
+        foreignHostReplies = true;
+        replyMac = FakeGossip.mac(2);
+        bench.advance(Duration.ofSeconds(2));
         assertEquals(1, events("DuplicateAnswer"));
     }
 
@@ -242,8 +264,8 @@ class ForeignHostTest {
         bench.advance(Duration.ofMillis(2_500));
         int before = probes();
         bench.advance(Duration.ofSeconds(1));
-        assertTrue(probes() - before < 200 && probes() - before > 100, "in a second: " + (probes() - before));
-        bench.advance(Duration.ofSeconds(10));
+        assertTrue(probes() - before <= 4, "in a second: " + (probes() - before));
+        bench.advance(Duration.ofMinutes(6));
         assertEquals(1_000, probes());
     }
 
@@ -276,10 +298,9 @@ class ForeignHostTest {
         bench.iterate();
     }
 
-    private void answer(String interfaceName, ArpPacket packet) {
-        boolean isProbe = packet.senderIp().equals(IpAddress.parse("0.0.0.0"));
-        if (foreignHostReplies && isProbe) {
-            bench.inbox.offer(new Claim(packet.targetIp(), replyMac, Claim.Form.REPLY, interfaceName));
+    private void answer(byte[] frame) {
+        if (foreignHostReplies && ArpView.senderIp(frame) == 0) {
+            bench.inbox.offer(new Claim(IpAddress.ofV4(ArpView.targetIp(frame)), replyMac, Claim.Form.REPLY, "eth0"));
         }
     }
 }

@@ -8,15 +8,11 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.NodeOrder;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.runtime.report.Move;
-import dev.metallbj.speaker.layer2.packet.ArpPacket;
-import dev.metallbj.speaker.layer2.packet.ArpView;
 import dev.metallbj.speaker.layer2.packet.Claim;
-import dev.metallbj.speaker.layer2.packet.LivenessProbe;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
-import dev.metallbj.speaker.membership.SpeakerPod;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
 import dev.metallbj.speaker.netlink.Carrier;
 import dev.metallbj.speaker.netlink.Links;
@@ -98,51 +94,58 @@ class HandoverTest {
     }
 
     @Test
-    void keepsReplyingUntilTheNewOwnerClaimsTheIp() {
+    void keepsReplyingUntilTheNewOwnerConfirms() {
+        ReportingPeer successor = upgradePeers();
         loseOurs();
+        bench.advance(Duration.ofMillis(1_500));
         assertTrue(bench.announces(OURS), "make before break");
-        bench.sent.clear();
-        bench.advance(Duration.ofMillis(250));
         assertEquals(List.of(), bench.sent, "a releasing node replies but sends no claims");
-        claim(OURS, FakeGossip.mac(2), GRATUITOUS);
+        successor.announce(OURS);
+        bench.iterate();
         assertFalse(bench.announces(OURS));
     }
 
     @Test
-    void releasesImmediatelyIfTheNewOwnerAlreadyClaimedTheIp() {
+    void releasesImmediatelyIfTheNewOwnerAlreadyHoldsTheIp() {
+        upgradePeers().announce(OURS);
         bench.advance(Duration.ofMillis(20));
-        claim(OURS, FakeGossip.mac(2), GRATUITOUS);
         assertTrue(bench.announces(OURS), "node-1 still ranks first");
-        bench.advance(Duration.ofMillis(20));
         loseOurs();
         assertFalse(bench.announces(OURS));
     }
 
     @Test
-    void claimFromAForeignHostDoesNotEndTheHandover() {
+    void noFrameEndsTheHandover() {
+        upgradePeers();
         loseOurs();
-        claim(OURS, MacAddress.parse("02:00:5e:99:99:99"), GRATUITOUS);
+        for (Claim.Form form : Claim.Form.values()) {
+            claim(OURS, MacAddress.parse("02:00:5e:99:99:99"), form);
+            claim(OURS, FakeGossip.mac(2), form);
+        }
         assertTrue(bench.announces(OURS));
     }
 
     @Test
-    void probesTheNewOwnerAndReleasesOnItsReply() {
+    void claimsTheIpAgainIfTheSuccessorDoesNotTakeOver() {
+        upgradePeers();
         loseOurs();
-        bench.sent.clear();
-        bench.advance(Duration.ofMillis(310));
-        ArpPacket probe = bench.sent.getFirst();
-        assertEquals(ArpView.REQUEST, probe.operation());
-        assertEquals(FakeGossip.mac(2), probe.destination());
-        assertEquals(IpAddress.parse("0.0.0.0"), probe.senderIp());
+        bench.advance(Duration.ofSeconds(30));
         assertTrue(bench.announces(OURS));
-        claim(OURS, FakeGossip.mac(2), Claim.Form.REPLY);
+        assertFalse(bench.sent.isEmpty());
+    }
+
+    @Test
+    void handoverEndsIfDirectMessagesDoNotReachTheSuccessor() {
+        upgradePeers().responds = false;
+        loseOurs();
+        bench.advance(Duration.ofMillis(2_500));
         assertFalse(bench.announces(OURS));
     }
 
     @Test
-    void handoverTimesOutAfterTwoSeconds() {
+    void handoverToAnOlderSpeakerTakes300Milliseconds() {
         loseOurs();
-        bench.advance(Duration.ofMillis(1_990));
+        bench.advance(Duration.ofMillis(290));
         assertTrue(bench.announces(OURS));
         bench.advance(Duration.ofMillis(20));
         assertFalse(bench.announces(OURS));
@@ -158,18 +161,7 @@ class HandoverTest {
         assertTrue(bench.announces(OURS));
         bench.advance(Duration.ofMillis(20));
         assertFalse(bench.announces(OURS));
-        assertEquals(List.of(), bench.sent, "the peer's MAC is unknown, so it is not probed");
-    }
-
-    @Test
-    void recognizesAMetalLbSpeakerByItsNodeAddress() {
-        bench.gossip.peer("node-2", new Peer(Status.ALIVE, Optional.empty(), 0, 0));
-        bench.cluster.pods = List.of(new SpeakerPod("node-2", List.of(IpAddress.parse("192.0.2.12")), "v0.16.1"));
-        bench.neighbors = Map.of(MacAddress.parse("02:00:5e:10:77:02"), List.of(IpAddress.parse("192.0.2.12")));
-        bench.iterate();
-        loseOurs();
-        claim(OURS, MacAddress.parse("02:00:5e:10:77:02"), GRATUITOUS);
-        assertFalse(bench.announces(OURS));
+        assertEquals(List.of(), bench.sent, "a releasing node sends no claims");
     }
 
     @Test
@@ -189,59 +181,30 @@ class HandoverTest {
         assertTrue(bench.announces(OURS));
     }
 
+    /** Clients may have cached the other speaker's MAC address. */
     @Test
-    void defendsAgainstALowerRankedSpeakerAfterEachClaim() {
+    void claimsTheIpAgainAfterAWeakerHolderWithdraws() {
+        ReportingPeer other = upgradePeers();
+        other.announce(OURS);
         bench.advance(Duration.ofSeconds(10));
-        bench.sent.clear();
-        for (int i = 0; i < 25; i++) {
-            claim(OURS, FakeGossip.mac(3), GRATUITOUS);
-            bench.advance(Duration.ofMillis(100));
-        }
-        assertEquals(16, bench.sent.size(), "both gratuitous forms are sent every 300 ms");
         assertTrue(bench.announces(OURS));
-        bench.advance(Duration.ofSeconds(5));
-        assertEquals(24, bench.sent.size(), "four rounds follow the last claim");
-        bench.advance(Duration.ofSeconds(10));
-        assertEquals(24, bench.sent.size(), "the defense has ended");
-    }
-
-    @Test
-    void claimsItsIpsAgainOnRequest() {
-        bench.advance(Duration.ofSeconds(10));
         bench.sent.clear();
-        claim(LivenessProbe.TARGET.toString(), FakeGossip.mac(3), GRATUITOUS);
+        other.withdraw(OURS);
         bench.advance(Duration.ofSeconds(10));
         assertEquals(8, bench.sent.size(), "four rounds of both forms");
-        assertTrue(bench.sent.stream()
-                .allMatch(frame -> frame.senderIp().toString().equals(OURS)));
-    }
-
-    @Test
-    void yieldsToAHigherRankedSpeakerThatGossipDeclaredDead() {
-        bench.gossip.speaker(2, Status.DEAD, bench.now);
-        bench.advance(Duration.ofMillis(160));
-        assertTrue(bench.announces(THEIRS));
-        bench.sent.clear();
-        claim(THEIRS, FakeGossip.mac(2), GRATUITOUS);
-        assertTrue(bench.announces(THEIRS), "a claim does not show that the node receives frames");
-        assertEquals(FakeGossip.mac(2), bench.sent.getLast().destination(), "it is probed at once");
-        claim(THEIRS, FakeGossip.mac(2), Claim.Form.REPLY);
-        assertFalse(bench.announces(THEIRS), "node-2 is alive and ranks first");
-        assertTrue(bench.announces(OURS), "other IPs are unaffected");
-        bench.advance(Duration.ofMillis(640));
-        assertFalse(bench.announces(THEIRS), "without gossip, eight probes must get no reply");
-        bench.advance(Duration.ofMillis(50));
-        assertTrue(bench.announces(THEIRS), "node-2 stopped replying");
     }
 
     @Test
     void handsOverItsIpsOnShutdown() {
+        ReportingPeer successor = upgradePeers();
         bench.announcer.leave(false);
         bench.iterate();
-        assertTrue(bench.gossip.left);
+        assertTrue(bench.gossip.metadata.orElseThrow().takeovers().isLeaving());
+        assertFalse(bench.gossip.left, "the confirmation arrives through gossip");
         assertTrue(bench.announces(OURS));
         assertFalse(bench.announcer.isDone());
-        claim(OURS, FakeGossip.mac(2), GRATUITOUS);
+        successor.announce(OURS);
+        bench.iterate();
         assertTrue(bench.announcer.isDone());
     }
 
@@ -249,6 +212,7 @@ class HandoverTest {
     void shutdownWaitsAtMostOneSecond() {
         bench.announcer.leave(false);
         bench.advance(Duration.ofMillis(990));
+        assertTrue(bench.gossip.left, "older speakers take over only from a member that has left");
         assertFalse(bench.announcer.isDone());
         bench.advance(Duration.ofMillis(20));
         assertTrue(bench.announcer.isDone());
@@ -402,6 +366,16 @@ class HandoverTest {
     private void loseOurs() {
         bench.cluster.node("node-1", Map.of(NodeView.EXCLUDE_LABEL, ""));
         bench.clusterChanged();
+    }
+
+    /** Replaces both peers, which are of rule set 1, with speakers of the current version. Returns node-2. */
+    private ReportingPeer upgradePeers() {
+        ReportingPeer second = new ReportingPeer(bench, 2);
+        second.announce(THEIRS);
+        new ReportingPeer(bench, 3);
+        bench.advance(Duration.ofSeconds(20));
+        bench.sent.clear();
+        return second;
     }
 
     private void claim(String ip, MacAddress mac, Claim.Form form) {

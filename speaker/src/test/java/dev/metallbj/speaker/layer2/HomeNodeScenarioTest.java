@@ -20,7 +20,7 @@ class HomeNodeScenarioTest {
     /** Speakers request a new home node after ten seconds. The rest is a margin for the controller and gossip. */
     private static final long HOMES_WRITTEN = 12_000;
 
-    private final HomeNodeSimulation segment = new HomeNodeSimulation(3, ADDRESSES, 1);
+    private final HomeNodeSimulation segment = new HomeNodeSimulation(3, ADDRESSES);
 
     private void settle() {
         segment.runIdle(150_000);
@@ -32,7 +32,7 @@ class HomeNodeScenarioTest {
     void returningNodeDoesNotTakeItsIpsBack() {
         settle();
         List<Integer> before = segment.owners();
-        segment.speakers().kill(1);
+        segment.speakers().powerOff(1);
         segment.run(1_500);
         List<Integer> after = segment.owners();
         assertFalse(after.contains(1));
@@ -43,7 +43,7 @@ class HomeNodeScenarioTest {
         assertEquals(after.stream().map(SimulatedSegment::name).toList(), segment.homes());
         assertNotEquals(before, after);
 
-        segment.speakers().kill(0);
+        segment.speakers().powerOff(0);
         segment.run(1_500);
         assertTrue(segment.owners().contains(1), () -> "the node has regained its normal rank: " + segment.owners());
     }
@@ -62,7 +62,6 @@ class HomeNodeScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void nodeThatFailsAfterItsSpeakerLosesItsIps(boolean hasReturned) {
-        segment.speakers().giveNodesAddresses();
         settle();
         segment.speakers().kill(1);
         segment.run(3_000);
@@ -84,7 +83,6 @@ class HomeNodeScenarioTest {
 
     @Test
     void standsInForASpeakerThatDiesBeforeGossipingANewHome() {
-        segment.speakers().giveNodesAddresses();
         settle();
         segment.setHomeNode(segment.owners().indexOf(1), "node-2");
         segment.speakers().kill(1);
@@ -95,7 +93,6 @@ class HomeNodeScenarioTest {
 
     @Test
     void speakerUpdateDoesNotMoveIpsBackToARecoveredNode() {
-        segment.speakers().giveNodesAddresses();
         settle();
         segment.hasController = false;
         segment.speakers().powerOff(1);
@@ -115,13 +112,13 @@ class HomeNodeScenarioTest {
         settle();
         segment.hasController = false;
         List<Integer> before = segment.owners();
-        segment.speakers().kill(1);
+        segment.speakers().powerOff(1);
         segment.run(1_500);
         segment.speakers().start(1);
         segment.runIdle(3_600_000);
         segment.takeMoves().forEach((ip, moves) -> assertEquals(1, moves.size(), ip + " " + moves));
 
-        segment.speakers().kill(0);
+        segment.speakers().powerOff(0);
         segment.run(1_500);
         segment.speakers().start(0);
         segment.runIdle(60_000);
@@ -141,7 +138,7 @@ class HomeNodeScenarioTest {
         segment.hasController = false;
         List<Integer> before = segment.owners();
         for (int i = 0; i < 3; i++) {
-            segment.speakers().kill(i);
+            segment.speakers().powerOff(i);
         }
         segment.run(5_000);
         segment.speakers().start(2);
@@ -156,7 +153,7 @@ class HomeNodeScenarioTest {
 
         segment.runIdle(130_000);
         assertEquals(Map.of(), segment.takeMoves());
-        segment.speakers().kill(1);
+        segment.speakers().powerOff(1);
         segment.run(1_500);
         segment.takeMoves();
         segment.speakers().start(1);
@@ -168,7 +165,7 @@ class HomeNodeScenarioTest {
     void userCanMoveAnIpToANodeThatJustReturned() {
         settle();
         segment.hasController = false;
-        segment.speakers().kill(1);
+        segment.speakers().powerOff(1);
         segment.run(1_500);
         segment.speakers().start(1);
         segment.run(5_000);

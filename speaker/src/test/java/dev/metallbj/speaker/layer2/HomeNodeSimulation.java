@@ -38,13 +38,13 @@ final class HomeNodeSimulation {
     /** The longest time in milliseconds for which replies for an IP carried different MAC addresses. */
     long longestOverlap;
 
-    HomeNodeSimulation(int speakers, int addresses, long seed) {
-        this(speakers, addresses, seed, RuleNegotiation.NEWEST);
+    HomeNodeSimulation(int speakers, int addresses) {
+        this(speakers, addresses, RuleNegotiation.NEWEST);
     }
 
     /** Creates a segment whose initial speakers support rule sets up to {@code newestRules}. */
-    HomeNodeSimulation(int speakers, int addresses, long seed, int newestRules) {
-        segment = new SimulatedSegment(speakers, seed, newestRules);
+    HomeNodeSimulation(int speakers, int addresses, int newestRules) {
+        segment = new SimulatedSegment(speakers, newestRules);
         segment.cluster.config = FakeCluster.config(List.of(), "198.51.100.0", "198.51.110.255");
         for (int i = 0; i < addresses; i++) {
             ips.add("198.51.100." + (10 + i));

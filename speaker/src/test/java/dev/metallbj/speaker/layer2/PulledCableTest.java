@@ -17,7 +17,7 @@ class PulledCableTest {
     @ParameterizedTest
     @CsvSource({"3, 3000", "3, 150000", "2, 3000", "2, 150000"})
     void ipsStayOnTheirNewNodes(int nodes, long millisSinceStart) {
-        HomeNodeSimulation segment = new HomeNodeSimulation(nodes, ADDRESSES, 1);
+        HomeNodeSimulation segment = new HomeNodeSimulation(nodes, ADDRESSES);
         segment.runIdle(millisSinceStart);
         assertTrue(segment.owners().contains(1));
         segment.speakers().unplug(1);
@@ -35,7 +35,7 @@ class PulledCableTest {
 
     @Test
     void nodesRegainTheirIpsAfterASwitchRestart() {
-        HomeNodeSimulation segment = new HomeNodeSimulation(3, ADDRESSES, 1);
+        HomeNodeSimulation segment = new HomeNodeSimulation(3, ADDRESSES);
         segment.runIdle(150_000);
         List<Integer> before = segment.owners();
         for (int node = 0; node < 3; node++) {

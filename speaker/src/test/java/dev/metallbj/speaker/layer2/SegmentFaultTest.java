@@ -7,10 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs fault scenarios with three speakers. No IP may have two owners, or none, for long (behaviour 7). */
 class SegmentFaultTest {
@@ -22,14 +19,27 @@ class SegmentFaultTest {
 
     private static final long MAX_OUTAGE_MILLIS = 2_600;
 
+    /** A speaker that has lost all others waits about as long as MetalLB, because the fault may be its own. */
+    private static final long MAX_LONE_OUTAGE_MILLIS = 7_400;
+
+    /** A speaker that gossip has lost keeps its IPs until its last proof expires. */
+    private static final long MAX_PROOF_OUTAGE_MILLIS = 1_700;
+
+    /**
+     * Under an older rule set, the previous owner releases 300 ms after it learns of its successor. In this model, it
+     * learns that up to 120 ms later than the other speakers.
+     */
+    private static final long MAX_UNCONFIRMED_OVERLAP_MILLIS = 300 + 120;
+
     private final List<String> ips = new ArrayList<>();
     private final Map<String, Long> problemSince = new HashMap<>();
     private long longestOverlap;
     private long longestOutage;
+    private long longestLoneOutage;
 
     @Test
     void gossipPartitionLeavesEachIpWithOneOwner() {
-        SimulatedSegment segment = segment(3);
+        SimulatedSegment segment = segment(ADDRESSES);
         run(segment, 5_000);
         reset();
         segment.gossipPartition[0] = 1;
@@ -40,52 +50,71 @@ class SegmentFaultTest {
     }
 
     @Test
+    void portSecurityLeavesEachIpWithOneOwnerAndAllowsFailover() {
+        SimulatedSegment segment = segment(ADDRESSES);
+        segment.portSecurity = true;
+        run(segment, 5_000);
+        reset();
+        run(segment, 30_000);
+        assertEquals(0, longestOverlap, "ms with two owners");
+        assertEquals(0, longestOutage, "ms without an owner");
+        segment.powerOff(1);
+        run(segment, 5_000);
+        assertTrue(longestOutage < 1_000, "ms without an owner: " + longestOutage);
+        segment.start(1);
+        run(segment, 10_000);
+        reset();
+        run(segment, 20_000);
+        assertEquals(0, longestOverlap + longestOutage, "ms with two owners or none, after the node has returned");
+    }
+
+    @Test
     void gossipPartitionWithAThousandIpsStaysWithinTheProbeRateLimit() {
-        SimulatedSegment segment = segment(7, 1_000);
+        SimulatedSegment segment = segment(1_000);
         run(segment, 20_000, 1_000);
         reset();
         segment.gossipPartition[0] = 1;
         run(segment, 10_000, 20);
         assertEquals(0, longestOverlap, "ms with two owners");
         assertEquals(0, longestOutage, "ms without an owner");
-        assertTrue(segment.peakProbeRate() < 200, "probes per second: " + segment.peakProbeRate());
-        segment.kill(0);
+        assertTrue(segment.peakProbeRate() <= 8, "probes per second: " + segment.peakProbeRate());
+        segment.powerOff(0);
         run(segment, 3_000, 20);
-        assertTrue(longestOutage < 1_000, "ms without an owner: " + longestOutage);
+        assertTrue(longestOutage < MAX_PROOF_OUTAGE_MILLIS, "ms without an owner: " + longestOutage);
     }
 
     @Test
     void failsOverDuringAGossipPartition() {
-        SimulatedSegment segment = segment(4);
+        SimulatedSegment segment = segment(ADDRESSES);
         run(segment, 5_000);
         segment.gossipPartition[1] = 1;
         run(segment, 10_000);
         reset();
-        segment.kill(1);
+        segment.powerOff(1);
         run(segment, 5_000);
         assertEquals(0, longestOverlap);
-        assertTrue(longestOutage < 1_500, "ms without an owner: " + longestOutage);
+        assertTrue(longestOutage < MAX_PROOF_OUTAGE_MILLIS, "ms without an owner: " + longestOutage);
     }
 
     @Test
     void failoverTakesNoLongerThanGossipDetection() {
-        SimulatedSegment segment = segment(5);
+        SimulatedSegment segment = segment(ADDRESSES);
         run(segment, 5_000);
         reset();
-        segment.kill(1);
+        segment.powerOff(1);
         run(segment, 5_000);
         assertTrue(longestOutage < 560, "ms without an owner, of which gossip takes up to 540: " + longestOutage);
     }
 
     @Test
     void segmentPartitionHasOneOwnerPerSideAndConvergesAfterHealing() {
-        SimulatedSegment segment = segment(6);
+        SimulatedSegment segment = segment(ADDRESSES);
         run(segment, 5_000);
         segment.segmentPartition[0] = 1;
-        run(segment, 3_000);
+        run(segment, MAX_LONE_OUTAGE_MILLIS);
         reset();
         run(segment, 12_000);
-        assertEquals(0, longestOverlap + longestOutage);
+        assertEquals(0, longestOverlap + longestOutage + longestLoneOutage);
         segment.segmentPartition[0] = 0;
         run(segment, 5_000);
         assertTrue(longestOverlap < 1_000, "ms with two owners: " + longestOverlap);
@@ -95,21 +124,21 @@ class SegmentFaultTest {
     /** One node is outside the network of the IPs, so rule sets 1 and 2 elect different nodes. */
     @Test
     void rollingUpdateFromRuleSetOneLeavesEachIpWithOneOwner() {
-        SimulatedSegment segment = new SimulatedSegment(SPEAKERS, 8, 1);
+        SimulatedSegment segment = new SimulatedSegment(SPEAKERS, 1);
         addServices(segment, ADDRESSES);
         segment.inNetwork(2, false);
         run(segment, 5_000);
         assertTrue(answeredBy(segment, 2) > 0, "set 1 ignores networks");
         reset();
         for (int i = 0; i < SPEAKERS; i++) {
-            segment.kill(i);
+            segment.powerOff(i);
             run(segment, 1_500);
             segment.start(i);
             run(segment, 4_000);
         }
         assertTrue(answeredBy(segment, 2) > 0, "set 1 holds for 10 s more");
         assertTrue(longestOutage < 560, "ms without an owner, after a kill: " + longestOutage);
-        assertTrue(longestOverlap < 100, "ms with two owners, while the update propagates: " + longestOverlap);
+        assertTrue(longestOverlap < MAX_UNCONFIRMED_OVERLAP_MILLIS, "ms with two owners: " + longestOverlap);
         reset();
         run(segment, 15_000, 1);
         assertEquals(0, answeredBy(segment, 2));
@@ -119,14 +148,18 @@ class SegmentFaultTest {
 
     @Test
     void startingNodeTakesNoIpUntilItIsReady() {
-        // Under rule set 2, IPs return to their node, so the test can see when the node starts to count.
-        SimulatedSegment segment = new SimulatedSegment(SPEAKERS, 9, 2);
-        addServices(segment, ADDRESSES);
+        // After a power failure, IPs return to their node, so the test can see when the node starts to count.
+        SimulatedSegment segment = segment(ADDRESSES);
         run(segment, 5_000);
         int before = answeredBy(segment, 1);
         assertTrue(before > 0);
-        segment.kill(1);
+        for (int i = 0; i < SPEAKERS; i++) {
+            segment.powerOff(i);
+        }
         run(segment, 1_500);
+        segment.start(0);
+        segment.start(2);
+        run(segment, 5_000);
         segment.startUnready(1);
         reset();
         run(segment, 60_000);
@@ -141,10 +174,10 @@ class SegmentFaultTest {
     /** With no other speaker running, the node announces although it is not Ready. */
     @Test
     void unreadyNodeAnnouncesWhenItIsAlone() {
-        SimulatedSegment segment = segment(10);
-        segment.kill(0);
-        segment.kill(1);
-        segment.kill(2);
+        SimulatedSegment segment = segment(ADDRESSES);
+        segment.powerOff(0);
+        segment.powerOff(1);
+        segment.powerOff(2);
         run(segment, 1_000);
         segment.startUnready(1);
         run(segment, 5_000);
@@ -154,7 +187,7 @@ class SegmentFaultTest {
     /** Simulates a firewall that blocks gossip. Each side knows only the other side's last metadata. */
     @Test
     void speakersInDifferentNetworksAgreeDuringAGossipPartition() {
-        SimulatedSegment segment = segment(11);
+        SimulatedSegment segment = segment(ADDRESSES);
         segment.inNetwork(0, false);
         run(segment, 5_000);
         reset();
@@ -166,10 +199,23 @@ class SegmentFaultTest {
         assertEquals(0, longestOutage, "ms without an owner");
     }
 
+    /** The other speakers cannot learn of the change, so they keep ranking the node by its last metadata. */
+    @Test
+    void ipsStayReachableWhenTheirNodeLeavesTheNetworkDuringAGossipPartition() {
+        SimulatedSegment segment = segment(ADDRESSES);
+        run(segment, 5_000);
+        segment.gossipPartition[0] = 1;
+        run(segment, 3_000);
+        reset();
+        segment.inNetwork(0, false);
+        run(segment, 20_000);
+        assertTrue(longestOutage <= MAX_OUTAGE_MILLIS, "ms without an owner: " + longestOutage);
+    }
+
     /** DHCP gives every node a new address, so gossip fails until the speakers are restarted. */
     @Test
     void ipsStayReachableWhenAllNodeAddressesChange() {
-        SimulatedSegment segment = segment(12);
+        SimulatedSegment segment = segment(ADDRESSES);
         run(segment, 5_000);
         reset();
         for (int i = 0; i < SPEAKERS; i++) {
@@ -178,7 +224,7 @@ class SegmentFaultTest {
         run(segment, 20_000);
         assertEquals(0, longestOverlap + longestOutage);
         for (int i = 0; i < SPEAKERS; i++) {
-            segment.kill(i);
+            segment.powerOff(i);
             run(segment, 1_500);
             segment.gossipPartition[i] = 0;
             segment.start(i);
@@ -195,84 +241,8 @@ class SegmentFaultTest {
         return (int) ips.stream().filter(ip -> segment.answers(number, ip)).count();
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-    void convergesOnOneOwnerAfterRandomFaults(long seed) {
-        SimulatedSegment segment = segment(seed);
-        SplittableRandom random = new SplittableRandom(seed * 7919);
-        StringBuilder history = new StringBuilder();
-        run(segment, 3_000);
-        for (int i = 0; i < 25; i++) {
-            history.append(change(segment, random)).append(' ');
-            run(segment, 200 + random.nextInt(5_000));
-            assertTrue(
-                    longestOverlap <= MAX_OVERLAP_MILLIS,
-                    () -> longestOverlap + " ms with two owners after " + history);
-            assertTrue(
-                    longestOutage <= MAX_OUTAGE_MILLIS, () -> longestOutage + " ms without an owner after " + history);
-        }
-    }
-
-    private String change(SimulatedSegment segment, SplittableRandom random) {
-        int speaker = random.nextInt(SPEAKERS);
-        return switch (random.nextInt(9)) {
-            case 0 -> {
-                segment.gossipPartition[speaker] = 1 + speaker;
-                yield "gossip-cut-" + speaker;
-            }
-            case 1 -> {
-                segment.segmentPartition[speaker] = 1 + speaker;
-                yield "wire-cut-" + speaker;
-            }
-            case 2 -> {
-                boolean isLast = true;
-                for (int i = 0; i < SPEAKERS; i++) {
-                    isLast &= i == speaker || !segment.isAlive(i);
-                }
-                if (!isLast && segment.isAlive(speaker)) {
-                    segment.kill(speaker);
-                }
-                yield "kill-" + speaker;
-            }
-            case 3 -> {
-                if (!segment.isAlive(speaker)) {
-                    segment.start(speaker);
-                }
-                yield "start-" + speaker;
-            }
-            case 4 -> {
-                segment.loss = random.nextInt(3) == 0 ? 0.1 : 0;
-                yield "loss-" + segment.loss;
-            }
-            case 5 -> {
-                boolean isIn = random.nextBoolean();
-                segment.inNetwork(speaker, isIn);
-                yield "in-network-" + speaker + "-" + isIn;
-            }
-            case 6 -> {
-                if (segment.isAlive(speaker)) {
-                    segment.ready(speaker);
-                } else {
-                    segment.startUnready(speaker);
-                }
-                yield "ready-or-start-" + speaker;
-            }
-            default -> {
-                for (int i = 0; i < SPEAKERS; i++) {
-                    segment.gossipPartition[i] = 0;
-                    segment.segmentPartition[i] = 0;
-                }
-                yield "heal";
-            }
-        };
-    }
-
-    private SimulatedSegment segment(long seed) {
-        return segment(seed, ADDRESSES);
-    }
-
-    private SimulatedSegment segment(long seed, int addresses) {
-        SimulatedSegment segment = new SimulatedSegment(SPEAKERS, seed);
+    private SimulatedSegment segment(int addresses) {
+        SimulatedSegment segment = new SimulatedSegment(SPEAKERS);
         addServices(segment, addresses);
         return segment;
     }
@@ -290,6 +260,7 @@ class SegmentFaultTest {
         problemSince.clear();
         longestOverlap = 0;
         longestOutage = 0;
+        longestLoneOutage = 0;
     }
 
     private void run(SimulatedSegment segment, long millis) {
@@ -308,9 +279,11 @@ class SegmentFaultTest {
     private void sample(SimulatedSegment segment) {
         for (String ip : ips) {
             int[] answering = new int[SPEAKERS + 1];
+            int[] running = new int[SPEAKERS + 1];
             boolean[] canAnswer = new boolean[SPEAKERS + 1];
             for (int i = 0; i < SPEAKERS; i++) {
                 int side = segment.segmentPartition[i];
+                running[side] += segment.isAlive(i) ? 1 : 0;
                 canAnswer[side] |= segment.isAlive(i) && segment.hasStarted(i);
                 answering[side] += segment.answers(i, ip) ? 1 : 0;
             }
@@ -318,7 +291,10 @@ class SegmentFaultTest {
                 longestOverlap =
                         Math.max(longestOverlap, trackDuration(segment, ip + " two " + side, answering[side] > 1));
                 boolean isUnowned = canAnswer[side] && answering[side] == 0;
-                longestOutage = Math.max(longestOutage, trackDuration(segment, ip + " unowned " + side, isUnowned));
+                long outage = trackDuration(segment, ip + " unowned " + side, isUnowned && running[side] > 1);
+                long loneOutage = trackDuration(segment, ip + " alone " + side, isUnowned && running[side] == 1);
+                longestOutage = Math.max(longestOutage, outage);
+                longestLoneOutage = Math.max(longestLoneOutage, loneOutage);
             }
         }
     }

@@ -3,18 +3,24 @@ package dev.metallbj.speaker.layer2;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.election.RuleNegotiation;
+import dev.metallbj.runtime.metrics.Metrics;
+import dev.metallbj.speaker.layer2.capture.CaptureDependencies;
+import dev.metallbj.speaker.layer2.capture.CaptureMetrics;
+import dev.metallbj.speaker.layer2.capture.FrameHandler;
 import dev.metallbj.speaker.layer2.packet.AnnouncedAddresses.Presence;
-import dev.metallbj.speaker.layer2.packet.ArpPacket;
+import dev.metallbj.speaker.layer2.packet.ArpResponder;
 import dev.metallbj.speaker.layer2.packet.ArpView;
-import dev.metallbj.speaker.layer2.packet.Claim;
-import dev.metallbj.speaker.layer2.packet.LivenessProbe;
+import dev.metallbj.speaker.layer2.packet.ArpWriter;
+import dev.metallbj.speaker.layer2.packet.EthernetFrame;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.table.Announcements;
+import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import dev.metallbj.speaker.membership.SpeakerPod;
+import dev.metallbj.speaker.membership.meta.DirectMessage;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
 import dev.metallbj.speaker.membership.meta.MemberMeta.Homes;
 import dev.metallbj.speaker.membership.meta.MemberMeta.StandInState;
@@ -25,18 +31,17 @@ import dev.metallbj.speaker.netlink.Links;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.PriorityQueue;
 import java.util.Set;
-import java.util.SplittableRandom;
 
 /**
- * Simulates speakers on one network segment in virtual time. Frames take one millisecond and may be lost, the segment
- * and gossip can be partitioned independently, and speakers can fail and restart. Gossip is a model that detects
- * failures and recoveries after fixed delays.
+ * Simulates speakers on one network segment in virtual time. Frames and direct messages take one millisecond, the
+ * segment and gossip can be partitioned independently, and speakers can fail and restart. Membership is a model
+ * that detects failures and recoveries after fixed delays.
  */
 final class SimulatedSegment {
     /** The network that contains all announced IPs. */
@@ -55,8 +60,8 @@ final class SimulatedSegment {
 
     private static final long JOIN_TIMEOUT = 2_000 * MILLI;
 
-    /** A frame in transit. */
-    private record FrameInTransit(long at, int to, ArpPacket packet) {}
+    /** A frame, message or TCP response in transit. */
+    private record Delivery(long at, Runnable arrive) {}
 
     private final class Host {
         final int number;
@@ -71,13 +76,14 @@ final class SimulatedSegment {
 
         boolean alive = true;
 
-        /** Whether the node's kernel replies for the node's own address. */
+        /** Whether the node's kernel responds to ARP requests and TCP connections. */
         boolean powered = true;
 
         boolean ready = true;
         boolean inNetwork = true;
         int newestRules;
         AnnouncerFixture bench;
+        FrameHandler capture;
         long due;
 
         /** The metadata that the speaker gossips. {@code metadataSince} is the time of its last change. */
@@ -92,6 +98,7 @@ final class SimulatedSegment {
             this.unheardSince = new long[count];
             this.heardSince = new long[count];
             this.bench = startAnnouncer(Phase.JOINED);
+            this.capture = startCapture();
         }
 
         AnnouncerFixture startAnnouncer(Phase phase) {
@@ -104,27 +111,59 @@ final class SimulatedSegment {
                             Duration.ZERO,
                             false,
                             AnnouncerFixture.STAND_IN_LIMIT,
+                            sendsProbes,
+                            FailoverTime.DEFAULT,
                             newestRules),
                     now);
             created.links = links();
-            created.onSend = (_, packet) -> transmit(number, packet);
+            created.onSend = frame -> {
+                count(number, frame);
+                transmit(number, frame);
+            };
             created.neighbors = neighbors;
             created.gossip.phase(phase, now);
-            created.gossip.onAcknowledge = this::acknowledgeSpoofCheck;
+            created.gossip.onSend = this::send;
+            created.gossip.onKernelCheck = this::checkKernel;
             return created;
         }
 
-        private void acknowledgeSpoofCheck(String to, MacAddress station) {
-            for (Host other : hosts) {
-                if (name(other.number).equals(to) && canGossip(number, other.number)) {
-                    other.bench.inbox.spoofCheckAcknowledged(station);
-                }
+        FrameHandler startCapture() {
+            return new FrameHandler(
+                    new ArpResponder("eth0", mac),
+                    new CaptureDependencies(
+                            bench.published::get,
+                            bench.inbox::offer,
+                            new CaptureMetrics(new Metrics()),
+                            () -> {},
+                            () -> now,
+                            bench.gossip.pauseDetector(),
+                            () -> Long.MAX_VALUE),
+                    (frame, length) -> {
+                        transmit(number, Arrays.copyOf(frame, length));
+                        return true;
+                    });
+        }
+
+        private void send(String node, DirectMessage message) {
+            Host to = host(node);
+            if (bench.gossip.group().isLive(node) && canGossip(number, to.number)) {
+                carry(() -> to.bench.inbox.received(
+                        DirectMessage.decode(message.encode()).orElseThrow()));
+            }
+        }
+
+        private void checkKernel(String node) {
+            Host to = host(node);
+            if (to.powered && isConnected(number, to.number)) {
+                carry(() -> bench.inbox.kernelResponded(node));
             }
         }
 
         Links links() {
             Link eth0 = AnnouncerFixture.link(2, "eth0", mac.toString());
-            return new Links(List.of(inNetwork ? AnnouncerFixture.withNetworks(eth0, NETWORK) : eth0), Map.of());
+            return inNetwork
+                    ? new Links(List.of(AnnouncerFixture.withNetworks(eth0, NETWORK)), Map.of(address(number), "eth0"))
+                    : new Links(List.of(eth0), Map.of());
         }
 
         long iterate() {
@@ -142,10 +181,15 @@ final class SimulatedSegment {
 
     final FakeCluster cluster = new FakeCluster();
     long now = 1_000_000 * MILLI;
-    double loss;
 
     /** Simulates ARP inspection, which drops frames whose sender MAC differs from their source MAC. */
     boolean arpInspection;
+
+    /** Simulates port security, which drops ARP packets with the sender IP 0.0.0.0. */
+    boolean portSecurity;
+
+    /** The value of {@code --layer2-probes} for the speakers that start from now on. */
+    boolean sendsProbes = true;
 
     /** Returns the announcer fixture of a node. */
     AnnouncerFixture fixture(int number) {
@@ -161,24 +205,24 @@ final class SimulatedSegment {
 
     private final Map<Integer, ArrayDeque<Long>> probeTimes = new HashMap<>();
     private int peakProbeRate;
-    private final SplittableRandom random;
+
     private final List<Host> hosts = new ArrayList<>();
-    private final PriorityQueue<FrameInTransit> inTransit = new PriorityQueue<>((a, b) -> Long.compare(a.at, b.at));
+    private final ArrayDeque<Delivery> inTransit = new ArrayDeque<>();
     private final Map<MacAddress, List<IpAddress>> neighbors = new HashMap<>();
 
-    SimulatedSegment(int count, long seed) {
-        this(count, seed, RuleNegotiation.NEWEST);
+    SimulatedSegment(int count) {
+        this(count, RuleNegotiation.NEWEST);
     }
 
     /** Creates a segment whose initial speakers support rule sets up to {@code newestRules}. */
-    SimulatedSegment(int count, long seed, int newestRules) {
-        random = new SplittableRandom(seed);
+    SimulatedSegment(int count, int newestRules) {
+
         segmentPartition = new int[count];
         gossipPartition = new int[count];
         List<SpeakerPod> pods = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             IpAddress internal = IpAddress.parse("192.0.2." + (10 + i));
-            cluster.node(name(i), Map.of());
+            cluster.nodes.put(name(i), new NodeView(name(i), Map.of(), false, false, List.of(address(i))));
             pods.add(new SpeakerPod(name(i), List.of(internal), ""));
             neighbors.put(FakeGossip.mac(i + 1), List.of(internal));
         }
@@ -221,17 +265,7 @@ final class SimulatedSegment {
         start(number);
     }
 
-    /** Gives each node an address in the network of the announced IPs, so that its kernel can be probed. */
-    void giveNodesAddresses() {
-        for (Host host : hosts) {
-            cluster.nodes.put(
-                    name(host.number),
-                    new NodeView(name(host.number), Map.of(), false, false, List.of(address(host.number))));
-            host.bench.inbox.clusterChanged();
-        }
-    }
-
-    /** Cordons or uncordons a node that has an address. */
+    /** Cordons or uncordons a node. */
     void cordon(int number, boolean isCordoned) {
         cluster.nodes.put(
                 name(number), new NodeView(name(number), Map.of(), false, isCordoned, List.of(address(number))));
@@ -242,7 +276,7 @@ final class SimulatedSegment {
         return IpAddress.parse("198.51.96." + (10 + number));
     }
 
-    /** Kills the speaker without a graceful leave. */
+    /** Kills the speaker without a graceful leave. The node keeps running. */
     void kill(int number) {
         hosts.get(number).alive = false;
     }
@@ -304,6 +338,7 @@ final class SimulatedSegment {
         host.newestRules = newestRules;
         host.metadata = Optional.empty();
         host.bench = host.startAnnouncer(Phase.STARTING);
+        host.capture = host.startCapture();
         host.due = now;
         for (int j = 0; j < hosts.size(); j++) {
             host.heardSince[j] = now;
@@ -366,7 +401,7 @@ final class SimulatedSegment {
             }
         }
         while (!inTransit.isEmpty() && inTransit.peek().at <= now) {
-            deliver(inTransit.remove());
+            inTransit.remove().arrive.run();
         }
         for (Host host : hosts) {
             if (host.alive && (host.due <= now || host.bench.inbox.hasUpdates())) {
@@ -382,11 +417,19 @@ final class SimulatedSegment {
         return host.alive && host.bench.mayAnswer() && published.presence(IpAddress.parse(ip), "eth0") == Presence.HERE;
     }
 
+    private Host host(String node) {
+        return hosts.stream()
+                .filter(host -> name(host.number).equals(node))
+                .findFirst()
+                .orElseThrow();
+    }
+
     private boolean canGossip(int a, int b) {
-        return hosts.get(a).alive
-                && hosts.get(b).alive
-                && gossipPartition[a] == gossipPartition[b]
-                && segmentPartition[a] == segmentPartition[b];
+        return hosts.get(a).alive && hosts.get(b).alive && isConnected(a, b);
+    }
+
+    private boolean isConnected(int a, int b) {
+        return gossipPartition[a] == gossipPartition[b] && segmentPartition[a] == segmentPartition[b];
     }
 
     private void gossip(Host host) {
@@ -495,12 +538,15 @@ final class SimulatedSegment {
         }
     }
 
-    /** Returns the highest number of probes that any speaker has sent within one second. */
+    /** Returns the highest number of frames, apart from claims and replies, that any speaker has sent in one second. */
     int peakProbeRate() {
         return peakProbeRate;
     }
 
-    private void count(int from) {
+    private void count(int from, byte[] frame) {
+        if (ArpView.isGratuitous(frame) && !EthernetFrame.isUnicast(frame)) {
+            return;
+        }
         ArrayDeque<Long> times = probeTimes.computeIfAbsent(from, _ -> new ArrayDeque<>());
         times.add(now);
         while (now - times.peek() >= 1_000 * MILLI) {
@@ -509,67 +555,34 @@ final class SimulatedSegment {
         peakProbeRate = Math.max(peakProbeRate, times.size());
     }
 
-    private void transmit(int from, ArpPacket packet) {
-        if (packet.operation() == ArpView.REQUEST && packet.senderIp().v4Bits() == 0) {
-            count(from);
-        }
-        for (Host to : hosts) {
-            boolean reaches = packet.destination().equals(MacAddress.BROADCAST)
-                    || packet.destination().equals(to.mac);
-            if (to.number != from && reaches && segmentPartition[from] == segmentPartition[to.number] && !isLost()) {
-                inTransit.add(new FrameInTransit(now + MILLI, to.number, packet));
-            }
-        }
-    }
-
-    private boolean isLost() {
-        return loss > 0 && random.nextDouble() < loss;
-    }
-
-    private void deliver(FrameInTransit frame) {
-        Host host = hosts.get(frame.to);
-        ArpPacket packet = frame.packet;
-        boolean isProbe =
-                packet.operation() == ArpView.REQUEST && packet.senderIp().v4Bits() == 0;
-        if (host.powered && isProbe && packet.targetIp().equals(address(host.number))) {
-            answer(host, packet, host.mac);
-        }
-        if (!host.alive) {
+    private void transmit(int from, byte[] frame) {
+        if (portSecurity && ArpView.senderIp(frame) == 0
+                || arpInspection && ArpView.senderMac(frame) != EthernetFrame.source(frame)) {
+            filtered++;
             return;
         }
-        if (isProbe) {
-            boolean isLivenessProbe =
-                    packet.targetIp().equals(LivenessProbe.TARGET) && host.newestRules >= 4 && host.bench.mayAnswer();
-            if (isLivenessProbe || answers(host.number, packet.targetIp().toString())) {
-                long mac = host.bench.published.get().mac(packet.targetIp(), "eth0", host.mac.bits());
-                answer(host, packet, new MacAddress(mac));
+        for (Host to : hosts) {
+            boolean reaches = !EthernetFrame.isUnicast(frame) || EthernetFrame.destination(frame) == to.mac.bits();
+            if (to.number != from && reaches && segmentPartition[from] == segmentPartition[to.number]) {
+                carry(() -> deliver(to, frame.clone()));
             }
-        } else if (arpInspection && !packet.source().equals(packet.senderMac())) {
-            filtered++;
-        } else if (packet.destination().equals(host.mac)
-                && !packet.source().equals(packet.senderMac())
-                && packet.senderIp().equals(packet.targetIp())) {
-            host.bench.inbox.offer(
-                    new Claim(packet.senderIp(), packet.senderMac(), packet.source(), Claim.Form.PASSAGE_TEST, "eth0"));
-        } else {
-            boolean gratuitous = packet.senderIp().equals(packet.targetIp());
-            Claim.Form form = packet.operation() == ArpView.REQUEST
-                    ? Claim.Form.GRATUITOUS_REQUEST
-                    : gratuitous ? Claim.Form.GRATUITOUS_REPLY : Claim.Form.REPLY;
-            host.bench.inbox.offer(new Claim(packet.senderIp(), packet.senderMac(), packet.source(), form, "eth0"));
         }
     }
 
-    private void answer(Host host, ArpPacket request, MacAddress mac) {
-        transmit(
-                host.number,
-                new ArpPacket(
-                        request.senderMac(),
-                        host.mac,
-                        ArpView.REPLY,
-                        mac,
-                        request.targetIp(),
-                        request.senderMac(),
-                        request.senderIp()));
+    private void carry(Runnable arrive) {
+        inTransit.add(new Delivery(now + MILLI, arrive));
+    }
+
+    private void deliver(Host host, byte[] frame) {
+        if (host.powered
+                && ArpView.operation(frame) == ArpView.REQUEST
+                && ArpView.targetIp(frame) == address(host.number).v4Bits()) {
+            byte[] reply = new byte[EthernetFrame.MIN_LENGTH];
+            ArpWriter.reply(reply, frame, host.mac.bits());
+            transmit(host.number, reply);
+        }
+        if (host.alive) {
+            host.capture.accept(frame, host.bench::wallMillis);
+        }
     }
 }

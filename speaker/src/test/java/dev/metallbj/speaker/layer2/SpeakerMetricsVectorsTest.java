@@ -9,9 +9,9 @@ import dev.metallbj.election.ServiceView;
 import dev.metallbj.election.ServiceView.TrafficPolicy;
 import dev.metallbj.runtime.metrics.ClientMetrics;
 import dev.metallbj.runtime.metrics.ExpositionText;
-import dev.metallbj.speaker.VectorCases;
 import dev.metallbj.speaker.layer2.telemetry.AddressCounters;
 import dev.metallbj.speaker.netlink.Links;
+import dev.metallbj.vectors.Vectors;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -228,7 +228,7 @@ class SpeakerMetricsVectorsTest {
 
     private static List<Stage> readStages() {
         List<Stage> stages = new ArrayList<>();
-        for (String line : VectorCases.text("metrics-speaker.txt").lines().toList()) {
+        for (String line : Vectors.text("metrics-speaker.txt").lines().toList()) {
             if (line.startsWith("### ")) {
                 stages.add(new Stage(line, new ArrayList<>()));
             } else {

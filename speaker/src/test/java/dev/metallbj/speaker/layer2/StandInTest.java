@@ -23,7 +23,7 @@ class StandInTest {
     private final Map<String, Integer> owner = new HashMap<>();
 
     private final Map<String, Long> silentSince = new HashMap<>();
-    private SimulatedSegment segment = new SimulatedSegment(1, 1);
+    private SimulatedSegment segment = new SimulatedSegment(1);
     private int moves;
     private long longestSilence;
     private long overlapMillis;
@@ -35,8 +35,7 @@ class StandInTest {
 
     private void startSpeakers(int speakers) {
         ips.clear();
-        segment = new SimulatedSegment(speakers, 5);
-        segment.giveNodesAddresses();
+        segment = new SimulatedSegment(speakers);
         segment.cluster.config = FakeCluster.config(List.of(), "198.51.100.0", "198.51.110.255");
         for (int i = 0; i < ADDRESSES; i++) {
             String ip = "198.51.100." + (10 + i);
@@ -117,6 +116,7 @@ class StandInTest {
         segment.gossipPartition[NODE] = 1;
         run(300);
         segment.kill(NODE);
+        segment.gossipPartition[NODE] = 0;
         run(5_000);
 
         assertEquals(0, moves);

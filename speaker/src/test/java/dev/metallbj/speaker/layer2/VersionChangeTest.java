@@ -21,11 +21,10 @@ class VersionChangeTest {
     /** An IP leaves the node whose speaker is replaced and then returns, as it does within the first release. */
     private static final int MOVES = 2;
 
-    private final HomeNodeSimulation segment = new HomeNodeSimulation(SPEAKERS, 30, 5, FIRST_RELEASE);
+    private final HomeNodeSimulation segment = new HomeNodeSimulation(SPEAKERS, 30, FIRST_RELEASE);
 
     @BeforeEach
     void start() {
-        segment.speakers().giveNodesAddresses();
         segment.run(15_000);
     }
 

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ExcludeFileTest {
     @TempDir
@@ -26,6 +28,31 @@ class ExcludeFileTest {
         assertFalse(excludes.excludes("eth99"));
         assertFalse(excludes.excludes("veth1"));
         assertEquals(List.of(), problems);
+    }
+
+    /** The expected results are those of Go's regexp package. Java's package rejects or misreads each pattern. */
+    @ParameterizedTest
+    @CsvSource(delimiter = ' ', textBlock = """
+            ^eth[[:digit:]]$ eth0 ethd
+            ^[[:^alpha:]]+$ 42 alpha
+            ^(?P<kind>bond|team)\\d bond0 bondx
+            ^\\p{Latin}+$ eth eth0
+            ^eth[a&&0]$ eth0 eth1
+            ^eth{,2}$ eth{,2} ethh
+            """)
+    void patternsMeanWhatTheyMeanInGo(String pattern, String excluded, String used) throws IOException {
+        InterfaceExcludes excludes = read("announcedInterfacesToExclude: ['" + pattern + "']");
+        assertEquals(List.of(), problems);
+        assertTrue(excludes.excludes(excluded));
+        assertFalse(excludes.excludes(used));
+    }
+
+    @Test
+    void lookaheadIsAcceptedAlthoughGoLacksIt() throws IOException {
+        InterfaceExcludes excludes = read("announcedInterfacesToExclude: ['^(?!eth0$)']");
+        assertEquals(List.of(), problems);
+        assertTrue(excludes.excludes("eth1"));
+        assertFalse(excludes.excludes("eth0"));
     }
 
     @Test

@@ -4,6 +4,8 @@ import dev.metallbj.runtime.kubernetes.Causes;
 import dev.metallbj.runtime.kubernetes.events.EventRecorder;
 import dev.metallbj.runtime.kubernetes.events.ObjectRef;
 import dev.metallbj.runtime.kubernetes.model.Pod;
+import dev.metallbj.runtime.log.LogEvent;
+import dev.metallbj.text.EventReason;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -54,7 +56,7 @@ final class ConflictReporter {
         lastReportedAt = Optional.of(now);
         if (running.isEmpty() && !awaited.isEmpty()) {
             LOG.atInfo()
-                    .addKeyValue("event", "anotherController")
+                    .addKeyValue("event", LogEvent.ANOTHER_CONTROLLER)
                     .log("no conflicting controller is running any more; starting to assign IPs");
         }
         awaited = Set.copyOf(running.keySet());
@@ -106,11 +108,11 @@ final class ConflictReporter {
 
     private void warn(ConflictingController conflict, HasMetadata about, String message) {
         LOG.atWarn()
-                .addKeyValue("event", "anotherController")
+                .addKeyValue("event", LogEvent.ANOTHER_CONTROLLER)
                 .addKeyValue("deployment", path(conflict.deployment()))
                 .addKeyValue("pod", path(conflict.pod()))
                 .log(message);
-        events.record(ObjectRef.of(about), EventRecorder.Type.WARNING, "AnotherController", message);
+        events.record(ObjectRef.of(about), EventRecorder.Type.WARNING, EventReason.ANOTHER_CONTROLLER, message);
     }
 
     private String path(String name) {
@@ -122,7 +124,7 @@ final class ConflictReporter {
         if (!listFailureLogged) {
             listFailureLogged = true;
             LOG.atWarn()
-                    .addKeyValue("event", "waiting")
+                    .addKeyValue("event", LogEvent.WAITING)
                     .addKeyValue("cause", Causes.line(cause))
                     .log("cannot check for conflicting controllers in this namespace; nothing else is affected");
         }

@@ -8,6 +8,8 @@ import dev.metallbj.runtime.kubernetes.Backoff;
 import dev.metallbj.runtime.kubernetes.Causes;
 import dev.metallbj.runtime.kubernetes.events.EventRecorder;
 import dev.metallbj.runtime.kubernetes.events.ObjectRef;
+import dev.metallbj.runtime.log.LogEvent;
+import dev.metallbj.text.EventReason;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
@@ -124,7 +126,7 @@ public final class GossipSecretCreator {
             throw e;
         }
         LOG.atInfo()
-                .addKeyValue("event", "memberlistSecretCreated")
+                .addKeyValue("event", LogEvent.MEMBERLIST_SECRET_CREATED)
                 .addKeyValue("secret", names.namespace() + "/" + names.secret())
                 .addKeyValue(
                         "owner",
@@ -133,7 +135,7 @@ public final class GossipSecretCreator {
         events.record(
                 ObjectRef.of(owner.orElse(created)),
                 EventRecorder.Type.NORMAL,
-                "MemberlistSecretCreated",
+                EventReason.MEMBERLIST_SECRET_CREATED,
                 "Created the Secret " + names.secret() + ", which holds the speakers' gossip key");
     }
 
@@ -150,14 +152,14 @@ public final class GossipSecretCreator {
                 + " to 16 random bytes in base64, or delete the Secret and restart the controller to create"
                 + " a new one";
         LOG.atWarn()
-                .addKeyValue("event", "memberlistSecretInvalid")
+                .addKeyValue("event", LogEvent.MEMBERLIST_SECRET_INVALID)
                 .addKeyValue("secret", names.namespace() + "/" + names.secret())
                 .addKeyValue("problem", problem)
                 .log("the memberlist Secret has no usable key and was left unchanged; " + fix);
         events.record(
                 ObjectRef.of(secret),
                 EventRecorder.Type.WARNING,
-                "MemberlistSecretInvalid",
+                EventReason.MEMBERLIST_SECRET_INVALID,
                 "Secret " + names.secret() + ": " + problem + "; " + fix);
     }
 
@@ -185,7 +187,7 @@ public final class GossipSecretCreator {
             cause = Causes.line(e);
         }
         LOG.atWarn()
-                .addKeyValue("event", "memberlistSecretWithoutOwner")
+                .addKeyValue("event", LogEvent.MEMBERLIST_SECRET_WITHOUT_OWNER)
                 .addKeyValue("deployment", names.namespace() + "/" + names.deployment())
                 .addKeyValue("cause", cause)
                 .log("the memberlist Secret has no owner reference and will remain after"

@@ -31,8 +31,10 @@ record ObjectsPlan(List<DesiredObject> apply, List<ValuesObjectName> prune) {
         return new ObjectsPlan(List.copyOf(desired), prune);
     }
 
-    /** Returns whether every desired object exists, regardless of its content. */
-    static boolean allExist(List<DesiredObject> desired, Set<ValuesObjectName> labelled) {
-        return desired.stream().allMatch(object -> labelled.contains(object.name()));
+    /** Returns the desired objects that do not exist. The content of the others is not compared. */
+    static List<DesiredObject> missing(List<DesiredObject> desired, Set<ValuesObjectName> labelled) {
+        return desired.stream()
+                .filter(object -> !labelled.contains(object.name()))
+                .toList();
     }
 }

@@ -3,6 +3,8 @@ package dev.metallbj.controller.bootstrap.values;
 import dev.metallbj.controller.leader.Term;
 import dev.metallbj.runtime.kubernetes.BoundedRequests;
 import dev.metallbj.runtime.kubernetes.Causes;
+import dev.metallbj.runtime.log.LogEvent;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -10,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,7 +21,7 @@ final class ValuesApplier {
 
     private static final Logger LOG = LoggerFactory.getLogger(ValuesApplier.class);
 
-    private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
     /**
      * Failures that are unrelated to the object: no response, failed authentication, a CRD that is not served yet, or
@@ -27,7 +30,7 @@ final class ValuesApplier {
      */
     private static final Set<Integer> TRANSIENT_STATUS_CODES = Set.of(0, 401, 404, 429, 502, 503, 504);
 
-    private final BoundedRequests reads;
+    private final BoundedRequests requests;
     private final ObjectsApi api;
 
     /** An object that the API server rejected, with the API server's message. */
@@ -37,18 +40,25 @@ final class ValuesApplier {
         }
     }
 
+    /** Sends an apply request, or returns empty if this replica may no longer write. */
+    private interface Sender {
+        Optional<GenericKubernetesResource> send(Function<KubernetesClient, GenericKubernetesResource> request);
+    }
+
     ValuesApplier(KubernetesClient client, ObjectsApi api) {
-        this.reads = new BoundedRequests(client, READ_TIMEOUT);
+        this.requests = new BoundedRequests(client, REQUEST_TIMEOUT);
         this.api = api;
     }
 
     /**
-     * Returns whether every desired object exists.
+     * Applies the desired objects that do not exist yet. This needs no leadership, because the leader would send the
+     * same requests.
      *
-     * @throws KubernetesClientException if the objects cannot be listed
+     * @param rejections receives the rejected objects
+     * @throws KubernetesClientException after a transient failure
      */
-    boolean exist(List<DesiredObject> desired) {
-        return ObjectsPlan.allExist(desired, labelled());
+    void createMissing(List<DesiredObject> desired, List<Rejection> rejections) {
+        apply(request -> Optional.of(requests.send(request)), ObjectsPlan.missing(desired, labelled()), rejections);
     }
 
     /**
@@ -60,7 +70,7 @@ final class ValuesApplier {
      */
     boolean reconcile(Term term, List<DesiredObject> desired, List<Rejection> rejections) {
         ObjectsPlan plan = ObjectsPlan.of(desired, labelled());
-        if (!apply(term, plan.apply(), rejections) || !prune(term, plan.prune())) {
+        if (!apply(term::write, plan.apply(), rejections) || !prune(term, plan.prune())) {
             return false;
         }
         if (rejections.isEmpty() || plan.prune().isEmpty()) {
@@ -68,21 +78,21 @@ final class ValuesApplier {
         }
         // A new pool may have been rejected because it overlapped one that has now been deleted.
         rejections.clear();
-        return apply(term, plan.apply(), rejections);
+        return apply(term::write, plan.apply(), rejections);
     }
 
     private Set<ValuesObjectName> labelled() {
         Set<ValuesObjectName> all = new HashSet<>();
         for (ObjectKind kind : ObjectKind.values()) {
-            all.addAll(reads.send(client -> api.labelled(client, kind)));
+            all.addAll(requests.send(client -> api.labelled(client, kind)));
         }
         return all;
     }
 
-    private boolean apply(Term term, List<DesiredObject> objects, List<Rejection> rejections) {
+    private boolean apply(Sender sender, List<DesiredObject> objects, List<Rejection> rejections) {
         for (DesiredObject object : objects) {
             try {
-                var applied = term.write(client -> api.apply(client, object));
+                var applied = sender.send(client -> api.apply(client, object));
                 if (applied.isEmpty()) {
                     return false;
                 }
@@ -108,7 +118,7 @@ final class ValuesApplier {
                 return false;
             }
             LOG.atInfo()
-                    .addKeyValue("event", "valuesObjectPruned")
+                    .addKeyValue("event", LogEvent.VALUES_OBJECT_PRUNED)
                     .addKeyValue("object", name.toString())
                     .log("deleted an object that is no longer in the chart values");
         }

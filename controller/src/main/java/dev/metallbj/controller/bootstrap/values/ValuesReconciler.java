@@ -12,6 +12,7 @@ import dev.metallbj.runtime.kubernetes.Backoff;
 import dev.metallbj.runtime.kubernetes.Causes;
 import dev.metallbj.runtime.kubernetes.events.EventRecorder;
 import dev.metallbj.runtime.kubernetes.events.ObjectRef;
+import dev.metallbj.text.EventReason;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -28,10 +29,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps pools and advertisements in sync with the chart's ConfigMap. It reconciles when the ConfigMap changes or a term
- * begins, and retries while an object is rejected. The leader applies and prunes; a standby only checks that the
- * objects exist. A missing or invalid ConfigMap changes nothing, so pools outlive an installation.
+ * begins, and retries while an object is rejected. The leader applies and prunes. A missing or invalid ConfigMap
+ * changes nothing, so pools outlive an installation.
  *
  * <p>The controller becomes ready only when all objects exist, so a user who waits for the installation finds them.
+ * Until then, a standby creates the missing objects itself: in a rolling update, the leader is the old Pod, which may
+ * not watch the ConfigMap and is terminated only after the new Pod is ready.
  */
 public final class ValuesReconciler extends NamedObjectReconciler<ConfigMap> implements Leadership.Listener {
 
@@ -87,12 +90,7 @@ public final class ValuesReconciler extends NamedObjectReconciler<ConfigMap> imp
         try {
             ConfigMap map = isPlaceholder(cached) ? read(context.getClient()) : cached;
             List<DesiredObject> desired = ValuesDocument.read(requireNonNullElse(map.getData(), Map.of()), namespace);
-            Optional<Term> leading = term;
-            if (leading.isPresent()) {
-                apply(leading.get(), desired, map);
-            } else {
-                awaitLeader(desired);
-            }
+            apply(desired, map);
         } catch (ValuesDocument.InvalidDocumentException e) {
             // No retry is needed. Only a change to the ConfigMap can help, and that triggers a reconciliation.
             warn("ConfigMap " + name + ": " + e.getMessage());
@@ -116,16 +114,22 @@ public final class ValuesReconciler extends NamedObjectReconciler<ConfigMap> imp
                         "it does not exist: create it (the chart does), or remove --objects-configmap"));
     }
 
-    private void apply(Term leading, List<DesiredObject> desired, ConfigMap map) throws RetryException {
+    private void apply(List<DesiredObject> desired, ConfigMap map) throws RetryException {
         List<ValuesApplier.Rejection> rejections = new ArrayList<>();
-        boolean sent = applier.reconcile(leading, desired, rejections);
+        Optional<Term> leading = term;
+        boolean sent = true;
+        if (leading.isPresent()) {
+            sent = applier.reconcile(leading.get(), desired, rejections);
+        } else if (!isReady) {
+            applier.createMissing(desired, rejections);
+        }
         if (!rejections.isEmpty()) {
             String text = rejections.stream().map(ValuesApplier.Rejection::text).collect(Collectors.joining("; "));
             if (warn(text)) {
                 events.record(
                         ObjectRef.of(map),
                         EventRecorder.Type.WARNING,
-                        "ValuesRefused",
+                        EventReason.VALUES_REFUSED,
                         "Pools or advertisements in the chart values were rejected: " + text);
             }
             throw new RetryException(text);
@@ -134,18 +138,6 @@ public final class ValuesReconciler extends NamedObjectReconciler<ConfigMap> imp
         if (sent) {
             markReady();
         }
-    }
-
-    private void awaitLeader(List<DesiredObject> desired) throws RetryException {
-        if (isReady) {
-            return;
-        }
-        if (!applier.exist(desired)) {
-            String reason = "the leader has not applied the objects of ConfigMap " + name + " yet";
-            ready.fails(reason);
-            throw new RetryException(reason);
-        }
-        markReady();
     }
 
     private void markReady() {

@@ -17,9 +17,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Reads and formats the current and previous IPs of a Service, newest first (behaviour 3.5). The status and the
- * condition are trusted. The annotation may have been copied from another Service, so it counts only for pools that the
- * Service could use anyway, unless it names this Service. Pure.
+ * Reads and formats the current and previous IPs of a Service, newest first (behaviour 3.5). The history is a preference
+ * among the IPs that the Service could get anyway. The only exception is a restored Service whose annotation names it,
+ * which gets back the IPs that it held. Pure.
  */
 public final class AddressHistory {
     /** The number of IPs per family. They take at most 167 characters. */
@@ -37,19 +37,37 @@ public final class AddressHistory {
 
     /** Returns the IPs that the Service may get back. */
     public static List<IpAddress> of(ServiceView service, Allocator allocator) {
-        return merge(service, address -> isAvailableAnyway(service, address, allocator));
+        List<IpAddress> held = service.isRestored() && namesOwner(service) ? latest(service, allocator) : List.of();
+        List<IpAddress> allowed = recorded(service, allocator);
+        allowed.removeIf(address -> !held.contains(address) && !isAvailableAnyway(service, address, allocator));
+        return allowed;
+    }
+
+    /** Returns the IPs that the Service had last: the newest, and the next if the two can have been a dual-stack pair. */
+    static List<IpAddress> latest(ServiceView service, Allocator allocator) {
+        List<IpAddress> all = merge(service, _ -> true);
+        boolean isPair = all.size() > 1
+                && all.get(0).family() != all.get(1).family()
+                && allocator.poolOf(all.subList(0, 1)).equals(allocator.poolOf(all.subList(1, 2)));
+        return all.subList(0, isPair ? 2 : Math.min(1, all.size()));
+    }
+
+    /**
+     * Returns the whole history, including IPs whose pool may return. It omits the IPs of a copied annotation that the
+     * Service could not get, because version 0.2.0 would trust them in the condition after a rollback.
+     */
+    static List<IpAddress> recorded(ServiceView service, Allocator allocator) {
+        return merge(
+                service,
+                address -> isAvailableAnyway(service, address, allocator)
+                        || allocator.poolOf(List.of(address)).isEmpty()
+                        || namesOwner(service));
     }
 
     /** Returns the history to store when the status lists the IPs {@code now}; empty if there never was an IP. */
     public static String after(List<String> now, ServiceView service, Allocator allocator) {
-        // An annotation that starts with the IPs in the status was written by an earlier release for this Service. Its
-        // IPs from pools that do not exist at the moment are kept, because those pools can return.
-        boolean isMigrated = startsWith(service.state().historyAnnotation().orElse(""), service.ingress());
         Set<IpAddress> all = new LinkedHashSet<>(parseAll(now));
-        all.addAll(merge(
-                service,
-                address -> isAvailableAnyway(service, address, allocator)
-                        || isMigrated && allocator.poolOf(List.of(address)).isEmpty()));
+        all.addAll(recorded(service, allocator));
         return newest(all).stream().map(IpAddress::toString).collect(Collectors.joining(","));
     }
 
@@ -65,15 +83,19 @@ public final class AddressHistory {
     }
 
     /**
-     * Returns the annotation for this history. It names the Service if a restore from the annotation alone would
-     * otherwise not give the IPs back, for example after {@code autoAssign} was turned off for their pool.
+     * Returns the annotation for this history. It names the Service while that holds IPs which a restore would
+     * otherwise not give back, for example after {@code autoAssign} was turned off for their pool.
      */
-    public static String annotation(String history, ServiceView service, Allocator allocator) {
-        boolean needsOwner = allocator
-                .assignment(service.key())
+    public static String annotation(String history, ServiceView service, Plan plan, Allocator allocator) {
+        // During a grace period, the status has IPs that the allocator does not.
+        boolean needsOwner = plan.after()
                 .map(assignment -> !assignment.addresses().stream()
                         .allMatch(address -> isAvailableAnyway(service, address, allocator)))
-                .orElseGet(() -> namesOwner(service));
+                .orElseGet(() -> namesOwner(service)
+                        && !plan.write()
+                                .map(DesiredStatus::ingress)
+                                .orElse(service.ingress())
+                                .isEmpty());
         return needsOwner ? history + OWNER_PREFIX + service.key() : history;
     }
 
@@ -84,7 +106,8 @@ public final class AddressHistory {
                 .isPresent();
     }
 
-    private static boolean isAvailableAnyway(ServiceView service, IpAddress address, Allocator allocator) {
+    /** Returns whether the Service requests the IP or its pool, or can use that pool automatically. */
+    static boolean isAvailableAnyway(ServiceView service, IpAddress address, Allocator allocator) {
         Optional<String> pool = allocator.poolOf(List.of(address));
         return pool.isPresent()
                 && (allocator.assignsAutomatically(pool.get(), service.allocationRequest())
@@ -99,9 +122,7 @@ public final class AddressHistory {
         StoredState state = service.state();
         List<IpAddress> stored = parse(state.history().orElse(""));
         List<IpAddress> annotated = parse(state.historyAnnotation().orElse(""));
-        if (!namesOwner(service)) {
-            annotated.removeIf(acceptsFromAnnotation.negate());
-        }
+        annotated.removeIf(acceptsFromAnnotation.negate());
         Set<IpAddress> all = new LinkedHashSet<>(parseAll(service.ingress()));
         if (!annotated.isEmpty() && !stored.contains(annotated.getFirst())) {
             all.addAll(annotated); // It is newer: after a rollback, the earlier release updates only the annotation.

@@ -10,6 +10,7 @@ import dev.metallbj.controller.service.request.AssignedCondition;
 import dev.metallbj.controller.service.request.PendingReason;
 import dev.metallbj.controller.service.request.ServiceEvent;
 import dev.metallbj.controller.service.request.ServiceView;
+import dev.metallbj.text.EventReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +44,7 @@ final class PlanBuilder {
 
     Plan rejected(Waiting waiting, String problem) {
         String message = withOverriddenAnnotations(problem);
-        events.add(warning("AllocationFailed", "Failed to allocate IP for \"" + key + "\": " + message));
+        events.add(warning(EventReason.ALLOCATION_FAILED, "Failed to allocate IP for \"" + key + "\": " + message));
         return pending(waiting, message);
     }
 
@@ -68,11 +69,14 @@ final class PlanBuilder {
     Plan pending(Waiting waiting, String problem) {
         allocator.unassign(key);
         AssignedCondition condition = AssignedCondition.pending(waiting.reason(), problem);
-        boolean upToDate = hasNoAddress() && condition.isStoredIn(service);
+        // The annotation of a restored Service shows which pool it waits for, and that it had an IP in the backup.
+        Optional<String> pool =
+                service.annotations().allocatedFrom().filter(name -> service.isRestored() && !allocator.hasPool(name));
+        DesiredStatus status = new DesiredStatus(List.of(), pool, Optional.of(condition));
         return plan(
-                upToDate
+                status.leavesAddresses(service) && condition.isStoredIn(service)
                         ? Optional.empty()
-                        : Optional.of(new DesiredStatus(List.of(), Optional.empty(), Optional.of(condition))),
+                        : Optional.of(status),
                 Optional.of(waiting));
     }
 
@@ -114,8 +118,12 @@ final class PlanBuilder {
 
     // MetalLB leaves Services without a condition, and taking them over must not rewrite all of them.
     private boolean isConditionUpToDate(AssignedCondition condition) {
+        boolean neverHadOne = service.condition().isEmpty()
+                && !service.conditionRemoved()
+                && service.state().history().isEmpty()
+                && service.state().historyAnnotation().isEmpty();
         return condition.isStoredIn(service)
-                || service.condition().isEmpty() && !condition.reason().equals(PendingReason.INVALID.condition());
+                || neverHadOne && !condition.reason().equals(PendingReason.INVALID.condition());
     }
 
     // Compares parsed IPs, because another spelling of the same IPv6 address needs no write.
@@ -138,7 +146,8 @@ final class PlanBuilder {
             if (!service.ingress().contains(address.toString())) {
                 allocator
                         .nodeOf(address)
-                        .ifPresent(node -> events.add(warning("NodeAddress", PlanMessages.nodeAddress(address, node))));
+                        .ifPresent(node ->
+                                events.add(warning(EventReason.NODE_ADDRESS, PlanMessages.nodeAddress(address, node))));
             }
         }
     }
@@ -146,7 +155,8 @@ final class PlanBuilder {
     Plan plan(Optional<DesiredStatus> write, Optional<Waiting> waiting) {
         if (write.isPresent() && !write.get().leavesAddresses(service)) {
             for (String annotation : service.annotations().deprecated()) {
-                events.add(warning("deprecatedAnnotation", PlanMessages.deprecated(annotation, service.annotations())));
+                events.add(warning(
+                        EventReason.DEPRECATED_ANNOTATION, PlanMessages.deprecated(annotation, service.annotations())));
             }
             allocator.assignment(key).ifPresent(this::warnAboutNodeIps);
         }

@@ -22,6 +22,7 @@ import dev.metallbj.controller.service.request.RequestedAddresses.None;
 import dev.metallbj.controller.service.request.RequestedAddresses.Specific;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.controller.service.request.ServiceView;
+import dev.metallbj.text.EventReason;
 import dev.metallbj.text.Truncation;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -83,18 +84,24 @@ final class PlanningPass {
             return builder.rejected(
                     new Waiting.ForConfiguration(PendingReason.NO_POOLS), PlanMessages.noPools(oldConfigMap));
         }
+        Optional<Waiting> restoreGrace = present.isEmpty() ? gracePeriodForPreviousPool() : Optional.empty();
+        if (restoreGrace.isPresent()) {
+            allocator.unassign(key); // It may have reserved an older IP.
+            return builder.plan(Optional.empty(), restoreGrace);
+        }
         if (service.ipFamilyPolicy().equals("RequireDualStack")
                 && service.clusterIps().size() < 2) {
             String ips = "[" + String.join(" ", service.clusterIps()) + "]";
-            return builder.untouched(
-                    warning("not enough clusterips", "Service requires dual stack but not enough clusterips " + ips));
+            return builder.untouched(warning(
+                    EventReason.NOT_ENOUGH_CLUSTER_IPS,
+                    "Service requires dual stack but not enough clusterips " + ips));
         }
         List<IpAddress> current = parseCurrent(present);
         return switch (ClusterFamilies.of(service)) {
             case ClusterFamilies.Unknown(String problem) when current.isEmpty() -> builder.rejected(problem);
             case ClusterFamilies.Unknown(String problem) ->
                 builder.untouched(warning(
-                        "noclusterIPsIPFamily",
+                        EventReason.NO_CLUSTER_IPS_FAMILY,
                         "Failed to retrieve ClusterIPs IPFamily for " + Truncation.quoteAll(service.clusterIps()) + " "
                                 + service.clusterIps().getFirst() + ": " + problem));
             case ClusterFamilies.Known known -> converge(known, current);
@@ -109,7 +116,7 @@ final class PlanningPass {
             case ParsedAddresses.Parsed good -> good.addresses();
             case ParsedAddresses.Malformed bad -> {
                 builder.addEvent(warning(
-                        "nolbIPsIPFamily",
+                        EventReason.NO_LOAD_BALANCER_IPS_FAMILY,
                         "Failed to retrieve LBIPs IPFamily for " + Truncation.quoteAll(present) + ": "
                                 + bad.problem()));
                 yield List.of();
@@ -133,7 +140,7 @@ final class PlanningPass {
                 return builder.plan(Optional.empty(), sharingGrace);
             }
             builder.addEvent(normal(
-                    "ClearAssignment",
+                    EventReason.CLEAR_ASSIGNMENT,
                     "current IP for \"" + key + "\" not allowed by config, will attempt for new IP assignment: "
                             + failure.message()));
         }
@@ -153,7 +160,7 @@ final class PlanningPass {
         if (kept.isEmpty()) {
             return builder.rejected(problem);
         }
-        builder.addEvent(warning("LoadBalancerFailed", "invalid requested loadbalancer IPs: " + problem));
+        builder.addEvent(warning(EventReason.LOAD_BALANCER_FAILED, "invalid requested loadbalancer IPs: " + problem));
         return builder.assigned(
                 kept.get(),
                 Optional.of(new Waiting.ForCorrection()),
@@ -202,6 +209,27 @@ final class PlanningPass {
                 moment.get().gracePeriod().endForMissingPool(pool, moment.get().now()));
     }
 
+    /** Starts a grace period for a Service without an IP if the pool of its last IP may be about to be restored. */
+    private Optional<Waiting> gracePeriodForPreviousPool() {
+        List<IpAddress> latest = AddressHistory.latest(service, allocator);
+        if (moment.isEmpty()
+                || latest.isEmpty()
+                || isInPool(latest.getFirst())
+                || !service.annotations().addressPool().isEmpty()
+                || !(RequestedAddresses.of(service) instanceof None)) {
+            return Optional.empty();
+        }
+        boolean isPoolMissing = service.annotations()
+                .allocatedFrom()
+                .filter(pool -> !allocator.hasPool(pool))
+                .isPresent();
+        ReassignmentGracePeriod period = moment.get().gracePeriod();
+        long now = moment.get().now();
+        return waitUntil(
+                List.of(),
+                service.isRestored() && isPoolMissing ? period.endForRestore(key, now) : period.endForOtherPools(now));
+    }
+
     /** Starts a grace period if the Services that share the IP may just be edited one after another. */
     private Optional<Waiting> gracePeriodForSharedIp(AllocationError failure, List<IpAddress> current) {
         if (moment.isEmpty()
@@ -223,6 +251,10 @@ final class PlanningPass {
 
     private boolean isInPool(IpAddress address) {
         return allocator.poolOf(List.of(address)).isPresent();
+    }
+
+    private boolean isAvailableAnyway(IpAddress address) {
+        return AddressHistory.isAvailableAnyway(service, address, allocator);
     }
 
     private boolean requestsNothingElse(List<IpAddress> current, String pool) {
@@ -270,7 +302,8 @@ final class PlanningPass {
                         families,
                         current);
             case Assignment assignment -> {
-                builder.addEvent(normal("IPAllocated", "Assigned IP " + list + describeReplaced(assignment, current)));
+                builder.addEvent(normal(
+                        EventReason.IP_ALLOCATED, "Assigned IP " + list + describeReplaced(assignment, current)));
                 yield builder.assigned(assignment);
             }
         };
@@ -287,7 +320,7 @@ final class PlanningPass {
         }
         String message = builder.withOverriddenAnnotations(PlanMessages.keptPart(kept.get(), problem));
         builder.addEvent(warning(
-                "AllocationFailed",
+                EventReason.ALLOCATION_FAILED,
                 "Failed to allocate IP for \"" + key + "\": " + builder.withOverriddenAnnotations(problem)));
         return builder.assigned(kept.get(), Optional.of(waiting), AssignedCondition.partial(waiting.reason(), message));
     }
@@ -296,7 +329,7 @@ final class PlanningPass {
     private Plan choose(Families families, List<IpAddress> current) {
         if (families != Families.DUAL_BUT_SINGLE_STACK) {
             Optional<Assignment> previousAssignment =
-                    previousAddresses(history(current)).take(families, current);
+                    previousAddresses(history(current)).take(families, current, this::isAvailableAnyway);
             if (previousAssignment.isPresent()) {
                 boolean losesFamily = families.preferDual()
                         && current.size() == 2
@@ -324,7 +357,8 @@ final class PlanningPass {
      * Service moves to a pool that has both families, if there is one.
      */
     private Assignment moveToDualStackPool(Assignment remaining, List<IpAddress> current) {
-        Optional<Assignment> previous = previousAddresses(history(current)).take(Families.DUAL, current);
+        Optional<Assignment> previous =
+                previousAddresses(history(current)).take(Families.DUAL, current, this::isAvailableAnyway);
         if (previous.isPresent()) {
             return previous.get();
         }
@@ -336,13 +370,14 @@ final class PlanningPass {
 
     private Plan reportAllocation(Assignment assignment, Families families, List<IpAddress> current) {
         builder.addEvent(normal(
-                "IPAllocated",
+                EventReason.IP_ALLOCATED,
                 "Assigned IP " + Truncation.quoteAll(assignment.addresses()) + describeReplaced(assignment, current)));
         return addSecondFamily(assignment, families, current);
     }
 
     private String describeReplaced(Assignment assignment, List<IpAddress> current) {
-        SequencedSet<IpAddress> history = history(current);
+        SequencedSet<IpAddress> history = new LinkedHashSet<>(current);
+        history.addAll(AddressHistory.recorded(service, allocator));
         List<IpAddress> lost = new ArrayList<>();
         for (IpAddress now : assignment.addresses()) {
             latestOfFamily(now.family(), history)
@@ -395,7 +430,7 @@ final class PlanningPass {
         return switch (previousAddresses(history(current)).addSecondFamily(assignment)) {
             case Assignment both -> {
                 String added = both.addresses().getLast().toString();
-                builder.addEvent(normal("IPAllocated", "Assigned additional IP \"" + added + "\""));
+                builder.addEvent(normal(EventReason.IP_ALLOCATED, "Assigned additional IP \"" + added + "\""));
                 yield builder.assigned(both);
             }
             case AllocationError failure -> {
@@ -420,7 +455,7 @@ final class PlanningPass {
         List<IpAddress> lost =
                 current.stream().filter(address -> address.family() == missing).toList();
         builder.addEvent(normal(
-                "AdditionalAssignFailed",
+                EventReason.ADDITIONAL_ASSIGN_FAILED,
                 "cannot assign additional IP in " + policy + ": " + PlanMessages.withLost(failure.message(), lost)));
         String text = PlanMessages.missingFamily(assignment, missing, failure);
         return builder.assigned(

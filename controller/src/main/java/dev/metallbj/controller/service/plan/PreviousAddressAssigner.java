@@ -9,6 +9,7 @@ import dev.metallbj.controller.allocator.Families;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Gives a Service its previous IPs back, each independently and subject to the allocator's usual rules (behaviour 4.2).
@@ -39,8 +40,9 @@ final class PreviousAddressAssigner {
      *
      * @param current the Service's current IPs. A Service that only prefers two keeps one of these instead of getting
      *     two others
+     * @param isOpen whether the Service may get a new IP from the pool of this one
      */
-    Optional<Assignment> take(Families families, List<IpAddress> current) {
+    Optional<Assignment> take(Families families, List<IpAddress> current, Predicate<IpAddress> isOpen) {
         if (!families.wantsBoth()) {
             return takeOne(families);
         }
@@ -52,7 +54,9 @@ final class PreviousAddressAssigner {
         }
         for (IpAddress first : previous) {
             Optional<Assignment> one = take(first);
-            if (one.isPresent() && addSecondFamily(one.get()) instanceof Assignment both) {
+            Optional<? extends Allocation> two =
+                    isOpen.test(first) ? one.map(this::addSecondFamily) : one.flatMap(this::addPreviousSecond);
+            if (two.isPresent() && two.get() instanceof Assignment both) {
                 return Optional.of(putIpv4First(both));
             }
         }

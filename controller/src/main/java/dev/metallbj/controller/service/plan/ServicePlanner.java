@@ -35,6 +35,10 @@ public final class ServicePlanner {
                     (ServiceView service) -> service.ingress().isEmpty())
             .thenComparing(OLDEST_FIRST);
 
+    /** Only a Service that had an IP when it was exported has the pool annotation. */
+    private static final Comparator<ServiceView> HELD_IN_BACKUP_FIRST = Comparator.comparing(
+            service -> service.annotations().allocatedFrom().isEmpty());
+
     /** How long the Services of a deleted pool keep their IPs. */
     public static final Duration GRACE_PERIOD = ReassignmentGracePeriod.DEFAULT_DURATION;
 
@@ -73,13 +77,21 @@ public final class ServicePlanner {
     }
 
     /**
+     * Updates the grace periods after the allocator's pools were set.
+     *
+     * @param now monotonic nanoseconds
+     */
+    public void poolsChanged(long now) {
+        gracePeriod.poolsChanged(allocator.poolNames(), now);
+    }
+
+    /**
      * Enters the IPs from the statuses into the allocator, so that none is assigned twice. If two Services claim an IP
      * that they cannot share, the older one keeps it, and the other loses it when it is planned.
      *
      * <p>Pending Services then reserve their previous IPs, ahead of Services that never had one (behaviour 4.8).
      */
     public void adopt(Collection<ServiceView> services) {
-        gracePeriod.poolsChanged(allocator::hasPool);
         List<ServiceView> oldestFirst = new ArrayList<>();
         for (ServiceView service : services) {
             if (isManaged(service) && service.isLoadBalancer() && needsAdoption(service)) {
@@ -88,12 +100,18 @@ public final class ServicePlanner {
         }
         oldestFirst.sort(OLDEST_FIRST);
         oldestFirst.forEach(service -> adopt(service, service.ingress()));
-        for (ServiceView service : oldestFirst) {
-            // A Service whose IP is in no pool may get a grace period, and needs no other IP during it.
-            if (service.ingress().isEmpty()) {
-                reserve(service, AddressHistory.of(service, allocator));
-            }
+        // A Service whose IP is in no pool may get a grace period, and needs no other IP during it.
+        List<ServiceView> pending = oldestFirst.stream()
+                .filter(service -> service.ingress().isEmpty())
+                .sorted(HELD_IN_BACKUP_FIRST)
+                .toList();
+        // An IP can be in several histories, and goes to the Service that had it last.
+        for (ServiceView service : pending) {
+            List<IpAddress> latest = AddressHistory.of(service, allocator);
+            latest.retainAll(AddressHistory.latest(service, allocator));
+            reserve(service, latest);
         }
+        pending.forEach(service -> reserve(service, AddressHistory.of(service, allocator)));
     }
 
     private boolean needsAdoption(ServiceView service) {

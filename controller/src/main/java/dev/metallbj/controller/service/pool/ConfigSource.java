@@ -5,6 +5,7 @@ import dev.metallbj.crd.ConfigParser;
 import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.crd.ParsedConfig;
 import dev.metallbj.runtime.kubernetes.model.Namespace;
+import dev.metallbj.runtime.log.LogEvent;
 import dev.metallbj.runtime.metrics.ClientMetrics;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -143,14 +144,14 @@ public final class ConfigSource<P extends HasMetadata> {
         metrics.configLoaded();
         if (!error.isEmpty()) {
             error = "";
-            LOG.atInfo().addKeyValue("event", "configLoaded").log("the pool configuration is valid again");
+            LOG.atInfo().addKeyValue("event", LogEvent.CONFIG_LOADED).log("the pool configuration is valid again");
         }
         Map<String, Map<String, String>> labels = needsNamespaces(valid.config()) ? labels() : Map.of();
         if (appliedConfig.filter(valid.config()::equals).isPresent() && labels.equals(appliedLabels)) {
             return; // The change has no effect, for example another spelling of the same address.
         }
         for (String warning : valid.warnings()) {
-            LOG.atWarn().addKeyValue("event", "configWarning").log(warning);
+            LOG.atWarn().addKeyValue("event", LogEvent.CONFIG_WARNING).log(warning);
         }
         appliedConfig = Optional.of(valid.config());
         appliedLabels = labels;
@@ -165,7 +166,7 @@ public final class ConfigSource<P extends HasMetadata> {
         }
         error = summary;
         LOG.atError()
-                .addKeyValue("event", "configStale")
+                .addKeyValue("event", LogEvent.CONFIG_STALE)
                 .addKeyValue("problems", summary)
                 .log(
                         appliedConfig.isPresent()
@@ -183,14 +184,14 @@ public final class ConfigSource<P extends HasMetadata> {
         return error;
     }
 
-    /** Returns all cached pools, including invalid ones; none before the watch starts. Any thread. */
+    /** Returns all cached pools, including invalid ones; none before the cache has synced. Any thread. */
     public List<IPAddressPool> cachedPools() {
-        return pools == null ? List.of() : pools();
+        return pools == null || !pools.isRunning() ? List.of() : pools();
     }
 
     /** Returns the labels of a namespace; empty if it is unknown. Any thread. */
     public Map<String, String> labelsOf(String namespace) {
-        return namespaces == null ? Map.of() : labels().getOrDefault(namespace, Map.of());
+        return namespaces == null || !namespaces.isRunning() ? Map.of() : labels().getOrDefault(namespace, Map.of());
     }
 
     /** Returns a counter that changes whenever a pool or a Namespace changes. Any thread. */

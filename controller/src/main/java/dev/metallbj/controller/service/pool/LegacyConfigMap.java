@@ -1,12 +1,15 @@
 package dev.metallbj.controller.service.pool;
 
+import dev.metallbj.controller.service.watch.LegacyConfigLookup;
 import dev.metallbj.runtime.kubernetes.Failure;
+import dev.metallbj.runtime.log.LogEvent;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,7 +20,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>All methods are called on the reconciler thread.
  */
-public final class LegacyConfigMap {
+public final class LegacyConfigMap implements LegacyConfigLookup.Source {
 
     private static final Logger LOG = LoggerFactory.getLogger(LegacyConfigMap.class);
 
@@ -63,25 +66,18 @@ public final class LegacyConfigMap {
         this.reconciler = reconciler;
     }
 
-    /** Returns the namespace and name of the ConfigMap, if the last check found it. */
-    public Optional<String> found() {
-        return last == CheckResult.FOUND ? Optional.of(namespace + "/" + NAME) : Optional.empty();
-    }
-
-    /**
-     * Checks for the ConfigMap, and runs {@code then} on the reconciler thread when the request has succeeded or
-     * failed.
-     */
-    public void check(Runnable then) {
+    /** After a failed request, {@code then} receives the previous result. */
+    @Override
+    public void check(Consumer<Optional<String>> then) {
         if (last == CheckResult.FORBIDDEN) {
-            then.run();
+            reconciler.execute(() -> then.accept(Optional.empty()));
             return;
         }
         background.execute(() -> {
             CheckResult result = fetch();
             reconciler.execute(() -> {
                 recordResult(result);
-                then.run();
+                then.accept(last == CheckResult.FOUND ? Optional.of(namespace + "/" + NAME) : Optional.empty());
             });
         });
     }
@@ -89,7 +85,7 @@ public final class LegacyConfigMap {
     private void recordResult(CheckResult result) {
         if (result == CheckResult.FOUND && last != CheckResult.FOUND) {
             LOG.atWarn()
-                    .addKeyValue("event", "configWarning")
+                    .addKeyValue("event", LogEvent.CONFIG_WARNING)
                     .log("there is no IPAddressPool, and the ConfigMap "
                             + namespace
                             + "/"
@@ -114,7 +110,7 @@ public final class LegacyConfigMap {
         } catch (KubernetesClientException e) {
             return Failure.of(e) == Failure.FORBIDDEN ? CheckResult.FORBIDDEN : CheckResult.FAILED;
         } catch (IllegalStateException e) {
-            return CheckResult.FAILED; // The client was e during shutdown.
+            return CheckResult.FAILED; // The client was closed during shutdown.
         }
     }
 }

@@ -6,11 +6,14 @@ import dev.metallbj.controller.service.request.ServiceEvent;
 import dev.metallbj.controller.service.request.ServiceView;
 import dev.metallbj.controller.service.request.ServiceViews;
 import dev.metallbj.controller.service.request.UnknownAnnotation;
+import dev.metallbj.controller.service.write.RepeatedWriteLimiter;
 import dev.metallbj.controller.service.write.StatusChange;
-import dev.metallbj.controller.service.write.WriteConflictDetector;
 import dev.metallbj.runtime.kubernetes.events.EventRecorder;
 import dev.metallbj.runtime.kubernetes.events.ObjectRef;
 import dev.metallbj.runtime.kubernetes.model.Service;
+import dev.metallbj.runtime.log.LogEvent;
+import dev.metallbj.text.EventReason;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -31,10 +34,12 @@ public final class AssignmentReporter {
 
     private static final Logger LOG = LoggerFactory.getLogger(AssignmentReporter.class);
 
+    private static final Duration CONFLICT_LOG_INTERVAL = Duration.ofMinutes(1);
+
     /** Receives Events without blocking. */
     public interface Events {
         /** See {@link EventRecorder#record}. */
-        void record(ObjectRef about, EventRecorder.Type type, String reason, String message);
+        void record(ObjectRef about, EventRecorder.Type type, EventReason reason, String message);
     }
 
     private final Events recorder;
@@ -60,7 +65,7 @@ public final class AssignmentReporter {
         }
         if (!change.write().ingress().isEmpty() && !change.write().ingress().equals(change.before())) {
             LOG.atInfo()
-                    .addKeyValue("event", "ipAllocated")
+                    .addKeyValue("event", LogEvent.IP_ALLOCATED)
                     .addKeyValue("service", service)
                     .addKeyValue("ips", change.write().ingress())
                     .addKeyValue("pool", change.write().pool().orElse(""))
@@ -68,7 +73,7 @@ public final class AssignmentReporter {
         }
         if (change.movesAddresses()) {
             LOG.atInfo()
-                    .addKeyValue("event", "serviceUpdated")
+                    .addKeyValue("event", LogEvent.SERVICE_UPDATED)
                     .addKeyValue("service", service)
                     .addKeyValue("ips", change.write().ingress())
                     .log("updated service object");
@@ -84,7 +89,7 @@ public final class AssignmentReporter {
         if (!change.state().home().equals(before)
                 && !change.state().home().equals(change.stateBefore().home())) {
             LOG.atInfo()
-                    .addKeyValue("event", "homeChanged")
+                    .addKeyValue("event", LogEvent.HOME_CHANGED)
                     .addKeyValue("service", change.service().toString())
                     .addKeyValue("from", before.orElse(""))
                     .addKeyValue("to", change.state().home().orElse(""))
@@ -100,7 +105,7 @@ public final class AssignmentReporter {
                 change.uid(),
                 change.resourceVersion(),
                 ServiceEvent.warning(
-                        "StatusUpdateRejected",
+                        EventReason.STATUS_UPDATE_REJECTED,
                         "The API server rejected the status update of the Service " + change.service()
                                 + ", and the controller will retry. Allow the controller to update services/status in your"
                                 + " admission policies and RBAC roles. The error was: " + cause));
@@ -113,7 +118,7 @@ public final class AssignmentReporter {
                 change.uid(),
                 change.resourceVersion(),
                 ServiceEvent.warning(
-                        "AnnotationsRejected",
+                        EventReason.ANNOTATIONS_REJECTED,
                         "The controller updated the Service " + change.service() + " without the annotations "
                                 + HomeNode.ANNOTATION + " and " + Service.ADDRESS_HISTORY
                                 + ". Allow them in your admission"
@@ -121,11 +126,28 @@ public final class AssignmentReporter {
                                 + " them with: " + cause));
     }
 
-    /**
-     * Reports that another controller reverts our writes. Logs at most one line per minute, because all Services may be
-     * affected.
-     */
+    /** Reports that another client keeps reverting this change. */
     public void writeConflict(StatusChange change) {
+        if (!change.before().equals(change.write().ingress())) {
+            anotherController(change);
+            return;
+        }
+        emit(
+                change.service(),
+                change.uid(),
+                change.resourceVersion(),
+                ServiceEvent.warning(
+                        EventReason.FIELDS_OVERWRITTEN,
+                        "Another client keeps removing or overwriting these fields of the Service " + change.service()
+                                + ": " + String.join(", ", change.changedFields())
+                                + ". The IPs are not affected. Configure that client to change only its own conditions and"
+                                + " annotations; kubectl get service --show-managed-fields -o yaml names it. Until then, the"
+                                + " controller restores the fields only every "
+                                + RepeatedWriteLimiter.RETRY_INTERVAL.toSeconds() + " s"));
+    }
+
+    /** Logs at most one line per minute, because all Services may be affected. */
+    private void anotherController(StatusChange change) {
         String other = change.before().isEmpty()
                 ? "none"
                 : change.before()
@@ -133,10 +155,8 @@ public final class AssignmentReporter {
                                 .map(pool -> " of pool \"" + pool + "\"")
                                 .orElse("");
         String message = "another controller assigned different IPs to this Service "
-                + WriteConflictDetector.REVERT_THRESHOLD
-                + " times within "
-                + WriteConflictDetector.WINDOW.toSeconds()
-                + " s: "
+                + RepeatedWriteLimiter.MAX_REPETITIONS
+                + " times in a row: "
                 + other
                 + " instead of "
                 + change.write().ingress()
@@ -144,19 +164,19 @@ public final class AssignmentReporter {
                 + ". Two installations manage the same loadBalancerClass: give one of them a different"
                 + " class (--lb-class, or the chart value loadBalancerClass), or remove one. To find them,"
                 + " run kubectl get deployments -A. Until then, this controller retries every "
-                + WriteConflictDetector.PAUSE.toSeconds()
+                + RepeatedWriteLimiter.RETRY_INTERVAL.toSeconds()
                 + " s";
         recorder.record(
                 ObjectRef.service(
                         change.service().namespace(), change.service().name(), change.uid(), change.resourceVersion()),
                 EventRecorder.Type.WARNING,
-                "AnotherController",
+                EventReason.ANOTHER_CONTROLLER,
                 message);
         long now = System.nanoTime();
-        if (lastConflictLog.isEmpty() || now - lastConflictLog.getAsLong() > WriteConflictDetector.WINDOW.toNanos()) {
+        if (lastConflictLog.isEmpty() || now - lastConflictLog.getAsLong() > CONFLICT_LOG_INTERVAL.toNanos()) {
             lastConflictLog = OptionalLong.of(now);
             LOG.atWarn()
-                    .addKeyValue("event", "anotherController")
+                    .addKeyValue("event", LogEvent.ANOTHER_CONTROLLER)
                     .addKeyValue("service", change.service().toString())
                     .log(message);
         }
@@ -250,9 +270,9 @@ public final class AssignmentReporter {
 
     private static void logFailure(ServiceKey service, ServiceEvent event) {
         switch (event.reason()) {
-            case "AllocationFailed", "LoadBalancerFailed", "AdditionalAssignFailed" ->
+            case ALLOCATION_FAILED, LOAD_BALANCER_FAILED, ADDITIONAL_ASSIGN_FAILED ->
                 LOG.atWarn()
-                        .addKeyValue("event", "allocationFailed")
+                        .addKeyValue("event", LogEvent.ALLOCATION_FAILED)
                         .addKeyValue("service", service.toString())
                         .addKeyValue("reason", event.message())
                         .log("cannot assign an IP");

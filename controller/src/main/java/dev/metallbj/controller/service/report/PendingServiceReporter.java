@@ -2,6 +2,7 @@ package dev.metallbj.controller.service.report;
 
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.service.plan.WaitingServices;
+import dev.metallbj.runtime.log.LogEvent;
 import dev.metallbj.runtime.metrics.GaugeFamily;
 import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.text.Truncation;
@@ -54,7 +55,7 @@ public final class PendingServiceReporter {
             return;
         }
         LOG.atInfo()
-                .addKeyValue("event", "pending")
+                .addKeyValue("event", LogEvent.PENDING)
                 .addKeyValue("count", all.size())
                 .addKeyValue("reasons", waiting.countByReason().toString())
                 .addKeyValue("services", describeOldest(waiting, message))

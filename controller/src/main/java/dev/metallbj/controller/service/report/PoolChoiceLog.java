@@ -6,6 +6,7 @@ import dev.metallbj.controller.service.plan.AddressHistory;
 import dev.metallbj.controller.service.plan.Plan;
 import dev.metallbj.controller.service.request.RequestedAddresses;
 import dev.metallbj.controller.service.request.ServiceView;
+import dev.metallbj.runtime.log.LogEvent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +30,7 @@ public final class PoolChoiceLog {
         }
         Assignment assignment = plan.after().get();
         LOG.atDebug()
-                .addKeyValue("event", "poolChosen")
+                .addKeyValue("event", LogEvent.POOL_CHOSEN)
                 .addKeyValue("service", service.key().toString())
                 .addKeyValue("pool", assignment.pool())
                 .addKeyValue("reason", reason(service, assignment, allocator))

@@ -37,7 +37,7 @@ public record AssignedCondition(boolean assigned, String reason, String message)
     }
 
     /** Returns whether the Service is fully assigned, in which case the message does not matter. */
-    boolean isComplete() {
+    public boolean isComplete() {
         return assigned && reason.equals(ASSIGNED);
     }
 

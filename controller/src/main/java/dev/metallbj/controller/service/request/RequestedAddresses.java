@@ -1,6 +1,7 @@
 package dev.metallbj.controller.service.request;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.LeadingZeros;
 import dev.metallbj.text.NonAsciiCharacter;
 import dev.metallbj.text.Truncation;
 import dev.metallbj.text.Whitespace;
@@ -78,6 +79,6 @@ public sealed interface RequestedAddresses {
         if (text.chars().anyMatch(Whitespace::isSpace)) {
             return quoted + " contains spaces; separate addresses with a comma";
         }
-        return quoted + " is not an IPv4 or IPv6 address";
+        return quoted + " " + LeadingZeros.explain(text).orElse("is not an IPv4 or IPv6 address");
     }
 }

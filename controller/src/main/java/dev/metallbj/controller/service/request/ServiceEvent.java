@@ -1,14 +1,14 @@
 package dev.metallbj.controller.service.request;
 
+import dev.metallbj.text.EventReason;
 import dev.metallbj.text.Truncation;
 
 /**
  * An Event to emit on a Service.
  *
- * @param reason for example {@code IPAllocated}
  * @param message truncated to 1,024 characters, the limit for Events
  */
-public record ServiceEvent(Type type, String reason, String message) {
+public record ServiceEvent(Type type, EventReason reason, String message) {
     private static final int MAX_MESSAGE_LENGTH = 1024;
 
     public ServiceEvent {
@@ -33,11 +33,11 @@ public record ServiceEvent(Type type, String reason, String message) {
         }
     }
 
-    public static ServiceEvent normal(String reason, String message) {
+    public static ServiceEvent normal(EventReason reason, String message) {
         return new ServiceEvent(Type.NORMAL, reason, message);
     }
 
-    public static ServiceEvent warning(String reason, String message) {
+    public static ServiceEvent warning(EventReason reason, String message) {
         return new ServiceEvent(Type.WARNING, reason, message);
     }
 }

@@ -31,7 +31,8 @@ import java.util.Optional;
  * @param foreignIngress whether the ingress has something that this controller does not write: a hostname or another
  *     {@code ipMode}
  * @param condition the Assigned condition, if present
- * @param state the stored home node and address history
+ * @param conditionRemoved whether another client removed that condition
+ * @param state the stored home node and address history, including conditions that another client removed
  */
 public record ServiceView(
         ServiceKey key,
@@ -52,6 +53,7 @@ public record ServiceView(
         List<String> ingress,
         boolean foreignIngress,
         Optional<AssignedCondition> condition,
+        boolean conditionRemoved,
         StoredState state) {
     public ServiceView {
         labels = Map.copyOf(labels);
@@ -63,6 +65,16 @@ public record ServiceView(
 
     public boolean isLoadBalancer() {
         return type.equals("LoadBalancer");
+    }
+
+    /**
+     * Returns whether the Service was created with an address history, as from a backup, and has had no IP since.
+     */
+    public boolean isRestored() {
+        return isLoadBalancer()
+                && ingress.isEmpty()
+                && state.history().isEmpty()
+                && state.historyAnnotation().isPresent();
     }
 
     /** Returns the properties that the allocator needs. */

@@ -46,7 +46,8 @@ public final class ServiceViews {
                 ingress(service),
                 !ingress(service).equals(entries(service)),
                 condition(service),
-                StoredState.of(service));
+                service.isAssignedConditionRemoved(),
+                StoredState.lastKnown(service));
     }
 
     /** Returns {@code status.loadBalancer.ingress[].ip} in order, without entries that have only a hostname. */

@@ -26,12 +26,18 @@ public record StoredState(
         historyAnnotation = historyAnnotation.equals(history) ? history : historyAnnotation;
     }
 
+    /** Returns what the API server stores. */
     public static StoredState of(Service service) {
-        StoredState state = new StoredState(
-                service.homeCondition(),
-                service.historyCondition(),
-                service.homeAnnotation(),
-                service.historyAnnotation());
+        return of(service.homeCondition(), service.historyCondition(), service);
+    }
+
+    /** Like {@link #of(Service)}, but includes the conditions that another client removed. */
+    static StoredState lastKnown(Service service) {
+        return of(service.lastHomeCondition(), service.lastHistoryCondition(), service);
+    }
+
+    private static StoredState of(Optional<String> home, Optional<String> history, Service service) {
+        StoredState state = new StoredState(home, history, service.homeAnnotation(), service.historyAnnotation());
         return state.equals(NONE) ? NONE : state;
     }
 

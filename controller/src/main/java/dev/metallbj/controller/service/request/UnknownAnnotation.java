@@ -1,5 +1,6 @@
 package dev.metallbj.controller.service.request;
 
+import dev.metallbj.text.EventReason;
 import java.util.Locale;
 
 /** Builds the warning for an unrecognized annotation with a MetalLB prefix, which is usually a misspelling. */
@@ -11,7 +12,7 @@ public final class UnknownAnnotation {
 
     /** Describes this unknown annotation key, which includes its prefix. */
     public static ServiceEvent event(String key) {
-        return ServiceEvent.warning("UnknownAnnotation", message(key));
+        return ServiceEvent.warning(EventReason.UNKNOWN_ANNOTATION, message(key));
     }
 
     /** Describes the annotation with this key, and suggests the one that was probably meant. Any thread. */

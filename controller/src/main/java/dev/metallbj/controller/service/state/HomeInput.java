@@ -5,6 +5,7 @@ import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.placement.choice.HomeRule.Request;
 import dev.metallbj.controller.service.request.ServiceEvent;
 import dev.metallbj.controller.service.request.StoredState;
+import dev.metallbj.text.EventReason;
 import dev.metallbj.text.Truncation;
 import dev.metallbj.text.Whitespace;
 import java.util.Optional;
@@ -115,7 +116,7 @@ public record HomeInput(
     private static ServiceEvent unknownHome(ServiceKey service, String value, boolean isValidName) {
         String quoted = Truncation.truncate(value, MAX_QUOTED_LENGTH);
         return ServiceEvent.warning(
-                "UnknownHome",
+                EventReason.UNKNOWN_HOME,
                 "The annotation " + HomeNode.ANNOTATION + " of the Service " + service + " has no effect: \"" + quoted
                         + (isValidName ? "\" is not a node of this cluster" : "\" is not a valid node name")
                         + ". Set it to a name from kubectl get nodes, or leave it empty (" + HomeNode.ANNOTATION

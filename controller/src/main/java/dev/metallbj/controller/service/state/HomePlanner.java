@@ -7,7 +7,6 @@ import dev.metallbj.controller.allocator.Allocator;
 import dev.metallbj.controller.allocator.Assignment;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.placement.choice.Announcers;
-import dev.metallbj.controller.placement.choice.CorrectionRateLimiter;
 import dev.metallbj.controller.placement.choice.HomeCandidates;
 import dev.metallbj.controller.placement.choice.HomeRule;
 import dev.metallbj.controller.placement.choice.HomeRule.Facts;
@@ -43,7 +42,6 @@ public final class HomePlanner {
     private final Allocator allocator;
     private final ClusterInputs inputs;
     private final HomeTable table = new HomeTable();
-    private final CorrectionRateLimiter corrections = new CorrectionRateLimiter();
     private final Map<ServiceKey, String> announcedBy = new HashMap<>();
     private List<Pool> pools = List.of();
     private Optional<Announcers> announcers = Optional.empty();
@@ -117,12 +115,8 @@ public final class HomePlanner {
                         before, plan.after().map(Assignment::addresses).orElse(List.of())));
     }
 
-    /**
-     * Decides the home node for this plan. The decision counts at once, before it is written.
-     *
-     * @param now monotonic nanoseconds
-     */
-    public HomePlan plan(ServiceView service, Plan plan, long now) {
+    /** Decides the home node for this plan. The decision counts at once, before it is written. */
+    public HomePlan plan(ServiceView service, Plan plan) {
         Optional<String> announcer = Optional.ofNullable(announcedBy.remove(service.key()));
         List<IpAddress> addresses = plan.after().map(Assignment::addresses).orElse(List.of());
         Optional<String> stored = service.state().home();
@@ -141,36 +135,26 @@ public final class HomePlanner {
         Facts facts =
                 new Facts(!keepsAnyIp(service, addresses), written, input.request(), table.of(addresses), announcer);
         if (input.annotation() == HomeInput.Annotation.NEWER && !facts.isNew()) {
-            return moveTo(input.home().orElseThrow(), service, addresses, facts, input, false);
+            return moveTo(input.home().orElseThrow(), service, addresses, facts, input);
         }
         Optional<String> node = mustWaitForReports(facts)
                 ? Optional.empty()
                 : chooseNode(facts, service, plan.after().get());
-        boolean ignoresEdit = isEdited && (node.isEmpty() || isRateLimited(service, facts, now));
         // An edit gets a new revision even if the node stays, because the speakers have counted the edit as one.
-        boolean stays = node.isEmpty()
-                || ignoresEdit && facts.request() != Request.NOTHING
-                || facts.isWritten(node.get()) && (!isEdited || ignoresEdit);
-        if (stays) {
+        if (node.isEmpty() || facts.isWritten(node.get()) && !isEdited) {
             written.ifPresent(home -> table.put(addresses, home));
             boolean migrates = input.annotation() == HomeInput.Annotation.CURRENT
                     || input.annotation() == HomeInput.Annotation.NEWER;
             return new HomePlan(migrates ? service.state().homeAnnotation() : stored, input, isEdited, List.of());
         }
         long revision = Math.max(service.revision(), inputs.revision().getAsLong());
-        return moveTo(new HomeNode(node.get(), revision), service, addresses, facts, input, ignoresEdit);
+        return moveTo(new HomeNode(node.get(), revision), service, addresses, facts, input);
     }
 
     private HomePlan moveTo(
-            HomeNode home,
-            ServiceView service,
-            List<IpAddress> addresses,
-            Facts facts,
-            HomeInput input,
-            boolean leavesAnnotation) {
+            HomeNode home, ServiceView service, List<IpAddress> addresses, Facts facts, HomeInput input) {
         table.put(addresses, home.name());
-        return new HomePlan(
-                Optional.of(home.text()), input, leavesAnnotation, followers(service.key(), addresses, facts, home));
+        return new HomePlan(Optional.of(home.text()), input, false, followers(service.key(), addresses, facts, home));
     }
 
     private Optional<String> chooseNode(Facts facts, ServiceView service, Assignment assignment) {
@@ -193,12 +177,6 @@ public final class HomePlanner {
                 && !facts.isNew()
                 && !speakerReportsRead
                 && facts.known().isEmpty();
-    }
-
-    private boolean isRateLimited(ServiceView service, Facts facts, long now) {
-        return !facts.isNew()
-                && !corrections.tryAcquire(
-                        service.key(), service.state().homeAnnotation().orElse(""), now);
     }
 
     /** Returns the Services that share an IP and must follow it to the new home node. */

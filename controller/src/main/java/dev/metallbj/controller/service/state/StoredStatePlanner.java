@@ -2,7 +2,6 @@ package dev.metallbj.controller.service.state;
 
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.controller.allocator.Allocator;
-import dev.metallbj.controller.placement.choice.CorrectionRateLimiter;
 import dev.metallbj.controller.service.plan.AddressHistory;
 import dev.metallbj.controller.service.plan.DesiredStatus;
 import dev.metallbj.controller.service.plan.Plan;
@@ -10,6 +9,7 @@ import dev.metallbj.controller.service.request.ServiceEvent;
 import dev.metallbj.controller.service.request.ServiceView;
 import dev.metallbj.controller.service.request.StoredState;
 import dev.metallbj.runtime.kubernetes.model.Service;
+import dev.metallbj.text.EventReason;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,7 +24,7 @@ import java.util.Optional;
  */
 public final class StoredStatePlanner {
     private static final ServiceEvent COPY_STOPPED = ServiceEvent.normal(
-            "AnnotationCopyStopped",
+            EventReason.ANNOTATION_COPY_STOPPED,
             "The annotation " + HomeNode.ANNOTATION + " or " + Service.ADDRESS_HISTORY + " was removed, overwritten or"
                     + " rejected, so the controller no longer updates it on this Service. The IPs and the home node are"
                     + " not affected, because they are stored in the status. To stop writing these annotations on all"
@@ -35,13 +35,11 @@ public final class StoredStatePlanner {
      *
      * @param state what the Service should have
      * @param notice the Event for a Service whose copy is no longer updated
-     * @param retry whether the Service must be planned again after {@link CorrectionRateLimiter#WINDOW}
      */
-    public record Decision(StoredState state, Optional<ServiceEvent> notice, boolean retry) {}
+    public record Decision(StoredState state, Optional<ServiceEvent> notice) {}
 
     private final Allocator allocator;
     private final boolean writesCopies;
-    private final CorrectionRateLimiter corrections = new CorrectionRateLimiter();
     private boolean olderSpeakers;
 
     /** @param writesCopies the value of {@code --annotation-copies} */
@@ -61,35 +59,31 @@ public final class StoredStatePlanner {
         return changed;
     }
 
-    /** Decides the stored state for this plan. The time is in monotonic nanoseconds. */
-    public Decision plan(ServiceView service, Plan plan, HomePlan home, long now) {
+    /** Decides the stored state for this plan. */
+    public Decision plan(ServiceView service, Plan plan, HomePlan home) {
         StoredState before = service.state();
         boolean historyStopped = isHistoryCopyStopped(service);
         Optional<String> history = history(service, plan);
         Optional<String> historyAnnotation = before.historyAnnotation();
         if (history.isPresent() && !historyStopped) {
-            historyAnnotation =
-                    history.filter(_ -> writesCopies).map(ips -> AddressHistory.annotation(ips, service, allocator));
+            historyAnnotation = history.filter(_ -> writesCopies)
+                    .map(ips -> AddressHistory.annotation(ips, service, plan, allocator));
             if (!service.isLoadBalancer() && writesCopies) {
                 history = Optional.empty(); // The copy is enough, so the status of another Service type stays clean.
             }
+        } else if (history.isEmpty() && !service.isLoadBalancer()) {
+            // Version 0.2.0 kept this entry after the IPs were released, so a change back would count as a restore.
+            historyAnnotation = historyAnnotation.map(AddressHistory::withoutOwner);
         }
         StoredState after =
                 new StoredState(home.home(), history, homeAnnotation(before, home, historyStopped), historyAnnotation);
 
-        // A client that restores what the controller corrects must not cause an endless series of writes.
-        boolean changesOnlyAnnotations =
-                !after.equals(before) && after.withAnnotationsOf(before).equals(before);
-        boolean isLimited = changesOnlyAnnotations && !corrections.tryAcquire(service.key(), "", now);
         boolean homeStopped = before.home().isPresent()
                 && home.home().isPresent()
                 && !home.leavesAnnotation()
                 && !after.homeAnnotation().equals(home.home());
         boolean notifies = writesCopies && (historyStopped || homeStopped);
-        return new Decision(
-                isLimited || after.equals(before) ? before : after,
-                notifies ? Optional.of(COPY_STOPPED) : Optional.empty(),
-                isLimited && olderSpeakers);
+        return new Decision(after, notifies ? Optional.of(COPY_STOPPED) : Optional.empty());
     }
 
     private Optional<String> history(ServiceView service, Plan plan) {
@@ -98,10 +92,11 @@ public final class StoredStatePlanner {
         // A Service that MetalLB assigned has no history, and taking it over must not cause a write.
         boolean migrates = isHistoryOutdated(service)
                 && (state.history().isPresent() || state.historyAnnotation().isPresent());
-        if (move.isEmpty() && !migrates) {
+        List<String> ips = move.map(DesiredStatus::ingress).orElse(service.ingress());
+        // The condition would end the restore before the Service has its IPs back.
+        if (move.isEmpty() && !migrates || service.isRestored() && ips.isEmpty()) {
             return state.history();
         }
-        List<String> ips = move.map(DesiredStatus::ingress).orElse(service.ingress());
         return Optional.of(AddressHistory.after(ips, service, allocator)).filter(history -> !history.isEmpty());
     }
 

@@ -1,7 +1,6 @@
 package dev.metallbj.controller.service.thread;
 
 import java.time.Duration;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -13,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * The single thread that owns the allocator and all other assignment state. JOSDK runs its reconciliations on it. Other
  * work, such as configuration changes, write results and timers, is queued in order of arrival.
  */
-public final class ReconcilerThread implements Executor, AutoCloseable {
+public final class ReconcilerThread implements Scheduler, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReconcilerThread.class);
 
@@ -41,7 +40,12 @@ public final class ReconcilerThread implements Executor, AutoCloseable {
         after(Duration.ZERO, task);
     }
 
-    /** Runs the task once, not before {@code delay} has passed. */
+    @Override
+    public long nanoTime() {
+        return System.nanoTime();
+    }
+
+    @Override
     public void after(Duration delay, Runnable task) {
         try {
             var _ = executor.schedule(guarded(task), delay.toNanos(), TimeUnit.NANOSECONDS);

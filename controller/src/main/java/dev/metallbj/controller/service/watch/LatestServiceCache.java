@@ -62,7 +62,9 @@ public final class LatestServiceCache {
 
     /** Records the response to one of our requests. */
     public void recordResponse(Service response) {
-        responses.put(ServiceViews.key(response), response);
+        ServiceKey key = ServiceViews.key(response);
+        latest(key).ifPresent(response::adopt); // As in the watch cache, so that removed conditions are remembered.
+        responses.put(key, response);
     }
 
     /** Discards the responses before a relist. The list is authoritative, even if it is older after an etcd restore. */

@@ -1,17 +1,19 @@
 package dev.metallbj.controller.service.watch;
 
-import dev.metallbj.controller.service.thread.ReconcilerThread;
+import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.service.thread.Scheduler;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
- * Schedules checks for a legacy ConfigMap while there is no pool. A check runs before a Service's message is written,
- * so that it is written once, and again a little later in case both were applied together. No check runs while nothing
- * changes. Used on the reconciler thread.
+ * Schedules checks for a legacy ConfigMap while Services are pending because there is no pool. A check runs before a
+ * Service's message is written, so that it is written once, and again a little later in case both were applied together.
+ * One instance per leadership term, used on the reconciler thread.
  */
 public final class LegacyConfigLookup {
 
@@ -20,77 +22,67 @@ public final class LegacyConfigLookup {
 
     private static final Duration MAX_INTERVAL = Duration.ofMinutes(10);
 
-    private final Supplier<Optional<String>> found;
-    private final Consumer<Runnable> startCheck;
-    private final ReconcilerThread thread;
-    // The decisions that wait for the running check.
-    private final List<Runnable> decisions = new ArrayList<>();
+    /** Reads the ConfigMap. */
+    public interface Source {
+        /** Starts a check. Later, on the reconciler thread, {@code then} receives the ConfigMap's name if it exists. */
+        void check(Consumer<Optional<String>> then);
+    }
+
+    private final Source source;
+    private final Scheduler thread;
+    private final BiConsumer<Optional<String>, List<ServiceKey>> listener;
+    private final SequencedSet<ServiceKey> postponed = new LinkedHashSet<>();
+    private Optional<String> found = Optional.empty();
     private Duration interval = MIN_INTERVAL;
-    private Optional<Long> lastCheck = Optional.empty();
+    private long nextCheck;
+    private boolean checking;
     private boolean checkScheduled;
 
-    /**
-     * Creates the lookup without starting a check.
-     *
-     * @param found returns the legacy ConfigMap, if the last check found one
-     * @param startCheck starts a check, and runs its argument when the result is known
-     */
+    /** @param listener receives the result of each check, and the Services that waited for it */
     public LegacyConfigLookup(
-            Supplier<Optional<String>> found, Consumer<Runnable> startCheck, ReconcilerThread thread) {
-        this.found = found;
-        this.startCheck = startCheck;
+            Source source, Scheduler thread, BiConsumer<Optional<String>, List<ServiceKey>> listener) {
+        this.source = source;
         this.thread = thread;
+        this.listener = listener;
+        this.nextCheck = thread.nanoTime();
     }
 
-    /** Returns the legacy ConfigMap to mention in messages. */
-    public Optional<String> oldConfigMap() {
-        return found.get();
-    }
-
-    /** Runs the decision once the result is known, which is at once if the last check was recent. */
-    public void whenKnown(Runnable decision) {
-        if (decisions.isEmpty() && nanosUntilNextCheck() > 0) {
-            decision.run();
-            return;
+    /** Starts a check unless the last one was recent, and returns whether the Service must wait for its result. */
+    public boolean postponed(ServiceKey service) {
+        checkIfDue();
+        if (checking) {
+            postponed.add(service);
         }
-        decisions.add(decision);
-        if (decisions.size() == 1) {
-            check(this::runDecisions);
-        }
+        return checking;
     }
 
-    private void runDecisions() {
-        List<Runnable> inOrder = List.copyOf(decisions);
-        decisions.clear();
-        inOrder.forEach(Runnable::run);
+    /** Starts a check unless the last one was recent. */
+    public void checkIfDue() {
+        if (!checking && nextCheck - thread.nanoTime() <= 0) {
+            checking = true;
+            source.check(this::checked);
+        }
     }
 
     /** Checks once more after the current interval. */
-    public void checkLater(Runnable then) {
-        if (!checkScheduled) {
+    public void checkLater() {
+        if (!checking && !checkScheduled) {
             checkScheduled = true;
-            thread.after(Duration.ofNanos(Math.max(0, nanosUntilNextCheck())), () -> {
+            thread.after(Duration.ofNanos(nextCheck - thread.nanoTime()), () -> {
                 checkScheduled = false;
-                check(then);
+                checkIfDue();
             });
         }
     }
 
-    private void check(Runnable then) {
-        lastCheck = Optional.of(System.nanoTime());
-        Optional<String> before = found.get();
-        startCheck.accept(() -> {
-            Duration longer = interval.multipliedBy(2);
-            boolean changed = !found.get().equals(before);
-            interval = changed ? MIN_INTERVAL : longer.compareTo(MAX_INTERVAL) < 0 ? longer : MAX_INTERVAL;
-            then.run();
-        });
-    }
-
-    /** Returns the nanoseconds until the next check is allowed; zero or less if it is allowed now. */
-    private long nanosUntilNextCheck() {
-        return lastCheck
-                .map(last -> last + interval.toNanos() - System.nanoTime())
-                .orElse(0L);
+    private void checked(Optional<String> result) {
+        Duration longer = interval.multipliedBy(2);
+        interval = !result.equals(found) ? MIN_INTERVAL : longer.compareTo(MAX_INTERVAL) < 0 ? longer : MAX_INTERVAL;
+        nextCheck = thread.nanoTime() + interval.toNanos();
+        found = result;
+        checking = false;
+        List<ServiceKey> services = List.copyOf(postponed);
+        postponed.clear();
+        listener.accept(result, services);
     }
 }

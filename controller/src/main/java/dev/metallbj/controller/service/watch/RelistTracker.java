@@ -2,6 +2,7 @@ package dev.metallbj.controller.service.watch;
 
 import dev.metallbj.controller.service.thread.ReconcilerThread;
 import dev.metallbj.runtime.kubernetes.Listings;
+import dev.metallbj.runtime.log.LogEvent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,7 +75,7 @@ public final class RelistTracker implements Listings.Listener {
     private void report() {
         if (freed > 0) {
             LOG.atInfo()
-                    .addKeyValue("event", "servicesMissed")
+                    .addKeyValue("event", LogEvent.SERVICES_MISSED)
                     .addKeyValue("count", freed)
                     .log("Services with an IP were deleted while the watch was interrupted; their IPs"
                             + " have been released");

@@ -29,6 +29,7 @@ public final class ServiceEventSource extends AbstractEventSource<Service, Servi
     private final Consumer<ServiceKey> changed;
     private final AtomicLong newest = new AtomicLong();
     private volatile @Nullable IndexerResourceCache<Service> cache;
+    private volatile boolean hasSeenEvent;
     private volatile Consumer<ServiceKey> listener = _ -> {};
 
     /**
@@ -58,9 +59,9 @@ public final class ServiceEventSource extends AbstractEventSource<Service, Servi
         return cache().list(service -> true).toList();
     }
 
-    /** Returns whether JOSDK has created its cache. Any thread. */
+    /** Returns whether the cache can be read, which fails until JOSDK has started its informer. Any thread. */
     public boolean hasCache() {
-        return cache != null;
+        return hasSeenEvent || cache instanceof AbstractEventSource<?, ?> primary && primary.isRunning();
     }
 
     /** Returns all cached Services; none before the cache exists. Any thread. */
@@ -103,6 +104,7 @@ public final class ServiceEventSource extends AbstractEventSource<Service, Servi
     }
 
     private void recordEvent(Service service) {
+        hasSeenEvent = true;
         listener.accept(ServiceViews.key(service));
         newest.accumulateAndGet(ResourceVersions.number(service.resourceVersion()), Math::max);
     }

@@ -1,5 +1,6 @@
 package dev.metallbj.controller.service.write;
 
+import dev.metallbj.config.HomeNode;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.service.plan.DesiredStatus;
 import dev.metallbj.controller.service.request.AssignedCondition;
@@ -8,6 +9,7 @@ import dev.metallbj.controller.service.request.ServiceEvent;
 import dev.metallbj.controller.service.request.ServiceViews;
 import dev.metallbj.controller.service.request.StoredState;
 import dev.metallbj.runtime.kubernetes.model.Service;
+import dev.metallbj.runtime.kubernetes.model.ServiceStatus;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -119,6 +121,30 @@ public record StatusChange(
     /** Returns whether the IPs or the pool annotation change. */
     public boolean movesAddresses() {
         return !before.equals(write.ingress()) || !poolBefore.equals(write.pool());
+    }
+
+    /** Returns the conditions and annotations that change, for messages. */
+    public List<String> changedFields() {
+        List<String> fields = new ArrayList<>();
+        addIf(fields, !conditionMatches(conditionBefore), "condition " + ServiceStatus.ASSIGNED);
+        addIf(fields, !state.home().equals(stateBefore.home()), "condition " + ServiceStatus.HOME);
+        addIf(fields, !state.history().equals(stateBefore.history()), "condition " + ServiceStatus.ADDRESS_HISTORY);
+        addIf(fields, !write.pool().equals(poolBefore), "annotation " + ServiceAnnotations.ALLOCATED_FROM);
+        addIf(
+                fields,
+                !state.homeAnnotation().equals(stateBefore.homeAnnotation()),
+                "annotation " + HomeNode.ANNOTATION);
+        addIf(
+                fields,
+                !state.historyAnnotation().equals(stateBefore.historyAnnotation()),
+                "annotation " + Service.ADDRESS_HISTORY);
+        return fields;
+    }
+
+    private static void addIf(List<String> fields, boolean changes, String field) {
+        if (changes) {
+            fields.add(field);
+        }
     }
 
     /** Returns whether the {@code status} of the condition changes, and therefore its transition time. */

@@ -1,9 +1,10 @@
 package dev.metallbj.controller.service.write;
 
 import dev.metallbj.controller.allocator.ServiceKey;
-import dev.metallbj.controller.service.thread.ReconcilerThread;
+import dev.metallbj.controller.service.thread.Scheduler;
 import dev.metallbj.runtime.kubernetes.Backoff;
 import dev.metallbj.runtime.kubernetes.model.Service;
+import dev.metallbj.runtime.log.LogEvent;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -63,7 +64,7 @@ public final class StatusWriteQueue {
         void reconcileAgain(ServiceKey service);
     }
 
-    private final ReconcilerThread thread;
+    private final Scheduler thread;
     private final Executor requests;
     private final StatusWriter writer;
     private final Owner owner;
@@ -90,7 +91,7 @@ public final class StatusWriteQueue {
      * @param random a number from 0 (inclusive) to 1 (exclusive), for the jitter of retries
      */
     public StatusWriteQueue(
-            ReconcilerThread thread, Executor requests, StatusWriter writer, Owner owner, DoubleSupplier random) {
+            Scheduler thread, Executor requests, StatusWriter writer, Owner owner, DoubleSupplier random) {
         this.thread = thread;
         this.requests = requests;
         this.writer = writer;
@@ -227,7 +228,7 @@ public final class StatusWriteQueue {
         int count = failures.merge(service, 1, Integer::sum);
         Duration delay = BACKOFF.delay(count, random.getAsDouble());
         LOG.atWarn()
-                .addKeyValue("event", "writeFailed")
+                .addKeyValue("event", LogEvent.WRITE_FAILED)
                 .addKeyValue("service", service.toString())
                 .addKeyValue("retryInMs", delay.toMillis())
                 .addKeyValue("cause", cause)
@@ -257,7 +258,7 @@ public final class StatusWriteQueue {
         Duration delay = UNREACHABLE_BACKOFF.delay(++unreachableCount, random.getAsDouble());
         if (unreachableCount == 1) {
             LOG.atWarn()
-                    .addKeyValue("event", "writeFailed")
+                    .addKeyValue("event", LogEvent.WRITE_FAILED)
                     .addKeyValue("service", change.service().toString())
                     .addKeyValue("cause", cause)
                     .log("cannot write to the API server, trying again");

@@ -1,5 +1,6 @@
 package dev.metallbj.controller.status.check;
 
+import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.LabelSelector;
 import dev.metallbj.config.bgp.Advertisement;
 import dev.metallbj.controller.status.model.BgpModel.Obstacle;
@@ -9,13 +10,13 @@ import dev.metallbj.controller.status.problem.ObjectName;
 import dev.metallbj.controller.status.problem.Phrases;
 import dev.metallbj.controller.status.problem.ProblemCode;
 import dev.metallbj.controller.status.snapshot.BgpState;
+import dev.metallbj.controller.status.snapshot.BgpState.Route;
 import dev.metallbj.controller.status.snapshot.BgpState.Session;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.status.snapshot.DataGap;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -41,7 +42,8 @@ final class BgpChecks {
         boolean isComplete = context.snapshot.onDemand().knows(DataGap.Topic.BGP);
         context.bgp.sessionsByPeer().forEach((peer, sessions) -> {
             sessionDown(context, peer).ifPresent(context::add);
-            boolean isDue = context.snapshot.hasElapsed(bgp.peers().getOrDefault(peer, Instant.EPOCH), CONNECT_TIMEOUT);
+            BgpState.PeerInfo info = bgp.peers().get(peer);
+            boolean isDue = info == null || context.snapshot.hasElapsed(info.created(), CONNECT_TIMEOUT);
             if (sessions.isEmpty() && isComplete && isDue && !context.nodes.isAnyRestarting()) {
                 String text = "No speaker has a session with BGPPeer \"" + peer + "\"";
                 context.add(Cause.warning(ProblemCode.NO_SESSION, ObjectName.peer(peer), text)
@@ -97,7 +99,7 @@ final class BgpChecks {
     }
 
     /** Returns a cause for each peer if nodes have routes to the Service but all of their sessions are down. */
-    static Stream<Cause> sessionsDown(CheckContext context, ServiceInfo service) {
+    private static Stream<Cause> sessionsDown(CheckContext context, ServiceInfo service) {
         return context.bgp.unreachablePeers(service).stream().flatMap(peer -> sessionDown(context, peer).stream());
     }
 
@@ -112,13 +114,32 @@ final class BgpChecks {
         return Optional.of(Layer2Causes.noNode(about, Phrases.bgpAdvertisements(advertisements), selectors));
     }
 
-    /** Explains a Service that only BGP could announce. Returns empty while routes may still be on their way. */
+    /** Explains a Service that has no route. Returns empty while routes may still be on their way. */
     static Optional<Cause> whyNotAdvertised(CheckContext context, ServiceInfo service) {
         return sessionsDown(context, service)
                 .findFirst()
                 .or(() -> noNode(context.snapshot, context.bgp.advertisements(service)))
                 .or(() -> context.reported(service, ProblemCode.ADDRESS_FAMILY_NOT_CARRIED))
                 .or(() -> noRoute(context, service))
+                .map(cause -> cause.withLevel(Level.ERROR));
+    }
+
+    /** Explains a Service that has routes, but none for its IP of this family. */
+    static Optional<Cause> whyFamilyMissing(CheckContext context, ServiceInfo service, IpFamily family) {
+        BgpState bgp = context.snapshot.bgp();
+        return Route.peersOf(bgp.routesOf(service).stream()).stream()
+                .filter(peer -> bgp.carries(peer, family))
+                .flatMap(peer -> sessionDown(context, peer).stream())
+                .findFirst()
+                .or(() -> context.reported(service, ProblemCode.ADDRESS_FAMILY_NOT_CARRIED))
+                .or(() -> Optional.of(Cause.error(
+                                        ProblemCode.NO_ROUTE,
+                                        ObjectName.pool(service.pool()),
+                                        "no established BGP session carries " + family + " routes")
+                                .fix("add a BGPPeer with the router's " + family
+                                        + " address, or set dualStackAddressFamily: true")
+                                .groupedBy(service.pool() + "/" + family))
+                        .filter(_ -> context.hasPersisted(service.key())))
                 .map(cause -> cause.withLevel(Level.ERROR));
     }
 

@@ -91,7 +91,8 @@ final class CheckContext {
         return builder;
     }
 
-    List<Problem> problems() {
+    /** Returns the problems and the notes, worst first. */
+    List<Problem> findings() {
         return builders.values().stream()
                 .map(ProblemBuilder::build)
                 .sorted(Comparator.comparing(Problem::level)
@@ -113,7 +114,7 @@ final class CheckContext {
         private @Nullable ServiceKey last;
         private int affected;
         private int blocked;
-        private boolean isPending;
+        private String outcome = "";
         private boolean textsDiffer;
 
         ProblemBuilder(Cause cause) {
@@ -128,7 +129,11 @@ final class CheckContext {
             affected++;
             textsDiffer |= !cause.text().equals(example.text());
             blocked += isReason ? 1 : 0;
-            isPending |= isReason && status.state() == ServiceStatus.State.WAITING;
+            if (isReason) {
+                outcome = status.state() == ServiceStatus.State.WAITING
+                        ? " pending"
+                        : status.isPartlyAnnounced() ? " not fully announced" : " not announced";
+            }
             if (services.size() < MAX_NAMED_SERVICES) {
                 services.add(last.toString());
             }
@@ -136,7 +141,7 @@ final class CheckContext {
 
         Problem build() {
             String impact = blocked > 0
-                    ? Phrases.count(blocked, "Service is", "Services are") + (isPending ? " pending" : " not announced")
+                    ? Phrases.count(blocked, "Service is", "Services are") + outcome
                     : textsDiffer && affected > 1 ? Phrases.count(affected, "Service") + " are affected" : "";
             String text = impact.isEmpty()
                     ? example.text()

@@ -5,13 +5,13 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.Pool;
 import dev.metallbj.config.PoolSelection;
-import dev.metallbj.config.bgp.Advertisement;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.status.problem.Cause;
 import dev.metallbj.controller.status.problem.Level;
 import dev.metallbj.controller.status.problem.ObjectName;
 import dev.metallbj.controller.status.problem.Phrases;
 import dev.metallbj.controller.status.problem.ProblemCode;
+import dev.metallbj.controller.status.problem.ShellCommand;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.status.snapshot.DataGap;
@@ -50,6 +50,8 @@ final class ConfigurationChecks {
         Layer2Causes layer2 = new Layer2Causes(context);
         for (Pool pool : config.pools()) {
             checkPool(context, layer2, pool).ifPresent(cause -> context.add(cause.withLevel(Level.WARNING)));
+            BgpChecks.noNode(snapshot, snapshot.bgp().advertisementsOf(pool.name()))
+                    .ifPresent(cause -> context.add(cause.withLevel(Level.WARNING)));
         }
         checkNodeAddresses(context, config);
     }
@@ -67,12 +69,12 @@ final class ConfigurationChecks {
         });
     }
 
-    /** Returns the reason why a new Service in this pool would not be announced. */
+    /** Returns the reason why a new Service in this pool would not be announced in layer 2 mode. */
     private static Optional<Cause> checkPool(CheckContext context, Layer2Causes layer2, Pool pool) {
         ClusterSnapshot snapshot = context.snapshot;
         if (snapshot.config().advertisementsOf(pool.name()).isEmpty()) {
-            List<Advertisement> bgp = snapshot.bgp().advertisementsOf(pool.name());
-            return bgp.isEmpty() ? noAdvertisement(snapshot, pool.name()) : BgpChecks.noNode(snapshot, bgp);
+            boolean usesBgp = !snapshot.bgp().advertisementsOf(pool.name()).isEmpty();
+            return usesBgp ? Optional.empty() : noAdvertisement(snapshot, pool.name());
         }
         return pool.ranges().stream()
                 .flatMap(range -> Stream.of(range.last(), range.first()))
@@ -92,10 +94,21 @@ final class ConfigurationChecks {
                 ? "no " + kinds + " selects pool \"" + pool + "\""
                 : "the serviceSelectors of " + Phrases.l2Advertisements(l2) + " do not match the Service's labels";
         String fix = l2.isEmpty()
-                ? "create an " + kinds + " with spec.ipAddressPools: [" + pool + "]"
+                ? "create an " + kinds + " with spec.ipAddressPools: [" + pool + "]" + createCommand(snapshot, pool)
                 : "change spec.serviceSelectors, or label the Service";
         Cause cause = Cause.error(ProblemCode.NO_ADVERTISEMENT, ObjectName.pool(pool), text);
         return snapshot.onDemand().knows(DataGap.Topic.BGP) ? Optional.of(cause.fix(fix)) : Optional.empty();
+    }
+
+    /** Returns nothing if the cluster uses BGP, because the pool may then be meant for either protocol. */
+    private static String createCommand(ClusterSnapshot snapshot, String pool) {
+        String manifest = """
+                {"apiVersion":"metallb.io/v1beta1","kind":"L2Advertisement","metadata":{"name":%1$s},\
+                "spec":{"ipAddressPools":[%1$s]}}""".formatted(ShellCommand.json(pool));
+        String create = "kubectl -n " + snapshot.installation().namespace() + " create -f -";
+        return snapshot.bgp().isUsed() || pool.isEmpty()
+                ? ""
+                : ": `echo " + ShellCommand.quote(manifest) + " | " + create + "`";
     }
 
     private static void checkNodeAddresses(CheckContext context, Config config) {

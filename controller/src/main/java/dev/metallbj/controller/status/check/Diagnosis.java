@@ -14,7 +14,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -23,6 +22,7 @@ import java.util.stream.Collectors;
  *
  * @param services in the order of the snapshot
  * @param problems errors first
+ * @param notes the facts that are good to know, but are not problems
  * @param observedSince when each condition that may be transient was first observed; an input of the next diagnosis
  */
 public record Diagnosis(
@@ -32,6 +32,7 @@ public record Diagnosis(
         BgpModel bgp,
         List<ServiceStatus> services,
         List<Problem> problems,
+        List<Problem> notes,
         Map<Object, Instant> observedSince) {
 
     /** How long a condition that is normal during a move or a rollout must last to become a problem. */
@@ -51,25 +52,36 @@ public record Diagnosis(
         List<ServiceStatus> services = ServiceChecks.run(context);
         BgpChecks.run(context);
         ConfigurationChecks.run(context);
+        Map<Boolean, List<Problem>> byIsNote = context.findings().stream()
+                .collect(Collectors.partitioningBy(finding -> finding.level() == Level.NOTE));
         return new Diagnosis(
                 snapshot,
                 context.nodes,
                 context.election,
                 context.bgp,
                 services,
-                context.problems(),
+                byIsNote.getOrDefault(false, List.of()),
+                byIsNote.getOrDefault(true, List.of()),
                 context.observedSince);
     }
 
     /** Returns the worst severity that a check found. Without a problem, it is unknown if the check lacked data. */
     public Level result(Check check) {
-        boolean lacksData = !check.inputs().stream().allMatch(snapshot.onDemand()::knows)
-                || (check == Check.ANNOUNCEMENTS
-                        && services.stream().anyMatch(status -> status.state() == ServiceStatus.State.UNKNOWN));
-        return problems.stream()
-                .filter(problem -> problem.code().check() == check)
-                .map(Problem::level)
-                .reduce(lacksData ? Level.UNKNOWN : Level.OK, Level::worse);
+        Level level = check.inputs().stream().allMatch(snapshot.onDemand()::knows) ? Level.OK : Level.UNKNOWN;
+        for (ServiceStatus status : services) {
+            // A Service that is down fails its check, even if the cause belongs to another one.
+            Check own = status.state() == ServiceStatus.State.WAITING ? Check.ALLOCATION : Check.ANNOUNCEMENTS;
+            if (check == own && status.state() != ServiceStatus.State.ANNOUNCED && !status.isIdle()) {
+                level = level.worse(status.level());
+            }
+        }
+        return level.worse(Problem.worst(problems(problem -> problem.code().check() == check)));
+    }
+
+    /** Returns whether the state of every Service that has an IP is known. */
+    public boolean knowsAllServices() {
+        return knowsAnnouncements()
+                && services.stream().noneMatch(status -> status.state() == ServiceStatus.State.UNKNOWN);
     }
 
     public boolean knowsAnnouncements() {
@@ -84,15 +96,11 @@ public record Diagnosis(
         return Optional.of(snapshot.indexOf(key)).filter(index -> index >= 0).map(services::get);
     }
 
-    /** Returns the Services that have an IP but no announcement. Their endpoints are needed to explain why. */
-    public Set<ServiceKey> unannounced() {
-        return !knowsAnnouncements()
-                ? Set.of()
-                : services.stream()
-                        .filter(status -> status.state() == ServiceStatus.State.SILENT
-                                || status.state() == ServiceStatus.State.UNKNOWN)
-                        .map(status -> status.service().key())
-                        .collect(Collectors.toSet());
+    /** Returns whether the result can change soon without a change in the cluster, because a timeout ends. */
+    public boolean dependsOnTime() {
+        return !observedSince.isEmpty()
+                || !nodes.withStandIn().isEmpty()
+                || nodes.runningReports().keySet().stream().anyMatch(nodes::isIsolated);
     }
 
     /** Returns whether any possibly transient condition is still within its grace period. */

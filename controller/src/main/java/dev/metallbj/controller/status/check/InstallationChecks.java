@@ -69,6 +69,15 @@ final class InstallationChecks {
             context.add(Cause.warning(ProblemCode.STATUS_UNKNOWN, ObjectName.CLUSTER, text)
                     .fix("try again. If the problem persists, check the API server and the CRDs: " + command));
         }
+        DataGap bgp = new DataGap(DataGap.Topic.BGP, "");
+        if (gaps.contains(bgp) && !gaps.contains(loading) && context.hasPersisted(bgp)) {
+            String command = context.kubectl("get bgppeers,bgpadvertisements,bgpsessionstates");
+            context.add(Cause.warning(
+                            ProblemCode.STATUS_UNKNOWN,
+                            ObjectName.CLUSTER,
+                            "The state of BGP is unknown because the controller cannot list all BGP resources")
+                    .fix("check that their CRDs are installed: " + command));
+        }
     }
 
     private static void checkPodSecurity(CheckContext context, Installation installation) {

@@ -8,6 +8,7 @@ import dev.metallbj.controller.status.problem.Cause;
 import dev.metallbj.controller.status.problem.ObjectName;
 import dev.metallbj.controller.status.problem.Phrases;
 import dev.metallbj.controller.status.problem.ProblemCode;
+import dev.metallbj.controller.status.problem.ShellCommand;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the election for a Service, and names the object and value at fault if no node is eligible. Not thread-safe. */
@@ -56,6 +58,7 @@ final class Layer2Causes {
     private final ClusterSnapshot snapshot;
     private final Set<String> nodeAddresses;
     private final Map<Inputs, Optional<Cause>> cache = new HashMap<>();
+    private final Map<Inputs, List<String>> eligible = new HashMap<>();
 
     Layer2Causes(CheckContext context) {
         this.context = context;
@@ -68,14 +71,26 @@ final class Layer2Causes {
 
     /** Returns empty if a node is eligible, or will be when its speaker has restarted. */
     Optional<Cause> find(ServiceInfo service) {
-        Inputs inputs = new Inputs(
+        return cache.computeIfAbsent(inputs(service), inputs -> explain(context.election.decideAlone(service), inputs));
+    }
+
+    /** Returns the nodes that can announce the Service, in no particular order. */
+    List<String> eligibleNodes(ServiceInfo service) {
+        return eligible.computeIfAbsent(
+                inputs(service),
+                _ -> context.election.decideAlone(service) instanceof Decision.Announce decision
+                        ? decision.ranking()
+                        : List.of());
+    }
+
+    private Inputs inputs(ServiceInfo service) {
+        return new Inputs(
                 service.pool(),
                 context.election.advertisements(service),
                 service.isLocal(),
                 service.sharesIp(),
-                snapshot.endpoints().get(service.key()),
+                snapshot.endpointsOf(service.key()),
                 service.addresses().stream().filter(nodeAddresses::contains).toList());
-        return cache.computeIfAbsent(inputs, _ -> explain(context.election.decideAlone(service), inputs));
     }
 
     private Optional<Cause> explain(Decision decision, Inputs inputs) {
@@ -135,7 +150,8 @@ final class Layer2Causes {
         }
         ProblemCode code = last == Exclusion.EXCLUDED_BY_LABEL ? ProblemCode.EXCLUDED : ProblemCode.NO_ELIGIBLE_NODE;
         String text = "no node of " + inputs.names() + " is eligible: " + describe(byRule, inputs);
-        return Optional.of(Cause.error(code, inputs.about(), text).fix(remedy(last)));
+        return Optional.of(
+                Cause.error(code, inputs.about(), text).fix(remedy(last, byRule.getOrDefault(last, List.of()))));
     }
 
     private Cause noLocalEndpoint(SortedMap<Exclusion, List<String>> byRule, Inputs inputs) {
@@ -149,7 +165,13 @@ final class Layer2Causes {
         };
         ObjectName about = nodes.size() == 1 ? ObjectName.node(nodes.getFirst()) : ObjectName.CLUSTER;
         return Cause.error(ProblemCode.NO_LOCAL_ENDPOINT, about, "externalTrafficPolicy is Local and " + where)
-                .fix("run a Pod on another node" + (byRule.isEmpty() ? "" : ", or " + remedy(byRule.lastKey())))
+                .fix("run a Pod on another node"
+                        + (byRule.isEmpty()
+                                ? ""
+                                : ", or "
+                                        + remedy(
+                                                byRule.lastKey(),
+                                                byRule.lastEntry().getValue())))
                 .withValue(String.join(",", nodes))
                 .groupedBy(byRule.isEmpty() ? "" : byRule.lastKey().name().toLowerCase(Locale.ROOT));
     }
@@ -186,8 +208,23 @@ final class Layer2Causes {
                 + (allowed.size() == 1 ? " " : "s ") + Phrases.and(allowed) + ", which " + which
                 + (exists ? " can use" : " has") + actual;
         return Cause.error(ProblemCode.NO_INTERFACE, inputs.about(), text)
-                .fix((exists ? "restore the link, or " : "") + "change spec.interfaces of " + inputs.names())
+                .fix((exists ? "restore the link, or " : "") + "change spec.interfaces of " + inputs.names()
+                        + (exists ? "" : patchInterfaces(inputs, nodes)))
                 .withValue(String.join(",", allowed));
+    }
+
+    /** Returns a command if there is only one choice: one advertisement, and the same single interface on all nodes. */
+    private String patchInterfaces(Inputs inputs, List<String> nodes) {
+        List<String> names = nodes.stream()
+                .flatMap(node -> snapshot.report(node).links().stream())
+                .map(SpeakerReport.Link::name)
+                .distinct()
+                .toList();
+        if (names.size() != 1 || inputs.advertisements.size() != 1) {
+            return "";
+        }
+        String value = "[" + ShellCommand.json(names.getFirst()) + "]";
+        return ": " + context.kubectl(ShellCommand.patch(inputs.about(), "interfaces", value));
     }
 
     static Cause noNode(ObjectName about, String advertisements, List<List<LabelSelector>> selectors) {
@@ -212,10 +249,17 @@ final class Layer2Causes {
         String is = nodes.size() == 1 ? "is " : "are ";
         String has = nodes.size() == 1 ? "has " : "have ";
         return switch (rule) {
-            case NO_LIVE_SPEAKER ->
-                nodes.stream().allMatch(node -> context.nodes.state(node) == NodeHealth.State.DOWN)
-                        ? is + "down"
-                        : has + "no live speaker";
+            case NO_LIVE_SPEAKER -> {
+                if (areAll(nodes, NodeHealth.State.NO_SPEAKER)) {
+                    List<String> taints = taints(nodes);
+                    yield has + "no speaker Pod"
+                            + (taints.isEmpty()
+                                    ? ""
+                                    : " and " + has + (taints.size() == 1 ? "the taint " : "the taints ")
+                                            + Phrases.and(taints));
+                }
+                yield areAll(nodes, NodeHealth.State.DOWN) ? is + "down" : has + "no live speaker";
+            }
             case EXCLUDED_BY_LABEL -> has + "the label " + NodeView.EXCLUDE_LABEL;
             case NETWORK_UNAVAILABLE -> has + "the condition NetworkUnavailable";
             case NOT_SELECTED -> is + "not selected by " + inputs.names();
@@ -223,10 +267,35 @@ final class Layer2Causes {
         };
     }
 
-    private static String remedy(Exclusion rule) {
+    private boolean areAll(List<String> nodes, NodeHealth.State state) {
+        return nodes.stream().allMatch(node -> context.nodes.state(node) == state);
+    }
+
+    private List<String> taints(List<String> nodes) {
+        return nodes.stream()
+                .flatMap(node -> Stream.ofNullable(snapshot.nodes().get(node)))
+                .flatMap(node -> node.taints().stream())
+                .distinct()
+                .toList();
+    }
+
+    private String remedy(Exclusion rule, List<String> nodes) {
         return switch (rule) {
-            case NO_LIVE_SPEAKER -> "restore the node and its speaker";
-            case EXCLUDED_BY_LABEL -> "remove the label, or set the chart value speaker.ignoreExcludeLB=true";
+            case NO_LIVE_SPEAKER -> {
+                if (!areAll(nodes, NodeHealth.State.NO_SPEAKER)) {
+                    yield "restore the node and its speaker";
+                }
+                yield taints(nodes).isEmpty()
+                        ? "check why the speaker DaemonSet skips the node, starting with the chart value speaker.nodeSelector"
+                        : "add a toleration to the chart value speaker.tolerations";
+            }
+            case EXCLUDED_BY_LABEL -> {
+                String label = NodeView.EXCLUDE_LABEL;
+                String target =
+                        nodes.size() == 1 ? "node " + ShellCommand.quote(nodes.getFirst()) : "nodes -l " + label;
+                yield "set the chart value speaker.ignoreExcludeLB=true, or remove the label: `kubectl label " + target
+                        + " " + label + "-`";
+            }
             case NETWORK_UNAVAILABLE -> "repair the node's network plugin";
             default -> rule.remedy().isEmpty() ? "change spec.nodeSelectors of the L2Advertisement" : rule.remedy();
         };

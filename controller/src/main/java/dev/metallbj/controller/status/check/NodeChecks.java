@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Checks that the nodes are up, and that each has a working speaker. */
 final class NodeChecks {
@@ -89,12 +90,19 @@ final class NodeChecks {
                 addNodeDown(context, node.name(), state);
             }
         } else if (state == State.SPEAKER_FAILED) {
-            String reason = speaker.waitingReason();
-            String text =
-                    pod + " has not been ready since " + speaker.since() + (reason.isEmpty() ? "" : ": " + reason);
+            List<String> reasons = Stream.of(speaker.waitingReason(), speaker.crashReason())
+                    .filter(reason -> !reason.isEmpty())
+                    .toList();
+            String text = pod + " has not been ready since " + speaker.since() + (reasons.isEmpty() ? "" : ": ")
+                    + String.join(" after ", reasons);
+            String log =
+                    speaker.crashReason().isEmpty() ? logs : context.kubectl("logs " + speaker.pod() + " --previous");
+            String memory = speaker.crashReason().equals("OOMKilled")
+                    ? "raise the chart value speaker.resources.limits.memory, and "
+                    : "";
             context.add(Cause.error(ProblemCode.SPEAKER_NOT_READY, ObjectName.node(node.name()), text)
-                    .fix("check " + context.kubectl("describe pod " + speaker.pod()) + " and " + logs)
-                    .withValue(reason));
+                    .fix(memory + "check " + context.kubectl("describe pod " + speaker.pod()) + " and " + log)
+                    .withValue(reasons.isEmpty() ? "" : reasons.getFirst()));
         } else if (state == State.RUNNING
                 && !hasReported
                 && context.snapshot.hasElapsed(speaker.since(), REPORT_TIMEOUT)) {

@@ -14,11 +14,13 @@ import dev.metallbj.controller.status.snapshot.SpeakerReport.NodeProblem;
 import dev.metallbj.text.ProblemFormats;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -28,6 +30,8 @@ final class ReportChecks {
     /** The kinds that are expected while the peer is down or restarting, which has its own problem. */
     private static final Set<String> ABOUT_PEER =
             Set.of("GossipPeerSilent", "GossipUdpBlocked", "GossipTcpBlocked", "GossipBlocked");
+
+    private static final String BLOCKED = "GossipBlocked";
 
     /** The codes whose subject is a Service or its IP. Hundreds of such reports can have one cause. */
     private static final Set<ProblemCode> PER_SERVICE =
@@ -50,12 +54,18 @@ final class ReportChecks {
         context.snapshot.reports().forEach((node, report) -> {
             for (NodeProblem problem : report.problems()) {
                 if (isCurrent(node, problem) && !isSymptom(problem, node, report)) {
-                    kinds.computeIfAbsent(problem.kind(), _ -> new LinkedHashMap<>())
+                    kinds.computeIfAbsent(isFirewalled(problem) ? BLOCKED : problem.kind(), _ -> new LinkedHashMap<>())
                             .computeIfAbsent(problem.subject(), _ -> new TreeMap<>())
                             .put(node, problem);
                 }
             }
         });
+        for (String node : context.nodes.runningReports().keySet()) {
+            if (context.nodes.isIsolated(node)) {
+                kinds.computeIfAbsent(BLOCKED, _ -> new LinkedHashMap<>()).putIfAbsent(node, new TreeMap<>());
+            }
+        }
+        Optional.ofNullable(kinds.remove(BLOCKED)).map(this::gossipBlocked).ifPresent(context::add);
         kinds.forEach((kind, subjects) -> {
             ProblemCode code = ProblemCode.ofReportedKind(kind);
             boolean isMerged = PER_SERVICE.contains(code) && subjects.size() > 1;
@@ -71,6 +81,35 @@ final class ReportChecks {
                 context.addFor(subject, new Cause(id, code, level, about, subject, text, first.remedy()));
             });
         });
+    }
+
+    /** Returns whether a silent peer is known to be up, or connections to its gossip port time out. */
+    private boolean isFirewalled(NodeProblem problem) {
+        return problem.kind().equals("GossipPeerSilent")
+                && (problem.text().contains("a firewall drops the packets")
+                        || context.nodes.isIsolated(problem.subject()))
+                && context.snapshot.nodes().containsKey(problem.subject());
+    }
+
+    /** Returns one cause, whose ID stays the same while more speakers notice the firewall. */
+    private Cause gossipBlocked(Map<String, ? extends Map<String, NodeProblem>> byPeer) {
+        String port = context.nodes.gossipPort();
+        String peer = Collections.min(byPeer.keySet());
+        Set<String> reporters = new TreeSet<>(context.nodes.reportedDeadBy(peer));
+        byPeer.values().forEach(byNode -> reporters.addAll(byNode.keySet()));
+        String text;
+        if (byPeer.size() == 1) {
+            text = context.nodes.describeUnreachable(peer, reporters) + ", although " + peer + " is up";
+        } else {
+            reporters.addAll(byPeer.keySet());
+            text = "some of the nodes " + Phrases.and(reporters) + " cannot reach each other on port " + port
+                    + " (TCP and UDP), although they are up";
+        }
+        ObjectName about = byPeer.size() == 1 ? ObjectName.node(peer) : ObjectName.CLUSTER;
+        return Cause.error(ProblemCode.GOSSIP_BLOCKED, about, "Gossip is blocked: " + text)
+                .fix("allow TCP and UDP port " + port + " between all nodes in the firewall")
+                .withValue(String.join(",", new TreeSet<>(byPeer.keySet())))
+                .groupedBy("");
     }
 
     /** Returns false for the report of a stopped speaker, which may be out of date. */
@@ -101,7 +140,7 @@ final class ReportChecks {
 
     private ObjectName about(ProblemCode code, String subject, Set<String> nodes) {
         if (code.check() == Check.GOSSIP
-                && (nodes.size() > 1 || code == ProblemCode.GOSSIP_BLOCKED)
+                && nodes.size() > 1
                 && context.snapshot.nodes().containsKey(subject)) {
             return ObjectName.node(subject);
         }
@@ -118,12 +157,7 @@ final class ReportChecks {
                         + ProblemFormats.parseConflict(problem.text())
                                 .map(host -> "MAC " + host.mac() + ", seen on " + where + "/" + host.interfaceName())
                                 .orElse("another host, seen on " + where);
-            case GOSSIP_BLOCKED -> {
-                Set<String> reporters = new TreeSet<>(nodes);
-                reporters.addAll(context.nodes.reportedDeadBy(subject));
-                yield "Gossip is blocked: " + context.nodes.describeUnreachable(subject, reporters) + ", although "
-                        + subject + " still replies for its IPs";
-            }
+
             case GOSSIP_UDP_BLOCKED, GOSSIP_TCP_BLOCKED ->
                 (code == ProblemCode.GOSSIP_UDP_BLOCKED ? "UDP " : "TCP ") + context.nodes.gossipPort()
                         + " is blocked between " + subject + " and " + where;

@@ -1,33 +1,44 @@
 package dev.metallbj.controller.status.check;
 
+import dev.metallbj.config.IpFamily;
 import dev.metallbj.controller.placement.SpeakerInfo;
 import dev.metallbj.controller.status.check.ServiceStatus.State;
+import dev.metallbj.controller.status.model.ElectionModel;
 import dev.metallbj.controller.status.problem.Cause;
 import dev.metallbj.controller.status.problem.Level;
 import dev.metallbj.controller.status.problem.ObjectName;
 import dev.metallbj.controller.status.problem.ProblemCode;
 import dev.metallbj.controller.status.snapshot.BgpState.Route;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
+import dev.metallbj.controller.status.snapshot.DataGap;
 import dev.metallbj.controller.status.snapshot.DataGap.Topic;
+import dev.metallbj.controller.status.snapshot.EndpointInfo;
 import dev.metallbj.controller.status.snapshot.OnDemandState.Announcement;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
 import dev.metallbj.election.Decision;
-import dev.metallbj.election.Endpoints;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
-/** Determines the state of each Service, and the reason if it is pending or not announced. */
+/**
+ * Determines the state of each Service, and the reason if it is pending or not announced. Each IP and protocol needs a
+ * speaker's report. Without one, the Service is unknown until there is a cause.
+ */
 final class ServiceChecks {
     private final CheckContext context;
     private final ClusterSnapshot snapshot;
     private final boolean knowsAnnouncements;
     private final Layer2Causes layer2;
+    private final ElectionModel standInElection;
+    private final ReachabilityChecks reachability;
     private final long processed;
     private final Map<String, Instant> lastWriteByNode = new HashMap<>();
+    private final Map<Announcement, Set<IpFamily>> repliedFamilies = new HashMap<>();
 
     /** Thousands of Services may have equal causes, which share one instance. */
     private final Map<Cause, Cause> interned = new HashMap<>();
@@ -37,6 +48,8 @@ final class ServiceChecks {
         snapshot = context.snapshot;
         knowsAnnouncements = snapshot.onDemand().knows(Topic.ANNOUNCEMENTS);
         layer2 = new Layer2Causes(context);
+        standInElection = context.election.withStandIns();
+        reachability = new ReachabilityChecks(context, layer2);
         processed = snapshot.services().stream()
                 .filter(AllocationCauses::isProcessed)
                 .count();
@@ -60,35 +73,75 @@ final class ServiceChecks {
         Optional<Cause> allocation = AllocationCauses.find(context, service, processed);
         Optional<Announcement> announcement = Optional.empty();
         List<Route> routes = List.of();
+        List<String> unannounced = List.of();
         Optional<Cause> reason = allocation;
         State state = State.WAITING;
         if (!service.addresses().isEmpty()) {
             announcement = announcement(service);
             routes = context.bgp.sentRoutes(service);
-            if (announcement.isPresent() || !routes.isEmpty()) {
+            List<String> noLayer2 = withoutLayer2(service, announcement);
+            List<String> noBgp = withoutBgp(service, routes);
+            unannounced = noLayer2.isEmpty()
+                    ? List.of()
+                    : noLayer2.stream().filter(noBgp::contains).toList();
+            List<Cause> gaps = explain(service, announcement, noLayer2, noBgp);
+            if (unannounced.isEmpty()) {
                 state = State.ANNOUNCED;
                 reason = Optional.empty();
-                BgpChecks.sessionsDown(context, service).forEach(cause -> causes.add(cause.withLevel(Level.WARNING)));
+                gaps.forEach(cause -> causes.add(cause.withLevel(Level.WARNING)));
             } else {
-                reason = whyNotAnnounced(service);
-                state = reason.isPresent() ? State.SILENT : State.UNKNOWN;
+                state = gaps.isEmpty() ? State.UNKNOWN : State.SILENT;
+                reason = gaps.stream().findFirst();
+                causes.addAll(gaps);
             }
+            causes.addAll(reachability.find(service, announcement.isPresent(), routes));
             allocation.ifPresent(cause -> causes.add(cause.withLevel(Level.WARNING)));
         }
         service.unknownAnnotations().forEach(key -> causes.add(AllocationCauses.unknownAnnotation(service, key)));
         reason.ifPresent(cause -> {
-            causes.remove(cause);
+            causes.removeIf(other -> other.id().equals(cause.id()));
             causes.addFirst(cause);
         });
         causes.replaceAll(cause -> interned.computeIfAbsent(cause, same -> same));
-        return new ServiceStatus(service, state, announcement, routes, List.copyOf(causes), reason.isPresent());
+        return new ServiceStatus(
+                service, state, announcement, routes, unannounced, List.copyOf(causes), reason.isPresent());
+    }
+
+    /** A ServiceL2Status covers the whole Service, but its node may be unable to reply for one of the families. */
+    private List<String> withoutLayer2(ServiceInfo service, Optional<Announcement> announcement) {
+        if (announcement.isEmpty()) {
+            return service.addresses();
+        }
+        Set<IpFamily> families = repliedFamilies.computeIfAbsent(announcement.get(), this::findFamilies);
+        return service.addresses().stream()
+                .filter(ip -> !families.contains(ServiceInfo.familyOf(ip)))
+                .toList();
+    }
+
+    private Set<IpFamily> findFamilies(Announcement announcement) {
+        List<String> allowed = announcement.links();
+        return snapshot.report(announcement.node())
+                .usableInterfaces()
+                .map(links -> links.stream()
+                        .filter(link -> allowed.isEmpty() || allowed.contains(link.interfaceName()))
+                        .flatMap(link -> link.families().stream())
+                        .collect(Collectors.toSet()))
+                .orElseGet(() -> Set.of(IpFamily.values()));
+    }
+
+    private List<String> withoutBgp(ServiceInfo service, List<Route> routes) {
+        return routes.isEmpty()
+                ? service.addresses()
+                : service.addresses().stream()
+                        .filter(ip -> !context.bgp.carries(routes, ServiceInfo.familyOf(ip)))
+                        .toList();
     }
 
     /** Returns the newest status of a live node. A dead node's status remains until another node takes over. */
     private Optional<Announcement> announcement(ServiceInfo service) {
         Announcement newest = null;
         for (Announcement status : snapshot.onDemand().announcements().getOrDefault(service.key(), List.of())) {
-            if (context.nodes.mayAnnounce(status.node())
+            if (isCurrent(service, status.node())
                     && (newest == null || status.since().isAfter(newest.since()))) {
                 newest = status;
             }
@@ -96,39 +149,103 @@ final class ServiceChecks {
         return Optional.ofNullable(newest);
     }
 
-    /** Returns empty if the reason cannot be known, or if the gap is probably part of a move or a speaker restart. */
-    private Optional<Cause> whyNotAnnounced(ServiceInfo service) {
-        if (!snapshot.knowsElectionInputs()) {
-            return Optional.empty();
+    /**
+     * A speaker that is down cannot delete its status, so that counts only while its stand-in has reason to reply. A
+     * stand-in that rejects the configuration still uses an earlier one, which is not known here.
+     */
+    private boolean isCurrent(ServiceInfo service, String node) {
+        return context.nodes.hasLiveSpeaker(node)
+                || (context.nodes.withStandIn().contains(node)
+                        && (standInElection.isEligible(service, node) || anySpeakerRejectsConfiguration()));
+    }
+
+    private boolean anySpeakerRejectsConfiguration() {
+        return context.nodes.runningReports().values().stream()
+                .anyMatch(report -> !report.configError().isEmpty());
+    }
+
+    /**
+     * Returns a cause for each protocol that should announce an IP and does not. There is none if the reason cannot be
+     * known, or if the gap is probably part of a move or a speaker restart.
+     */
+    private List<Cause> explain(
+            ServiceInfo service, Optional<Announcement> announcement, List<String> noLayer2, List<String> noBgp) {
+        boolean isSilent = announcement.isEmpty() && noBgp.equals(service.addresses());
+        boolean lacksBgp = !noBgp.isEmpty()
+                && (!context.bgp.advertisements(service).isEmpty()
+                        || (isSilent && context.bgp.isOnlyProtocol(service)));
+        boolean lacksLayer2 = !noLayer2.isEmpty()
+                && ((isSilent && !lacksBgp)
+                        || !context.election.advertisements(service).isEmpty());
+        if (!snapshot.knowsElectionInputs() || !(lacksLayer2 || lacksBgp)) {
+            return List.of();
         }
         if (!snapshot.onDemand().isWatched()) {
-            return layer2.find(service).filter(cause -> Layer2Causes.CONFIGURATION_CODES.contains(cause.code()));
+            return layer2
+                    .find(service)
+                    .filter(cause -> Layer2Causes.CONFIGURATION_CODES.contains(cause.code()))
+                    .stream()
+                    .toList();
         }
-        if (!knowsAnnouncements) {
+        if (!knowsAnnouncements || snapshot.onDemand().gaps().contains(DataGap.LOADING_ENDPOINTS)) {
+            return List.of();
+        }
+        EndpointInfo endpoints = snapshot.endpointInfo(service.key());
+        if (endpoints != null && !endpoints.serving().anyServing()) {
+            return isSilent ? List.of(noEndpoints(endpoints)) : List.of();
+        }
+        if (snapshot.speakers().isEmpty()) {
+            return context.hasPersisted(service.key()) ? List.of(NodeChecks.noSpeakers(context)) : List.of();
+        }
+        List<Cause> causes = new ArrayList<>(2);
+        if (lacksLayer2) {
+            whyNoLayer2(service, announcement, ServiceInfo.familyOf(noLayer2.getFirst()))
+                    .ifPresent(causes::add);
+        }
+        if (lacksBgp) {
+            Optional<Cause> cause = noBgp.equals(service.addresses())
+                    ? BgpChecks.whyNotAdvertised(context, service)
+                    : BgpChecks.whyFamilyMissing(context, service, ServiceInfo.familyOf(noBgp.getFirst()));
+            cause.ifPresent(causes::add);
+        }
+        return causes;
+    }
+
+    private static Cause noEndpoints(EndpointInfo endpoints) {
+        return endpoints.hasPods()
+                ? Cause.warning(ProblemCode.NO_ENDPOINTS, ObjectName.CLUSTER, "no ready endpoints")
+                        .fix("check why the Pods that match the selector are not ready: `kubectl get pods -A`")
+                : Cause.note(ProblemCode.SCALED_TO_ZERO, ObjectName.CLUSTER, "no running Pod matches the selector")
+                        .fix(
+                                "unless the workload is scaled to zero, check the selector and the Pods: `kubectl get endpointslices -A`");
+    }
+
+    private Optional<Cause> whyNoLayer2(ServiceInfo service, Optional<Announcement> announcement, IpFamily family) {
+        if (announcement.isEmpty()) {
+            return layer2.find(service)
+                    .or(() -> context.reported(service, ProblemCode.ADDRESS_CONFLICT))
+                    .or(() -> explainMissingStatus(service));
+        }
+        // The node's report follows a change of its interfaces by a few seconds.
+        if (!context.hasPersisted(service.key())) {
             return Optional.empty();
         }
-        Endpoints endpoints = snapshot.endpoints().get(service.key());
-        if (endpoints != null && !endpoints.anyServing()) {
-            return Optional.of(
-                    Cause.warning(ProblemCode.NO_ENDPOINTS, ObjectName.CLUSTER, "no ready endpoints")
-                            .fix(
-                                    "start Pods that match the selector, and check their readiness: `kubectl get endpointslices -A`"));
-        }
-        if (context.bgp.isOnlyProtocol(service)) {
-            return BgpChecks.whyNotAdvertised(context, service);
-        }
-        return layer2.find(service)
-                .or(() -> context.reported(service, ProblemCode.ADDRESS_CONFLICT))
-                .or(() -> explainMissingStatus(service));
+        String node = announcement.get().node();
+        String text = "node " + node + " has no interface that can announce " + family + " addresses";
+        String fix = family == IpFamily.IPV6
+                ? "enable IPv6 on the nodes (net.ipv6.conf.all.disable_ipv6=0). The interface needs a link-local address"
+                : "check that the node's interface is up and uses ARP";
+        return Optional.of(Cause.error(ProblemCode.NO_IP_FAMILY, ObjectName.CLUSTER, text)
+                .fix(fix)
+                .withValue(family.toString())
+                .groupedBy(family.toString()));
     }
 
     private Optional<Cause> explainMissingStatus(ServiceInfo service) {
         if (!context.hasPersisted(service.key()) || context.nodes.isAnyRestarting()) {
             return Optional.empty();
         }
-        if (snapshot.speakers().isEmpty()) {
-            return Optional.of(NodeChecks.noSpeakers(context));
-        }
+
         if (!(context.election.decide(service) instanceof Decision.Announce decision)) {
             return Optional.empty();
         }

@@ -1,8 +1,10 @@
 package dev.metallbj.controller.status.check;
 
+import dev.metallbj.config.IpAddress;
 import dev.metallbj.controller.status.problem.Cause;
 import dev.metallbj.controller.status.problem.Level;
 import dev.metallbj.controller.status.problem.Problem;
+import dev.metallbj.controller.status.problem.ProblemCode;
 import dev.metallbj.controller.status.snapshot.BgpState.Route;
 import dev.metallbj.controller.status.snapshot.OnDemandState.Announcement;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
@@ -15,7 +17,8 @@ import java.util.Optional;
  *
  * @param announcement the layer 2 announcement of a live node
  * @param routes the BGP routes of live nodes, each with only the peers whose session is up
- * @param causes the faults that affect the Service
+ * @param unannounced the IPs that neither protocol announces
+ * @param causes the faults that affect the Service, and the notes about it
  * @param isBlocked whether the first cause is the reason why the Service is pending or not announced
  */
 public record ServiceStatus(
@@ -23,9 +26,10 @@ public record ServiceStatus(
         State state,
         Optional<Announcement> announcement,
         List<Route> routes,
+        List<String> unannounced,
         List<Cause> causes,
         boolean isBlocked) {
-    /** Whether the Service has an IP and is announced. The lowercase names are JSON values. */
+    /** Whether the Service has IPs and all are announced. The lowercase names are JSON values. */
     public enum State {
         ANNOUNCED("Announced"),
         WAITING("Pending"),
@@ -53,9 +57,44 @@ public record ServiceStatus(
     public Level level() {
         Level level = state == State.ANNOUNCED ? Level.OK : Level.UNKNOWN;
         for (Cause cause : causes) {
-            level = level.worse(cause.level());
+            level = cause.level() == Level.NOTE ? level : level.worse(cause.level());
         }
-        return level;
+        return isIdle() && level == Level.UNKNOWN ? Level.NOTE : level;
+    }
+
+    /** Returns whether the Service is not announced because it has no Pods, which is usually intended. */
+    public boolean isIdle() {
+        return isBlocked && causes.getFirst().code() == ProblemCode.SCALED_TO_ZERO;
+    }
+
+    /** Returns whether only one of the Service's two IPs is announced. */
+    public boolean isPartlyAnnounced() {
+        return !unannounced.isEmpty()
+                && unannounced.size() < service.addresses().size();
+    }
+
+    /** Returns the word that tables show. */
+    public String label() {
+        return state == State.SILENT && isPartlyAnnounced() ? "PartlyAnnounced" : state.label();
+    }
+
+    /** Returns the IPs that at least one protocol announces. */
+    public List<String> announced() {
+        return unannounced.isEmpty()
+                ? service.addresses()
+                : service.addresses().stream()
+                        .filter(ip -> !unannounced.contains(ip))
+                        .toList();
+    }
+
+    /** Returns the status as far as it concerns one of the Service's IPs. */
+    public ServiceStatus of(IpAddress ip) {
+        if (unannounced.stream().anyMatch(other -> ServiceInfo.familyOf(other) == ip.family())) {
+            return new ServiceStatus(
+                    service, state, Optional.empty(), List.of(), service.addresses(), causes, isBlocked);
+        }
+        List<Cause> rest = causes.subList(isBlocked ? 1 : 0, causes.size());
+        return new ServiceStatus(service, State.ANNOUNCED, announcement, routes, List.of(), rest, false);
     }
 
     public boolean has(Problem problem) {

@@ -1,6 +1,7 @@
 package dev.metallbj.controller.status.collect;
 
 import dev.metallbj.controller.status.snapshot.EventInfo;
+import dev.metallbj.controller.status.snapshot.IpChange;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -24,9 +25,11 @@ final class EventHistory implements ResourceFeed.Sink<SlimEvent> {
 
     @Override
     public synchronized void put(SlimEvent event) {
-        // Every node emits this Event for every Service, which would displace the moves.
-        if (!event.isBgpAdvertisement()) {
-            EventInfo info = event.info();
+        EventInfo info = event.info();
+        // Every Service has these Events, which would displace the moves.
+        boolean isFirstIp =
+                info.reason().equals(IpChange.REASON) && IpChange.of(info).isEmpty();
+        if (!event.isBgpAdvertisement() && !isFirstIp) {
             events.put(new Occurrence(info.time(), event.key()), info);
             if (events.size() > MAX_EVENTS) {
                 events.pollFirstEntry();

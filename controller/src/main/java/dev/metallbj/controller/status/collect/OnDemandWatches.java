@@ -1,6 +1,7 @@
 package dev.metallbj.controller.status.collect;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.Pool;
 import dev.metallbj.config.bgp.Advertisement;
 import dev.metallbj.controller.status.snapshot.BgpState;
@@ -8,6 +9,7 @@ import dev.metallbj.controller.status.snapshot.BgpState.Route;
 import dev.metallbj.controller.status.snapshot.BgpState.Session;
 import dev.metallbj.controller.status.snapshot.DataGap;
 import dev.metallbj.controller.status.snapshot.DataGap.Topic;
+import dev.metallbj.controller.status.snapshot.IpChange;
 import dev.metallbj.controller.status.snapshot.OnDemandState;
 import dev.metallbj.controller.status.snapshot.OnDemandState.Announcement;
 import dev.metallbj.crd.ConfigurationState;
@@ -20,7 +22,6 @@ import dev.metallbj.crd.bgp.BgpParser;
 import dev.metallbj.crd.bgp.ServiceBGPStatus;
 import dev.metallbj.runtime.kubernetes.informer.Selection;
 import dev.metallbj.runtime.kubernetes.informer.WatchPermissions;
-import dev.metallbj.runtime.kubernetes.model.EndpointSlice;
 import dev.metallbj.runtime.kubernetes.model.Node;
 import dev.metallbj.runtime.kubernetes.model.Pod;
 import dev.metallbj.runtime.kubernetes.model.Times;
@@ -30,7 +31,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -47,12 +47,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
 /**
- * Watches Service statuses, BGP objects and Events from construction until {@link #close}, as far as the controller's
+ * Watches Service statuses, BGP objects, Events and endpoints from construction until {@link #close}, as far as the controller's
  * RBAC permissions allow. Any thread.
  */
 public final class OnDemandWatches implements AutoCloseable {
     private final KubernetesClient client;
     private final InstallationPoller poller;
+    private final EndpointWatch endpoints;
     private final ScheduledExecutorService thread = WorkThreads.scheduledOnDemand("status-lists");
     private final CountDownLatch listed = new CountDownLatch(1);
     private final AtomicLong changes = new AtomicLong();
@@ -61,8 +62,7 @@ public final class OnDemandWatches implements AutoCloseable {
 
     private final ServiceIndex<ServiceL2Status, Announcement> announcements = ServiceIndex.ofAnnouncements();
     private final ServiceIndex<ServiceBGPStatus, Route> routes = ServiceIndex.ofRoutes();
-    private final ObjectIndex<BGPPeer, Instant> peers =
-            new ObjectIndex<>(peer -> Times.parse(peer.getMetadata().getCreationTimestamp()));
+    private final ObjectIndex<BGPPeer, BgpState.PeerInfo> peers = new ObjectIndex<>(OnDemandWatches::peer);
     private final ObjectIndex<BGPAdvertisement, BGPAdvertisement> advertisements = new ObjectIndex<>(object -> object);
     private final ObjectIndex<BGPSessionState, Optional<Session>> sessions =
             new ObjectIndex<>(OnDemandWatches::session);
@@ -71,22 +71,36 @@ public final class OnDemandWatches implements AutoCloseable {
 
     /** Checks the RBAC permissions on the calling thread, then starts the watches and the poller. */
     public OnDemandWatches(
-            KubernetesClient client, String namespace, WatchPermissions rights, InstallationPoller poller) {
+            KubernetesClient client,
+            String namespace,
+            WatchPermissions rights,
+            InstallationPoller poller,
+            EndpointWatch endpoints) {
         this.client = client;
         this.poller = poller;
+        this.endpoints = endpoints;
         poller.start(changes::incrementAndGet);
         review(rights, "watch", Selection.everywhere(Node.class), Topic.NODES);
         review(rights, "watch", Selection.in(namespace, Pod.class), Topic.NODES);
         review(rights, "watch", Selection.in(namespace, L2Advertisement.class), Topic.ADVERTISEMENTS);
         review(rights, "watch", Selection.in(namespace, ConfigurationState.class), Topic.SPEAKER_REPORTS);
-        review(rights, "list", Selection.everywhere(EndpointSlice.class), Topic.ENDPOINTS);
+        review(rights, "list", EndpointWatch.SLICES, Topic.ENDPOINTS);
         watch(Selection.in(namespace, BGPAdvertisement.class), advertisements, Topic.BGP);
         watch(Selection.in(namespace, BGPPeer.class), peers, Topic.BGP);
         watch(Selection.in(namespace, BGPSessionState.class), sessions, Topic.BGP);
         routeFeed = watch(Selection.in(namespace, ServiceBGPStatus.class), routes, Topic.BGP);
         watch(Selection.in(namespace, ServiceL2Status.class), announcements, Topic.ANNOUNCEMENTS);
         watch(Selection.everywhere(SlimEvent.class).where("source", "metallb-speaker"), events, Topic.EVENTS);
-        thread.execute(listed::countDown);
+        watch(Selection.everywhere(SlimEvent.class).where("reason", IpChange.REASON), events, Topic.EVENTS);
+        thread.execute(this::watchEndpoints);
+    }
+
+    /** Runs after the other lists, which matter more and should not share the CPU limit with this one. */
+    private synchronized void watchEndpoints() {
+        if (!thread.isShutdown()) {
+            endpoints.retain(this);
+        }
+        listed.countDown();
     }
 
     private void review(WatchPermissions rights, String verb, Selection<?> selection, Topic topic) {
@@ -111,15 +125,16 @@ public final class OnDemandWatches implements AutoCloseable {
     public void awaitLoaded(Duration timeout) throws InterruptedException {
         long deadline = System.nanoTime() + timeout.toNanos();
         var _ = listed.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        endpoints.awaitFirstList(deadline - System.nanoTime());
         poller.awaitFirstPoll(deadline - System.nanoTime());
     }
 
     /** Returns a number that stays the same until the state changes. */
     public long version() {
-        return changes.get();
+        return changes.get() + endpoints.version();
     }
 
-    /** Returns the current state. To save memory, its two per-Service maps are live views. */
+    /** Returns the current state. To save memory, its per-Service data are live views. */
     public OnDemandState state(List<Pool> pools) {
         // Gaps first: a list that completes in between must not make partial data look complete.
         List<DataGap> gaps = gaps();
@@ -135,7 +150,7 @@ public final class OnDemandWatches implements AutoCloseable {
                         .collect(Collectors.groupingBy(Session::node)),
                 routes.all(),
                 routes.lastPut());
-        return new OnDemandState(true, announcements.all(), bgp, events.all(), poller.latest(), gaps);
+        return new OnDemandState(true, announcements.all(), endpoints::get, bgp, events.all(), poller.latest(), gaps);
     }
 
     private List<DataGap> gaps() {
@@ -150,10 +165,22 @@ public final class OnDemandWatches implements AutoCloseable {
                 gaps.add(new DataGap(topic, state == ResourceFeed.State.FORBIDDEN ? feed.permission() : ""));
             }
         });
+        if (!endpoints.isLoaded() && denied.stream().noneMatch(gap -> gap.topic() == Topic.ENDPOINTS)) {
+            gaps.add(DataGap.LOADING_ENDPOINTS);
+        }
         if (usesBgp && routeFeed.state() != ResourceFeed.State.SYNCED) {
             gaps.add(new DataGap(Topic.ANNOUNCEMENTS, ""));
         }
         return List.copyOf(gaps);
+    }
+
+    private static BgpState.PeerInfo peer(BGPPeer object) {
+        Set<IpFamily> families = Optional.ofNullable(object.getSpec())
+                .filter(spec -> !spec.dualStackAddressFamily())
+                .flatMap(spec -> IpAddress.tryParse(spec.peerAddress()))
+                .map(address -> Set.of(address.family()))
+                .orElseGet(() -> Set.of(IpFamily.values()));
+        return new BgpState.PeerInfo(Times.parse(object.getMetadata().getCreationTimestamp()), families);
     }
 
     /** Returns empty until the status is written, and for an frr-k8s object, which names no BGPPeer. */
@@ -181,9 +208,10 @@ public final class OnDemandWatches implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         poller.close();
         feeds.keySet().forEach(ResourceFeed::close);
         thread.shutdownNow();
+        endpoints.release(this);
     }
 }

@@ -38,6 +38,9 @@ final class ResourceFeed<T extends HasMetadata> implements AutoCloseable {
         /** All objects are about to be listed; deletions may have been missed. */
         void beginRelist();
 
+        /** The list is complete. */
+        default void endRelist() {}
+
         /** An object was added or modified. */
         void put(T object);
 
@@ -98,6 +101,9 @@ final class ResourceFeed<T extends HasMetadata> implements AutoCloseable {
     }
 
     private void read(int failures) {
+        if (isClosed) {
+            return;
+        }
         try {
             ListOptions from = options()
                     .withResourceVersion(list())
@@ -134,7 +140,11 @@ final class ResourceFeed<T extends HasMetadata> implements AutoCloseable {
             page.getItems().forEach(sink::put);
             changed.run();
             String next = page.getMetadata().getContinue();
-            if (isClosed || next == null || next.isEmpty()) {
+            if (isClosed) {
+                return page.getMetadata().getResourceVersion();
+            }
+            if (next == null || next.isEmpty()) {
+                sink.endRelist();
                 return page.getMetadata().getResourceVersion();
             }
             options.setContinue(next);
@@ -147,7 +157,9 @@ final class ResourceFeed<T extends HasMetadata> implements AutoCloseable {
     }
 
     private ListOptionsBuilder options() {
-        return new ListOptionsBuilder().withFieldSelector(selection.fields().isEmpty() ? null : selection.fields());
+        return new ListOptionsBuilder()
+                .withLabelSelector(selection.labels().isEmpty() ? null : selection.labels())
+                .withFieldSelector(selection.fields().isEmpty() ? null : selection.fields());
     }
 
     private void enter(State next) {

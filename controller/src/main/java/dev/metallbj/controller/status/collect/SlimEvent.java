@@ -48,6 +48,7 @@ public final class SlimEvent extends BriefObject implements Namespaced {
     private JsonNode involvedObject = MissingNode.getInstance();
     private boolean isFromMetallb;
     private boolean isWarning;
+    private boolean isRepeated;
     private String reason = "";
     private String message = "";
     private Instant time = Instant.EPOCH;
@@ -69,6 +70,10 @@ public final class SlimEvent extends BriefObject implements Namespaced {
 
     void setType(@Nullable String type) {
         isWarning = "Warning".equals(type);
+    }
+
+    void setCount(int count) {
+        isRepeated = count > 1;
     }
 
     void setReason(@Nullable String reason) {
@@ -94,7 +99,8 @@ public final class SlimEvent extends BriefObject implements Namespaced {
         String namespace = involvedObject.path("namespace").asText("");
         String name = (namespace.isEmpty() ? "" : namespace + "/")
                 + involvedObject.path("name").asText("");
-        return new EventInfo(time, isWarning, kind, name, reason, message, move());
+        String uid = involvedObject.path("uid").asText("");
+        return new EventInfo(time, isWarning, kind, name, uid, isRepeated, reason, message, move());
     }
 
     private Optional<EventInfo.NodeChange> move() {

@@ -85,8 +85,7 @@ public final class SnapshotCollector {
                 usage(),
                 services(config),
                 announcers,
-                onDemand.apply(pools),
-                Map.of());
+                onDemand.apply(pools));
     }
 
     /** Returns the Service if it exists and this installation ignores it. */
@@ -111,7 +110,13 @@ public final class SnapshotCollector {
             List<IpAddress> addresses = node.getStatus().addresses().stream()
                     .flatMap(entry -> IpAddress.tryParse(entry.address()).stream())
                     .toList();
-            nodes.put(name, new NodeInfo(view, node.isTrue("Ready"), addresses));
+            List<String> taints = node.getSpec().taints().stream()
+                    .filter(taint ->
+                            taint.effect().startsWith("No") && !taint.key().startsWith("node.kubernetes.io/"))
+                    .map(taint ->
+                            taint.key() + (taint.value().isEmpty() ? "" : "=" + taint.value()) + ":" + taint.effect())
+                    .toList();
+            nodes.put(name, new NodeInfo(view, node.isTrue("Ready"), addresses, taints));
         });
         return nodes;
     }
@@ -148,7 +153,11 @@ public final class SnapshotCollector {
                         .map(SnapshotCollector::problem)
                         .toList(),
                 report.election().map(SnapshotCollector::settings),
-                report.election().map(ElectionReport::deadPeers).orElse(Map.of()));
+                report.election().map(ElectionReport::deadPeers).orElse(Map.of()),
+                report.election().flatMap(ElectionReport::standInFor),
+                report.election()
+                        .flatMap(ElectionReport::heartbeat)
+                        .map(time -> time.plus(ElectionReport.HEARTBEAT_TIMEOUT)));
     }
 
     private static NodeProblem problem(NodeReport.Problem problem) {
@@ -164,7 +173,8 @@ public final class SnapshotCollector {
                 report.ruleSet(),
                 report.ignoreExcludeLabel(),
                 report.gossipPort(),
-                new NodeReachability(report.starting(), report.complete(), places));
+                new NodeReachability(report.starting(), report.complete(), places),
+                report.failoverTime());
     }
 
     private Map<String, PoolUsage> usage() {

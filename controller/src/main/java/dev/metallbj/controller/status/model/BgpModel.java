@@ -1,5 +1,6 @@
 package dev.metallbj.controller.status.model;
 
+import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.LabelSelector;
 import dev.metallbj.config.bgp.Advertisement;
 import dev.metallbj.controller.status.snapshot.BgpState;
@@ -112,6 +113,18 @@ public final class BgpModel {
                 : Stream.of(new Route(route.node(), peers));
     }
 
+    /** Returns whether any of the routes is for a peer that carries this family. */
+    public boolean carries(List<Route> routes, IpFamily family) {
+        for (Route route : routes) {
+            for (String peer : route.peers()) {
+                if (bgp.carries(peer, family)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
     /** Returns the peers that the Service's routes are for, if none of those routes reaches a router. */
     public List<String> unreachablePeers(ServiceInfo service) {
         if (bgp.routesOf(service).isEmpty()) {
@@ -155,7 +168,7 @@ public final class BgpModel {
         List<Advertisement> selecting = advertisements(service).stream()
                 .filter(advertisement -> LabelSelector.matchesAnyOrEmpty(advertisement.nodeSelectors(), node.labels()))
                 .toList();
-        Endpoints endpoints = snapshot.endpoints().get(service.key());
+        Endpoints endpoints = snapshot.endpointsOf(service.key());
         if (selecting.isEmpty()) {
             return Obstacle.NOT_SELECTED;
         }

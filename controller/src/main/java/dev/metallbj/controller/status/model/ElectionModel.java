@@ -49,10 +49,11 @@ public final class ElectionModel {
     private final Map<String, List<ServiceInfo>> bySharedIp = new HashMap<>();
 
     public ElectionModel(ClusterSnapshot snapshot, NodeHealth health) {
-        this(snapshot, health, "", false);
+        this(snapshot, health, "", false, Set.of());
     }
 
-    private ElectionModel(ClusterSnapshot snapshot, NodeHealth health, String evacuated, boolean isDead) {
+    private ElectionModel(
+            ClusterSnapshot snapshot, NodeHealth health, String evacuated, boolean isDead, Set<String> assumedLive) {
         this.snapshot = snapshot;
         this.health = health;
         this.evacuated = evacuated;
@@ -62,11 +63,13 @@ public final class ElectionModel {
             NodeView view = node.view();
             boolean isCordoned = view.unschedulable() || name.equals(evacuated);
             views.add(new NodeView(name, view.labels(), view.networkUnavailable(), isCordoned, view.addresses()));
-            if (health.hasLiveSpeaker(name) && !(isDead && name.equals(evacuated))) {
+            if ((health.hasLiveSpeaker(name) || assumedLive.contains(name)) && !(isDead && name.equals(evacuated))) {
                 members.add(name);
             }
         });
-        nodes = withReports(views, Members.of(members), health);
+        Map<String, SpeakerReport> reports = new HashMap<>(health.runningReports());
+        assumedLive.forEach(node -> reports.put(node, snapshot.report(node)));
+        nodes = withReports(views, Members.of(members), reports, health);
         for (ServiceInfo service : snapshot.services()) {
             if (service.sharesIp() && !service.addresses().isEmpty()) {
                 bySharedIp
@@ -76,10 +79,11 @@ public final class ElectionModel {
         }
     }
 
-    private static NodeSnapshot withReports(List<NodeView> views, Members members, NodeHealth health) {
+    private static NodeSnapshot withReports(
+            List<NodeView> views, Members members, Map<String, SpeakerReport> reports, NodeHealth health) {
         Map<String, Interfaces> up = new HashMap<>();
         Map<String, NodeReachability> reach = new HashMap<>();
-        health.runningReports().forEach((node, report) -> {
+        reports.forEach((node, report) -> {
             report.settings().ifPresent(settings -> reach.put(node, settings.reach()));
             Optional<NodeReachability> complete =
                     report.settings().map(Settings::reach).filter(NodeReachability::isComplete);
@@ -108,12 +112,25 @@ public final class ElectionModel {
 
     /** Returns the election after this node is cordoned and its Pods, except the speaker, are evicted. */
     public ElectionModel ifDrained(String node) {
-        return new ElectionModel(snapshot, health, node, false);
+        return new ElectionModel(snapshot, health, node, false, Set.of());
     }
 
     /** Returns the election after this node has failed. */
     public ElectionModel ifDead(String node) {
-        return new ElectionModel(snapshot, health, node, true);
+        return new ElectionModel(snapshot, health, node, true, Set.of());
+    }
+
+    /** Returns the election that a stand-in runs, in which the nodes that it replies for still count as live. */
+    public ElectionModel withStandIns() {
+        return health.withStandIn().isEmpty()
+                ? this
+                : new ElectionModel(snapshot, health, "", false, health.withStandIn());
+    }
+
+    /** Returns whether the node may announce the Service. */
+    public boolean isEligible(ServiceInfo service, String node) {
+        return decide(service) instanceof Decision.Announce
+                && excluded(service).stream().noneMatch(group -> group.nodes().contains(node));
     }
 
     /** Returns the Services that have the same first IP as this one, including itself. */
@@ -172,7 +189,7 @@ public final class ElectionModel {
         if (ips.isEmpty()) {
             return Optional.empty();
         }
-        Endpoints endpoints = snapshot.endpoints().get(service.key());
+        Endpoints endpoints = snapshot.endpointsOf(service.key());
         return Optional.of(new ServiceView(
                 service.key().namespace(),
                 service.key().name(),

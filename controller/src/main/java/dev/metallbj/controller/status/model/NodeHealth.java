@@ -23,10 +23,10 @@ import java.util.stream.Stream;
 
 /** Decides which nodes are alive. Gossip detects a failure before Kubernetes does, so the speakers' reports win. */
 public final class NodeHealth {
-    /** A new Pod may have to pull its image. */
+    /** A new Pod may have to pull its image. By default, a stand-in ends after the same time. */
     private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(2);
 
-    /** How long the other speakers may take to report that a restarted speaker is back. */
+    /** How long the other speakers may take to report that a speaker is back, or that they stand in for it. */
     private static final Duration REPORT_DELAY = Duration.ofSeconds(10);
 
     private static final Set<String> NORMAL_WAITING_REASONS = Set.of("", "ContainerCreating", "PodInitializing");
@@ -39,7 +39,7 @@ public final class NodeHealth {
         SPEAKER_FAILED,
         DOWN,
         NO_SPEAKER,
-        /** No speaker Pod is visible on any node. */
+        /** The speaker Pods cannot be read. */
         UNKNOWN
     }
 
@@ -51,6 +51,7 @@ public final class NodeHealth {
     private final Map<String, State> states = new HashMap<>();
     private final Map<String, SpeakerReport> runningReports = new TreeMap<>();
     private final boolean isAnyRestarting;
+    private final Set<String> withStandIn = new HashSet<>();
 
     public NodeHealth(ClusterSnapshot snapshot) {
         this.snapshot = snapshot;
@@ -74,23 +75,57 @@ public final class NodeHealth {
             }
         });
         isAnyRestarting = states.containsValue(State.RESTARTING);
+        if (states.keySet().stream().anyMatch(this::canStandIn)) {
+            snapshot.speakers().values().stream()
+                    .filter(speaker -> needsStandIn(speaker) && !isKnownToLackStandIn(speaker))
+                    .forEach(speaker -> withStandIn.add(speaker.node()));
+        }
+    }
+
+    /** The versions that report no settings have no stand-ins. */
+    private boolean canStandIn(String node) {
+        return state(node) == State.RUNNING
+                && snapshot.report(node).settings().stream().anyMatch(settings -> settings.gossipPort() > 0);
+    }
+
+    private boolean needsStandIn(SpeakerInfo speaker) {
+        State state = state(speaker.node());
+        return (state == State.RESTARTING || state == State.SPEAKER_FAILED)
+                && !snapshot.hasElapsed(speaker.since(), RESTART_TIMEOUT)
+                && snapshot.report(speaker.node()).problems().stream()
+                        .noneMatch(problem -> problem.kind().equals("FramesBlocked"));
+    }
+
+    /** A container that runs is not judged, because it takes its IPs back before its Pod becomes ready. */
+    private boolean isKnownToLackStandIn(SpeakerInfo speaker) {
+        return !speaker.waitingReason().isEmpty()
+                && snapshot.hasElapsed(speaker.since(), REPORT_DELAY)
+                && runningReports.keySet().stream()
+                        .filter(this::canStandIn)
+                        .map(snapshot::report)
+                        .allMatch(report -> report.standInFor()
+                                .filter(nodes -> !nodes.contains(speaker.node()))
+                                .isPresent());
     }
 
     private State classify(NodeInfo node, boolean repliesToProbes) {
         SpeakerInfo speaker = snapshot.speakers().get(node.name());
         if (speaker == null) {
-            return snapshot.speakers().isEmpty() ? State.UNKNOWN : State.NO_SPEAKER;
+            return snapshot.knowsElectionInputs() ? State.NO_SPEAKER : State.UNKNOWN;
         }
         if (speaker.isReady()) {
             Optional<Instant> dead = deadSince(node.name());
             boolean isBack = dead.filter(speaker.since()::isAfter).isPresent()
                     && !snapshot.hasElapsed(speaker.since(), REPORT_DELAY);
-            return dead.isPresent() && !isBack && !repliesToProbes ? State.DOWN : State.RUNNING;
+            return dead.isPresent() && !isBack && !repliesToProbes && !isIsolated(node.name())
+                    ? State.DOWN
+                    : State.RUNNING;
         }
         if (!node.isReady()) {
             return State.DOWN;
         }
         return NORMAL_WAITING_REASONS.contains(speaker.waitingReason())
+                        && speaker.crashReason().isEmpty()
                         && !snapshot.hasElapsed(speaker.since(), RESTART_TIMEOUT)
                 ? State.RESTARTING
                 : State.SPEAKER_FAILED;
@@ -115,6 +150,15 @@ public final class NodeHealth {
                 .toList();
     }
 
+    /** Returns whether gossip has declared the node dead, although its speaker still writes to the API. */
+    public boolean isIsolated(String node) {
+        return deadSince(node).isPresent()
+                && snapshot.report(node)
+                        .heartbeatExpiry()
+                        .filter(snapshot.time()::isBefore)
+                        .isPresent();
+    }
+
     /** Returns when gossip declared the node dead, if it did. */
     public Optional<Instant> deadSince(String node) {
         return reportedDeadBy(node).stream()
@@ -126,14 +170,14 @@ public final class NodeHealth {
         return states.getOrDefault(node, snapshot.nodes().isEmpty() ? State.UNKNOWN : State.DOWN);
     }
 
-    /** Returns whether the node's ServiceL2Statuses can be trusted. */
-    public boolean mayAnnounce(String node) {
-        return hasLiveSpeaker(node) || state(node) == State.RESTARTING;
+    /** Returns the nodes whose speaker is down, and for which another one stands in. */
+    public Set<String> withStandIn() {
+        return withStandIn;
     }
 
-    /** Returns whether the node's speaker is running. If no Pod is visible at all, every speaker is assumed to be. */
+    /** Returns whether the node's speaker is known to be running. */
     public boolean hasLiveSpeaker(String node) {
-        return state(node) == State.RUNNING || state(node) == State.UNKNOWN;
+        return state(node) == State.RUNNING;
     }
 
     public boolean isAnyRestarting() {

@@ -31,6 +31,10 @@ public record Cause(
         return error(code, about, text).withLevel(Level.WARNING);
     }
 
+    public static Cause note(ProblemCode code, ObjectName about, String text) {
+        return error(code, about, text).withLevel(Level.NOTE);
+    }
+
     /** Creates a warning about an object that names objects of another kind which do not exist. */
     public static Cause danglingReference(ProblemCode code, ObjectName about, String kind, Set<String> names) {
         String text = about.kind() + " \"" + about.name() + "\" names " + Phrases.objects(kind, names.stream())

@@ -5,6 +5,8 @@ import java.util.Locale;
 /** The health of an object or the severity of a problem, from best to worst. */
 public enum Level {
     OK,
+    /** The situation is probably intended, but good to know. It is not a problem. */
+    NOTE,
     /** The facts are not available. */
     UNKNOWN,
     /** Redundancy is reduced, or the configuration is probably a mistake. */

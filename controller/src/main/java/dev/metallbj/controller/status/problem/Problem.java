@@ -6,7 +6,7 @@ import java.util.List;
  * A fault, with all Services that it affects. The component names are JSON fields.
  *
  * @param id stable for as long as the problem lasts
- * @param level the severity: warning or error
+ * @param level the severity: warning or error, or note for an entry in a list of notes
  * @param text the complete message
  * @param remedy the fix, with commands between backticks
  * @param value the offending value; may be empty

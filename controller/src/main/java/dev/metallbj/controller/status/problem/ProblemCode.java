@@ -32,6 +32,8 @@ public enum ProblemCode {
     NO_INTERFACE(Check.CONFIGURATION, "No usable interface"),
     UNKNOWN_POOL(Check.CONFIGURATION, "Advertisement names an unknown pool"),
     NODES_IN_POOL(Check.CONFIGURATION, "Pool contains node addresses"),
+    BROADCAST_ADDRESS(Check.CONFIGURATION, "IP is a broadcast address"),
+    NOT_ON_LINK(Check.CONFIGURATION, "IP in no node's subnet"),
 
     POOL_EXHAUSTED(Check.ALLOCATION, "Pool exhausted"),
     NO_POOLS(Check.ALLOCATION, "No pools"),
@@ -45,6 +47,10 @@ public enum ProblemCode {
     UNKNOWN_ANNOTATION(Check.ALLOCATION, "Unknown annotation"),
 
     NO_ENDPOINTS(Check.ANNOUNCEMENTS, "No ready endpoints"),
+    SCALED_TO_ZERO(Check.ANNOUNCEMENTS, "Scaled to zero"),
+    MISSING_PORT(Check.ANNOUNCEMENTS, "Port without endpoints"),
+    SINGLE_NODE(Check.ANNOUNCEMENTS, "Only one eligible node"),
+    NO_IP_FAMILY(Check.ANNOUNCEMENTS, "IP family not announced"),
     NO_LOCAL_ENDPOINT(Check.ANNOUNCEMENTS, "No endpoint on an eligible node"),
     NO_ELIGIBLE_NODE(Check.ANNOUNCEMENTS, "No eligible node"),
     NOT_ANNOUNCED(Check.ANNOUNCEMENTS, "Speaker does not announce"),

@@ -12,6 +12,7 @@ import dev.metallbj.controller.status.snapshot.EventInfo;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The details view of a Service or a node, and the data of {@code why}. The public fields are the JSON fields. */
@@ -38,6 +39,7 @@ final class Details {
     public final List<Event> events = new ArrayList<>();
     public List<MoveRow> moves = List.of();
     public List<Problem> problems = List.of();
+    public List<Problem> notes = List.of();
     public List<Problem> otherProblems = List.of();
     public String hint = "";
     public @Nullable ServiceRow service;
@@ -81,8 +83,10 @@ final class Details {
             out.problems(isErrorFirst ? problems : List.of());
             out.line(level, title);
             out.problems(isErrorFirst ? List.of() : problems);
+            out.problems(notes);
             // A problem quotes the message of only one of its Services.
-            if (problems.stream().noneMatch(problem -> problem.text().contains(text))) {
+            if (Stream.concat(problems.stream(), notes.stream())
+                    .noneMatch(problem -> problem.text().contains(text))) {
                 out.paragraph((text + " " + remedy).strip());
             }
             out.section("Details", facts, fact -> fact.name + ": " + fact.value);

@@ -53,6 +53,7 @@ public final class DetailsCommands {
         details.remedy = row.remedy();
         details.hint = hint(status);
         details.problems = diagnosis.problems(status::has);
+        details.notes = diagnosis.notes().stream().filter(status::has).toList();
         // A problem that affects no particular Service may still be the root cause.
         details.otherProblems = diagnosis.problems().stream()
                 .filter(problem -> problem.serviceCount() == 0 || problem.code() == ProblemCode.NODE_DOWN)
@@ -77,7 +78,7 @@ public final class DetailsCommands {
         }
         details.addFact("Home", diagnosis.bgp().isOnlyProtocol(status.service()) ? "" : row.home());
         details.addFact("externalTrafficPolicy", status.service().isLocal() ? "Local" : "Cluster");
-        Endpoints endpoints = snapshot.endpoints().get(key);
+        Endpoints endpoints = snapshot.endpointsOf(key);
         details.endpointNodes = endpoints == null ? List.of() : List.copyOf(new TreeSet<>(endpoints.readyNodes()));
         String where =
                 "on " + (details.endpointNodes.isEmpty() ? "no known node" : Phrases.list(details.endpointNodes));
@@ -146,6 +147,7 @@ public final class DetailsCommands {
         // A shared IP is reachable if any of its Services is announced, so those come first.
         List<ServiceStatus> services = diagnosis.services().stream()
                 .filter(status -> status.service().ips().contains(ip))
+                .map(status -> status.of(ip))
                 .sorted(Comparator.comparing(ServiceStatus::state))
                 .toList();
         if (services.isEmpty()) {
@@ -227,7 +229,11 @@ public final class DetailsCommands {
         return switch (status.state()) {
             case ANNOUNCED -> "is " + layer2 + (layer2.isEmpty() || bgp.isEmpty() ? "" : ", and ") + bgp;
             case WAITING -> "is pending";
-            case SILENT -> "is not announced";
+            case SILENT ->
+                status.isPartlyAnnounced()
+                        ? "is announced on " + status.announced().getFirst() + ", but not on "
+                                + status.unannounced().getFirst()
+                        : "is not announced";
             case UNKNOWN -> "has an unknown state: the controller has not seen a speaker's report on it";
         };
     }
@@ -237,8 +243,7 @@ public final class DetailsCommands {
         if (isFailure(status) || service.ports().isEmpty()) {
             return "";
         }
-        String tool = service.addresses().getFirst().contains(":") ? "with ndisc6 or " : "with arping or ";
-        return "ping does not work for Service IPs; test " + (status.node().isEmpty() ? "" : tool) + "on port "
-                + service.ports().getFirst().replace("/TCP", "") + ".";
+        return "ping does not work for Service IPs. To test the path from a client, run `kubectl metallb test "
+                + service.name() + "`.";
     }
 }

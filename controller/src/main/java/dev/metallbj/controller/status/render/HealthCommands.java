@@ -33,6 +33,7 @@ public final class HealthCommands {
             Summary health,
             List<ServiceRow> problems,
             List<Problem> findings,
+            List<Problem> notes,
             List<NodeRow> nodes,
             List<PoolRow> pools,
             List<PeerRow> peers,
@@ -46,7 +47,7 @@ public final class HealthCommands {
     public static Response status(Diagnosis diagnosis) {
         ClusterSnapshot snapshot = diagnosis.snapshot();
         List<ServiceStatus> unhealthy = diagnosis.services().stream()
-                .filter(status -> status.level() != Level.OK)
+                .filter(status -> status.level().compareTo(Level.NOTE) > 0)
                 .sorted(Comparator.comparing(ServiceStatus::level).reversed())
                 .toList();
         Summary summary = Summary.of(diagnosis);
@@ -54,12 +55,13 @@ public final class HealthCommands {
                 summary,
                 Response.mapLazily(unhealthy, ServiceRow::of),
                 diagnosis.problems(),
+                diagnosis.notes(),
                 NodeRow.all(diagnosis),
                 PoolRow.all(diagnosis),
                 PeerRow.all(diagnosis),
                 CheckRow.all(diagnosis),
                 InstallationRow.of(snapshot));
-        return new Response(summary.level() == Level.ERROR || !diagnosis.knowsAnnouncements(), status, out -> {
+        return new Response(summary.level() == Level.ERROR || !diagnosis.knowsAllServices(), status, out -> {
             out.line(summary.level(), summary.headline());
             out.problems(diagnosis.problems());
             ListCommands.printNodes(out, status.nodes);
@@ -78,13 +80,17 @@ public final class HealthCommands {
 
     public static Response doctor(Diagnosis diagnosis) {
         List<Problem> problems = diagnosis.problems();
-        return new Response(!problems.isEmpty() || !diagnosis.knowsAnnouncements(), problems, out -> {
-            Summary summary = Summary.of(diagnosis);
+        Summary summary = Summary.of(diagnosis);
+        boolean isHealthy = summary.level() == Level.OK;
+        return new Response(!isHealthy, problems, out -> {
             out.line(summary.level(), summary.headline());
             out.problems(problems);
             if (problems.isEmpty()) {
-                out.line(summary.level(), "No problems found.");
+                out.line(
+                        summary.level(),
+                        isHealthy ? "No problems found." : "The result is incomplete. Try again in a few seconds.");
             }
+            out.problems(diagnosis.notes());
             out.table(CheckRow.all(diagnosis))
                     .column("CHECK", CheckRow::name)
                     .column("RESULT", check -> RESULTS.getOrDefault(check.level(), "" + check.level()))

@@ -1,12 +1,15 @@
 package dev.metallbj.controller.status.render;
 
+import dev.metallbj.config.LabelSelector;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.status.check.Diagnosis;
 import dev.metallbj.controller.status.check.ServiceStatus;
 import dev.metallbj.controller.status.problem.Level;
 import dev.metallbj.controller.status.problem.Phrases;
+import dev.metallbj.controller.status.problem.Problem;
 import dev.metallbj.controller.status.row.MoveRow;
 import dev.metallbj.controller.status.row.NodeRow;
+import dev.metallbj.controller.status.row.PeerRow;
 import dev.metallbj.controller.status.row.PeerRow.SessionChange;
 import dev.metallbj.controller.status.row.PoolRow;
 import dev.metallbj.controller.status.row.PoolRow.Usage;
@@ -21,13 +24,14 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** The commands {@code services}, {@code nodes}, {@code pools} and {@code history}. An empty filter matches all. */
+/** The commands {@code services}, {@code nodes}, {@code pools}, {@code peers} and {@code history}. An empty filter matches all. */
 public final class ListCommands {
-    private static final Map<String, String> CAUSES = Map.of("rules", "config change", "asked", "manual");
+    private static final Map<String, String> CAUSES = Map.of("rules", "", "asked", "manual");
 
     private ListCommands() {}
 
-    public static Response services(Diagnosis diagnosis, String namespace, String pool, String node)
+    public static Response services(
+            Diagnosis diagnosis, String namespace, String pool, String node, LabelSelector selector)
             throws RequestException {
         ClusterSnapshot snapshot = diagnosis.snapshot();
         if (!pool.isEmpty()) {
@@ -40,6 +44,7 @@ public final class ListCommands {
         List<ServiceStatus> matching = diagnosis.services().stream()
                 .filter(status -> status.service().isIn(namespace) && (node.isEmpty() || status.isOn(node)))
                 .filter(status -> pool.isEmpty() || status.service().pool().equals(pool))
+                .filter(status -> selector.matches(status.service().labels()))
                 .toList();
         List<ServiceRow> rows = Response.mapLazily(matching, ServiceRow::of);
         String where = namespace.isEmpty() ? "" : " in namespace " + namespace;
@@ -76,6 +81,45 @@ public final class ListCommands {
         return list(rows, "No pools found.", out -> printPools(out, rows));
     }
 
+    public static Response peers(Diagnosis diagnosis) {
+        List<PeerRow> rows = PeerRow.all(diagnosis);
+        return list(
+                rows,
+                "No BGP peers found.",
+                out -> out.table(rows)
+                        .column("PEER", PeerRow::name)
+                        .column("ROUTER", PeerRow::router)
+                        .column("ESTABLISHED", row -> row.established() + "/" + row.sessions())
+                        .column(
+                                "NOTE",
+                                row -> diagnosis
+                                        .problems(problem -> row.problems().contains(problem.id()))
+                                        .stream()
+                                        .map(Problem::title)
+                                        .findFirst())
+                        .print());
+    }
+
+    /** Returns a list's response with only the name of each object as its text, as {@code kubectl -o name} prints it. */
+    public static Response asNames(Response list) throws RequestException {
+        if (!(list.data() instanceof Response.Items<?>(List<?> rows))
+                || (!rows.isEmpty() && name(rows.getFirst()).isEmpty())) {
+            throw RequestException.malformed("the format name is only for services, nodes, pools and peers");
+        }
+        return new Response(list.isFailure(), list.data(), out -> rows.forEach(row -> out.line(name(row))));
+    }
+
+    private static String name(Object row) {
+        return switch (row) {
+            case ServiceRow service ->
+                "service" + service.name().substring(service.name().indexOf('/'));
+            case NodeRow node -> "node/" + node.name();
+            case PoolRow pool -> "ipaddresspool.metallb.io/" + pool.name();
+            case PeerRow peer -> "bgppeer.metallb.io/" + peer.name();
+            default -> "";
+        };
+    }
+
     private static Response list(List<?> rows, String ifEmpty, Consumer<TextPrinter> table) {
         return new Response(false, new Response.Items<>(rows), rows.isEmpty() ? out -> out.line(ifEmpty) : table);
     }
@@ -91,6 +135,7 @@ public final class ListCommands {
                 .wide("NODE IP", NodeRow::ips)
                 .wide("MAC", row -> ofLinksUp(row, Link::mac))
                 .wide("POD", row -> row.speaker().map(NodeRow.Speaker::pod))
+                .wide("FAILOVER TIME", row -> row.speaker().map(NodeRow.Speaker::failoverTime))
                 .print();
     }
 
@@ -135,7 +180,7 @@ public final class ListCommands {
                     .column("IP", MoveRow::addresses)
                     .column("FROM", MoveRow::from)
                     .column("TO", MoveRow::to)
-                    .column("CAUSE", move -> CAUSES.getOrDefault(move.cause(), move.cause()))
+                    .column("CAUSE", ListCommands::cause)
                     .column("OUTAGE", move -> outage(move.silentMillis()))
                     .wide("REASON", MoveRow::text)
                     .print();
@@ -146,6 +191,10 @@ public final class ListCommands {
                     .column("MESSAGE", SessionChange::text)
                     .print();
         });
+    }
+
+    private static String cause(MoveRow move) {
+        return move.cause().equals("ip-changed") ? move.text() : CAUSES.getOrDefault(move.cause(), move.cause());
     }
 
     private static String outage(long millis) {

@@ -32,6 +32,7 @@ public record Overview(
         List<PeerRow> peers,
         List<ServiceRow> services,
         List<Problem> findings,
+        List<Problem> notes,
         List<MoveRow> moves,
         Removed gone,
         InstallationRow installation,
@@ -39,5 +40,10 @@ public record Overview(
 
     /** The names or IDs of the rows that no longer exist. */
     public record Removed(
-            List<String> services, List<String> nodes, List<String> pools, List<String> peers, List<String> findings) {}
+            List<String> services,
+            List<String> nodes,
+            List<String> pools,
+            List<String> peers,
+            List<String> findings,
+            List<String> notes) {}
 }

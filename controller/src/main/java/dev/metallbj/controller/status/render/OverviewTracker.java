@@ -32,8 +32,8 @@ public final class OverviewTracker {
     private final RevisionedRows<PoolRow> pools = new RevisionedRows<>(PoolRow::name);
     private final RevisionedRows<PeerRow> peers = new RevisionedRows<>(PeerRow::name);
     private final RevisionedRows<Problem> problems = new RevisionedRows<>(Problem::id);
-    private final RevisionedRows<MoveRow> moves =
-            new RevisionedRows<>(move -> move.time() + " " + move.service() + " " + move.to());
+    private final RevisionedRows<Problem> notes = new RevisionedRows<>(Problem::id);
+    private final RevisionedRows<MoveRow> moves = new RevisionedRows<>(MoveRow::key);
     private Summary summary = new Summary(Level.UNKNOWN, "Loading");
     private List<CheckRow> checks = List.of();
     private InstallationRow installation = new InstallationRow("", "", "");
@@ -53,6 +53,7 @@ public final class OverviewTracker {
         revision = pools.replace(PoolRow.all(diagnosis), revision);
         revision = peers.replace(PeerRow.all(diagnosis), revision);
         revision = problems.replace(diagnosis.problems(), revision);
+        revision = notes.replace(diagnosis.notes(), revision);
         revision = moves.replace(
                 MoveRow.all(snapshot, snapshot.onDemand().events()).reversed(), revision);
         revision = services.replace(Response.mapLazily(diagnosis.services(), ServiceRow::of), revision);
@@ -79,7 +80,8 @@ public final class OverviewTracker {
                 nodes.removed(since),
                 pools.removed(since),
                 peers.removed(since),
-                problems.removed(since));
+                problems.removed(since),
+                notes.removed(since));
         return new Overview(
                 prefix + last + "-" + revision,
                 !isKnown,
@@ -92,6 +94,7 @@ public final class OverviewTracker {
                 peers.changed(seen, revision),
                 services.changed(after, last),
                 problems.changed(seen, revision),
+                notes.changed(seen, revision),
                 moves.changed(seen, revision),
                 removed,
                 installation,
@@ -101,6 +104,7 @@ public final class OverviewTracker {
     private boolean isKnown(long position) {
         return position >= 0
                 && position <= revision
-                && Stream.of(services, nodes, pools, peers, problems).allMatch(rows -> rows.hasRemovalsSince(position));
+                && Stream.of(services, nodes, pools, peers, problems, notes)
+                        .allMatch(rows -> rows.hasRemovalsSince(position));
     }
 }

@@ -6,7 +6,6 @@ import dev.metallbj.controller.status.check.Diagnosis;
 import dev.metallbj.controller.status.check.ServiceStatus;
 import dev.metallbj.controller.status.model.BgpModel;
 import dev.metallbj.controller.status.model.ElectionModel;
-import dev.metallbj.controller.status.model.NodeHealth;
 import dev.metallbj.controller.status.problem.Phrases;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
@@ -38,7 +37,7 @@ final class PlacementExplanation {
         this.details = details;
         election = diagnosis.election();
         service = status.service();
-        endpoints = diagnosis.snapshot().endpoints().get(service.key());
+        endpoints = diagnosis.snapshot().endpointsOf(service.key());
     }
 
     void explain() {
@@ -86,7 +85,7 @@ final class PlacementExplanation {
             return actual + " announces the IP away from its home node " + winner + ", as after a failover";
         }
         if (!actual.isEmpty() && !actual.equals(winner)) {
-            return diagnosis.nodes().state(actual) == NodeHealth.State.RESTARTING
+            return !diagnosis.nodes().hasLiveSpeaker(actual)
                     ? actual + " keeps the IP while its speaker restarts; " + winner + " is next"
                     : "The election now prefers " + winner + ", but " + actual + " still reports the announcement";
         }

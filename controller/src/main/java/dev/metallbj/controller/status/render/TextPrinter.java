@@ -17,13 +17,15 @@ public final class TextPrinter {
 
     private final boolean hasColor;
     private final boolean isWide;
+    private final boolean hasHeaders;
     private final Consumer<String> output;
     private boolean isFirst = true;
 
     /** Creates a printer that passes each line to {@code output}, without a line break. */
-    public TextPrinter(boolean hasColor, boolean isWide, Consumer<String> output) {
+    public TextPrinter(boolean hasColor, boolean isWide, boolean hasHeaders, Consumer<String> output) {
         this.hasColor = hasColor;
         this.isWide = isWide;
+        this.hasHeaders = hasHeaders;
         this.output = output;
     }
 
@@ -96,7 +98,9 @@ public final class TextPrinter {
             lines.forEach(line ->
                     Arrays.setAll(widths, i -> Math.max(widths[i], line.get(i).length())));
             separate();
-            print(names, widths);
+            if (hasHeaders) {
+                print(names, widths);
+            }
             lines.forEach(line -> print(line, widths));
         }
 
@@ -127,7 +131,7 @@ public final class TextPrinter {
     private String colored(Level level, String text) {
         int color = switch (level) {
             case OK -> 32;
-            case UNKNOWN -> 39;
+            case NOTE, UNKNOWN -> 39;
             case WARNING -> 33;
             case ERROR -> 31;
         };

@@ -12,8 +12,8 @@ final class IpCounter {
     private final Map<Object, Integer> counts = new HashMap<>();
     private final Set<List<Object>> shared = new HashSet<>();
 
-    void add(Object group, ServiceInfo service) {
-        for (String ip : service.addresses()) {
+    void add(Object group, ServiceInfo service, List<String> ips) {
+        for (String ip : ips) {
             if (!service.sharesIp() || shared.add(List.of(group, ip))) {
                 counts.merge(group, 1, Integer::sum);
             }

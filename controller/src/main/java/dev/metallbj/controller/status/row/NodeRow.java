@@ -15,6 +15,7 @@ import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.status.snapshot.SpeakerReport;
 import dev.metallbj.election.NodeView;
+import dev.metallbj.text.GoDuration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -44,8 +45,12 @@ public record NodeRow(
 
     private static final Condition NOT_READY = new Condition("NotReady", false, Level.UNKNOWN, "The node is NotReady.");
 
-    /** The node's speaker Pod. */
-    public record Speaker(String pod, String version, boolean ready) {}
+    /**
+     * The node's speaker Pod.
+     *
+     * @param failoverTime in Go's notation; empty if the speaker does not report one
+     */
+    public record Speaker(String pod, String version, boolean ready, String failoverTime) {}
 
     /** The state of a node, with the level that applies if no problem concerns it. */
     private record Condition(String status, boolean isEligible, Level level, String text) {}
@@ -54,9 +59,9 @@ public record NodeRow(
     public static List<NodeRow> all(Diagnosis diagnosis) {
         IpCounter counter = new IpCounter();
         for (ServiceStatus status : diagnosis.services()) {
-            status.routingNodes().forEach(node -> counter.add(node, status.service()));
+            status.routingNodes().forEach(node -> counter.add(node, status.service(), status.announced()));
             if (!status.node().isEmpty() && !status.routingNodes().contains(status.node())) {
-                counter.add(status.node(), status.service());
+                counter.add(status.node(), status.service(), status.announced());
             }
         }
         return diagnosis.snapshot().nodes().values().stream()
@@ -67,8 +72,12 @@ public record NodeRow(
     private static NodeRow of(Diagnosis diagnosis, NodeInfo node, int addresses) {
         ClusterSnapshot snapshot = diagnosis.snapshot();
         SpeakerReport report = snapshot.report(node.name());
+        String failoverTime = report.settings()
+                .flatMap(SpeakerReport.Settings::failoverTime)
+                .map(GoDuration::print)
+                .orElse("");
         Optional<Speaker> speaker = Optional.ofNullable(snapshot.speakers().get(node.name()))
-                .map(pod -> new Speaker(pod.pod(), snapshot.version(pod), pod.isReady()));
+                .map(pod -> new Speaker(pod.pod(), snapshot.version(pod), pod.isReady(), failoverTime));
         List<BgpState.Session> sessions = diagnosis.bgp().sessions(node.name());
         List<Problem> problems = diagnosis.problems(problem -> concerns(problem, node.name(), report, sessions));
         Condition condition = condition(diagnosis, node, addresses);
@@ -92,6 +101,9 @@ public record NodeRow(
         if (problem.code() == ProblemCode.SESSION_DOWN) {
             return sessions.stream().anyMatch(session -> session.isDownWith(about.name()));
         }
+        if (problem.code() == ProblemCode.GOSSIP_BLOCKED) {
+            return List.of(problem.value().split(",", -1)).contains(node);
+        }
         // A problem that several nodes report names at most one of them.
         boolean isShared = about.equals(ObjectName.CLUSTER);
         return about.equals(ObjectName.node(node))
@@ -109,7 +121,7 @@ public record NodeRow(
                 new Condition("NoSpeaker", false, node.isReady() ? Level.OK : Level.UNKNOWN, "No speaker runs on it.");
             case RESTARTING -> new Condition("SpeakerNotReady", false, Level.UNKNOWN, "Its speaker is restarting.");
             case SPEAKER_FAILED -> new Condition("SpeakerNotReady", false, Level.UNKNOWN, "Its speaker is not ready.");
-            case UNKNOWN -> new Condition("Unknown", true, Level.UNKNOWN, "No speaker Pod is visible.");
+            case UNKNOWN -> new Condition("Unknown", true, Level.UNKNOWN, "The speaker Pods cannot be read.");
             case RUNNING -> node.isReady() ? runningCondition(diagnosis, node, addresses) : NOT_READY;
         };
     }

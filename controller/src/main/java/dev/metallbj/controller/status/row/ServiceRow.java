@@ -9,7 +9,6 @@ import dev.metallbj.controller.status.snapshot.ServiceInfo;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A Service, as the views show it.
@@ -20,6 +19,8 @@ import java.util.stream.Stream;
  * @param routedBy the nodes whose BGP route reaches a router
  * @param text the most important cause, if there is a problem
  * @param problems the IDs of the problems that affect the Service
+ * @param notes the IDs of the notes about the Service
+ * @param unannounced the IPs that neither protocol announces
  */
 public record ServiceRow(
         String name,
@@ -38,14 +39,16 @@ public record ServiceRow(
         Instant created,
         List<String> peers,
         List<String> ports,
-        List<String> problems) {
+        List<String> problems,
+        List<String> notes,
+        List<String> unannounced) {
 
     public static ServiceRow of(ServiceStatus status) {
         ServiceInfo service = status.service();
         Optional<Cause> cause = status.causes().stream()
                 .filter(one -> status.isBlocked() || one.level() == status.level())
                 .findFirst();
-        Stream<String> ids = status.causes().stream().map(Cause::id).distinct();
+
         return new ServiceRow(
                 service.name(),
                 status.level(),
@@ -59,11 +62,23 @@ public record ServiceRow(
                 status.routingNodes(),
                 cause.map(Cause::text).orElse(""),
                 cause.map(Cause::remedy).orElse(""),
-                status.state().label(),
+                status.label(),
                 service.created(),
                 BgpState.Route.peersOf(status.routes().stream()),
                 service.ports(),
-                cause.isEmpty() ? List.of() : ids.toList());
+                ids(status, false),
+                ids(status, true),
+                status.unannounced());
+    }
+
+    private static List<String> ids(ServiceStatus status, boolean ofNotes) {
+        return status.causes().isEmpty()
+                ? List.of()
+                : List.copyOf(status.causes().stream()
+                        .filter(cause -> (cause.level() == Level.NOTE) == ofNotes)
+                        .map(Cause::id)
+                        .distinct()
+                        .toList());
     }
 
     /** Returns the interfaces for display. */

@@ -9,6 +9,7 @@ import dev.metallbj.controller.status.problem.Phrases;
 import dev.metallbj.controller.status.problem.Problem;
 import dev.metallbj.controller.status.problem.ProblemCode;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +40,8 @@ public record Summary(Level level, String headline) {
         IpCounter ips = new IpCounter();
         Map<State, Integer> services = new EnumMap<>(State.class);
         for (ServiceStatus status : diagnosis.services()) {
-            ips.add("assigned", status.service());
-            ips.add(status.state(), status.service());
+            ips.add("assigned", status.service(), status.service().addresses());
+            ips.add("announced", status.service(), status.announced());
             services.merge(status.state(), 1, Integer::sum);
         }
         int assigned = ips.count("assigned");
@@ -49,29 +50,32 @@ public record Summary(Level level, String headline) {
         boolean isKnown = diagnosis.knowsAnnouncements();
         String total = Phrases.count(assigned, "IP");
         String announced = isKnown
-                ? Phrases.number(ips.count(State.ANNOUNCED)) + " of " + total + " announced"
+                ? Phrases.number(ips.count("announced")) + " of " + total + " announced"
                 : total + " assigned, announcements unknown";
-        int errors = 0;
-        int warnings = 0;
-        int withoutEndpoints = 0;
-        // Pending Services and missing endpoints have their own phrases, and are not counted again.
-        for (Problem problem : diagnosis.problems()) {
-            if (problem.code() == ProblemCode.NO_ENDPOINTS) {
-                withoutEndpoints = problem.serviceCount();
-            } else if (problem.level() == Level.WARNING) {
-                warnings++;
-            } else if (problem.code().check() != Check.ALLOCATION) {
-                errors++;
-            }
-        }
+        int errors =
+                diagnosis.problems(problem -> problem.level() == Level.ERROR).size();
+        int warnings = diagnosis.problems().size() - errors;
+        List<Level> checks = Stream.of(Check.values()).map(diagnosis::result).toList();
+        int unknownChecks = isKnown && unknown + pending == 0 ? Collections.frequency(checks, Level.UNKNOWN) : 0;
         String headline = (assigned == 0 ? "No IPs assigned" : announced)
                 + (errors == 0 ? "" : ", " + Phrases.count(errors, "error"))
                 + (warnings == 0 ? "" : ", " + Phrases.count(warnings, "warning"))
                 + services(pending, "is", "are", "pending")
-                + services(withoutEndpoints, "has", "have", "no ready endpoints")
-                + services(isKnown ? unknown : 0, "is", "are", "waiting for a speaker's report");
-        boolean isCertain = isKnown && unknown == 0 && pending == 0;
-        return new Summary(Problem.worst(diagnosis.problems()).worse(isCertain ? Level.OK : Level.UNKNOWN), headline);
+                + services(
+                        affected(diagnosis.problems(), ProblemCode.NO_ENDPOINTS), "has", "have", "no ready endpoints")
+                + services(affected(diagnosis.notes(), ProblemCode.SCALED_TO_ZERO), "has", "have", "no Pods")
+                + services(isKnown ? unknown : 0, "is", "are", "waiting for a speaker's report")
+                + (unknownChecks == 0
+                        ? ""
+                        : "; " + Phrases.count(unknownChecks, "check lacks", "checks lack") + " data");
+        return new Summary(Collections.max(checks), headline);
+    }
+
+    private static int affected(List<Problem> findings, ProblemCode code) {
+        return findings.stream()
+                .filter(finding -> finding.code() == code)
+                .mapToInt(Problem::serviceCount)
+                .sum();
     }
 
     private static String services(int count, String singular, String plural, String rest) {

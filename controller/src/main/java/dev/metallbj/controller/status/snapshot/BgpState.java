@@ -1,10 +1,12 @@
 package dev.metallbj.controller.status.snapshot;
 
+import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.bgp.Advertisement;
 import dev.metallbj.controller.allocator.ServiceKey;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -12,19 +14,22 @@ import java.util.stream.Stream;
 /**
  * The BGP configuration and the speakers' BGP reports.
  *
- * @param peers the creation time of each BGPPeer
+ * @param peers the BGPPeers, by name
  * @param advertisements all BGPAdvertisements, sorted by name, including those that the speakers reject
  * @param sessions the sessions of each node, including stale ones of stopped speakers
  * @param routes the ServiceBGPStatuses of each Service, sorted by node
  * @param lastRouteChange when a ServiceBGPStatus was last added or modified
  */
 public record BgpState(
-        Map<String, Instant> peers,
+        Map<String, PeerInfo> peers,
         List<Advertisement> advertisements,
         Map<String, List<Session>> sessions,
         Map<ServiceKey, List<Route>> routes,
         Instant lastRouteChange) {
     public static final BgpState NONE = new BgpState(Map.of(), List.of(), Map.of(), Map.of(), Instant.EPOCH);
+
+    /** A BGPPeer, with the IP families whose routes its sessions carry. */
+    public record PeerInfo(Instant created, Set<IpFamily> families) {}
 
     /**
      * A BGPSessionState. The component names are JSON fields.
@@ -63,6 +68,12 @@ public record BgpState(
 
     public List<Route> routesOf(ServiceInfo service) {
         return routes.getOrDefault(service.key(), List.of());
+    }
+
+    /** Returns whether a peer gets routes of this family. That is assumed for a peer that is not known. */
+    public boolean carries(String peer, IpFamily family) {
+        PeerInfo info = peers.get(peer);
+        return info == null || info.families.contains(family);
     }
 
     public boolean isUsed() {

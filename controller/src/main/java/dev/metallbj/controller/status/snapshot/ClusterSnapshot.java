@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that is known about the cluster at one time.
@@ -25,7 +26,6 @@ import java.util.Optional;
  * @param config the pools and L2Advertisements in effect
  * @param services the LoadBalancer Services of this installation, sorted by namespace and name
  * @param announcers the inputs for choosing home nodes; empty until they are loaded
- * @param endpoints the endpoints of those Services for which they were read
  */
 public record ClusterSnapshot(
         Instant time,
@@ -37,8 +37,7 @@ public record ClusterSnapshot(
         Map<String, PoolUsage> pools,
         List<ServiceInfo> services,
         Optional<Announcers> announcers,
-        OnDemandState onDemand,
-        Map<ServiceKey, Endpoints> endpoints) {
+        OnDemandState onDemand) {
 
     /**
      * The controller that took the snapshot.
@@ -55,8 +54,12 @@ public record ClusterSnapshot(
             List<String> readinessProblems,
             String poolError) {}
 
-    /** A Node, with all of its addresses. */
-    public record NodeInfo(NodeView view, boolean isReady, List<IpAddress> addresses) {
+    /**
+     * A Node, with all of its addresses.
+     *
+     * @param taints those that keep Pods away, such as {@code gpu=true:NoSchedule}, except for node conditions
+     */
+    public record NodeInfo(NodeView view, boolean isReady, List<IpAddress> addresses, List<String> taints) {
         public String name() {
             return view.name();
         }
@@ -74,9 +77,15 @@ public record ClusterSnapshot(
     /** The counters in a pool's status. {@link Long#MAX_VALUE} means that many or more. */
     public record PoolUsage(long usedIpv4, long freeIpv4, long usedIpv6, long freeIpv6) {}
 
-    public ClusterSnapshot withEndpoints(Map<ServiceKey, Endpoints> read) {
-        return new ClusterSnapshot(
-                time, installation, nodes, speakers, reports, config, pools, services, announcers, onDemand, read);
+    /** Returns the endpoints of a Service, or null if they are unknown. */
+    public @Nullable EndpointInfo endpointInfo(ServiceKey key) {
+        return onDemand.endpoints().apply(key).orElse(null);
+    }
+
+    /** Returns the serving endpoints of a Service, or null if they are unknown. */
+    public @Nullable Endpoints endpointsOf(ServiceKey key) {
+        EndpointInfo info = endpointInfo(key);
+        return info == null ? null : info.serving();
     }
 
     /** Returns the position of a Service in {@link #services}, or a negative number if it is not there. */

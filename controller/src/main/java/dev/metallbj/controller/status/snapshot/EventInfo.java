@@ -9,6 +9,8 @@ import java.util.Optional;
  * @param time the last occurrence
  * @param kind the kind of the involved object
  * @param object its name, as {@code namespace/name} if it is namespaced
+ * @param uid its UID, which differs if the object is created again
+ * @param isRepeated whether the Event stands for several occurrences
  * @param move present for a layer 2 {@code nodeAssigned} Event
  */
 public record EventInfo(
@@ -16,6 +18,8 @@ public record EventInfo(
         boolean isWarning,
         String kind,
         String object,
+        String uid,
+        boolean isRepeated,
         String reason,
         String message,
         Optional<NodeChange> move) {

@@ -5,24 +5,27 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The part of a snapshot that is read only while the status page or the plugin is in use.
  *
  * @param isWatched false if none of it was read, as for the metric
  * @param announcements the ServiceL2Statuses of each Service; there are several during a move
+ * @param endpoints returns the endpoints of a Service, or empty if they are unknown
  * @param events the speakers' recent Events, newest first
  * @param gaps the data that is missing from the snapshot
  */
 public record OnDemandState(
         boolean isWatched,
         Map<ServiceKey, List<Announcement>> announcements,
+        Function<ServiceKey, Optional<EndpointInfo>> endpoints,
         BgpState bgp,
         List<EventInfo> events,
         Polled polled,
         List<DataGap> gaps) {
-    public static final OnDemandState NOT_WATCHED =
-            new OnDemandState(false, Map.of(), BgpState.NONE, List.of(), Polled.NOTHING, List.of());
+    public static final OnDemandState NOT_WATCHED = new OnDemandState(
+            false, Map.of(), _ -> Optional.empty(), BgpState.NONE, List.of(), Polled.NOTHING, List.of());
 
     /**
      * A ServiceL2Status.

@@ -4,6 +4,7 @@ import static java.util.Optional.empty;
 
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
 import dev.metallbj.controller.allocator.ServiceKey;
 import java.time.Instant;
 import java.util.Comparator;
@@ -69,6 +70,11 @@ public record ServiceInfo(
         return addresses.stream()
                 .flatMap(address -> IpAddress.tryParse(address).stream())
                 .toList();
+    }
+
+    /** Returns the family of one of the {@link #addresses}, without parsing it. */
+    public static IpFamily familyOf(String address) {
+        return address.contains(":") ? IpFamily.IPV6 : IpFamily.IPV4;
     }
 
     public ServiceInfo withHome(String node) {

@@ -1,10 +1,12 @@
 package dev.metallbj.controller.status.snapshot;
 
 import dev.metallbj.election.NodeReachability;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The ConfigurationState of a speaker.
@@ -13,6 +15,8 @@ import java.util.Optional;
  * @param configError why the speaker rejects the configuration; empty if it is valid
  * @param settings empty for a speaker that does not report its election inputs
  * @param deadPeers the nodes that the speaker's gossip declared dead, and when
+ * @param standInFor the nodes for which the speaker stands in; empty if its version does not report them
+ * @param heartbeatExpiry until when the speaker's last report that its gossip is cut off from the group is valid
  */
 public record SpeakerReport(
         String version,
@@ -20,9 +24,19 @@ public record SpeakerReport(
         List<Link> links,
         List<NodeProblem> problems,
         Optional<Settings> settings,
-        Map<String, Instant> deadPeers) {
+        Map<String, Instant> deadPeers,
+        Optional<Set<String>> standInFor,
+        Optional<Instant> heartbeatExpiry) {
     /** Stands for a missing report. */
-    static final SpeakerReport NONE = new SpeakerReport("", "", List.of(), List.of(), Optional.empty(), Map.of());
+    static final SpeakerReport NONE = new SpeakerReport(
+            "", "", List.of(), List.of(), Optional.empty(), Map.of(), Optional.empty(), Optional.empty());
+
+    /** Returns the interfaces that the speaker can announce on, unless its list of them is missing or incomplete. */
+    public Optional<List<NodeReachability.ReachableInterface>> usableInterfaces() {
+        return settings.map(Settings::reach)
+                .filter(NodeReachability::isComplete)
+                .map(NodeReachability::interfaces);
+    }
 
     /** A network interface. The component names are JSON fields. */
     public record Link(String name, String mac, boolean up) {}
@@ -31,5 +45,10 @@ public record SpeakerReport(
     public record NodeProblem(boolean isError, String kind, String subject, String text, String remedy) {}
 
     /** The speaker's election inputs. {@code gossipPort} is 0 if gossip is disabled. */
-    public record Settings(int ruleSet, boolean ignoreExcludeLabel, int gossipPort, NodeReachability reach) {}
+    public record Settings(
+            int ruleSet,
+            boolean ignoreExcludeLabel,
+            int gossipPort,
+            NodeReachability reach,
+            Optional<Duration> failoverTime) {}
 }

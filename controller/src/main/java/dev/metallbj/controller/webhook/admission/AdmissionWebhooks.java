@@ -7,6 +7,7 @@ import dev.metallbj.controller.webhook.ReviewBody;
 import dev.metallbj.controller.webhook.ReviewHandler;
 import dev.metallbj.controller.webhook.UnavailableException;
 import dev.metallbj.runtime.kubernetes.model.Service;
+import dev.metallbj.runtime.log.LogEvent;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.io.InputStream;
@@ -94,7 +95,7 @@ public final class AdmissionWebhooks {
         AdmissionRequest<S> request = kind.check(ReviewBody.read(body, kind.type(), "an AdmissionReview"));
         Decision decision = validator.validate(request);
         if (decision instanceof Decision.Denied(String message)) {
-            LOG.atInfo().addKeyValue("event", "admissionRefused").log(message);
+            LOG.atInfo().addKeyValue("event", LogEvent.ADMISSION_REFUSED).log(message);
         }
         return ReviewResponse.of(request.uid(), decision);
     }

@@ -6,6 +6,7 @@ import dev.metallbj.controller.operator.RetryLog;
 import dev.metallbj.runtime.http.Health;
 import dev.metallbj.runtime.kubernetes.Backoff;
 import dev.metallbj.runtime.kubernetes.Causes;
+import dev.metallbj.runtime.log.LogEvent;
 import dev.metallbj.runtime.tls.TlsIdentity;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -203,7 +204,7 @@ public final class CertificateReconciler extends NamedObjectReconciler<WebhookCo
     private WebhookKeys write(KeySecret.Stored stored, WebhookKeys keys, String why) {
         secret.write(stored, keys);
         LOG.atInfo()
-                .addKeyValue("event", "webhookSecretWritten")
+                .addKeyValue("event", LogEvent.WEBHOOK_SECRET_WRITTEN)
                 .addKeyValue("secret", secret.toString())
                 .addKeyValue("why", why)
                 .addKeyValue(

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.metallbj.controller.webhook.certificate.WebhookConfiguration.ClientConfig;
 import dev.metallbj.runtime.kubernetes.informer.Informers;
 import dev.metallbj.runtime.kubernetes.informer.Selection;
+import dev.metallbj.runtime.log.LogEvent;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -65,7 +66,7 @@ final class ConversionWebhookCaInjector implements AutoCloseable {
             if (!denied) {
                 denied = true;
                 LOG.atWarn()
-                        .addKeyValue("event", "waiting")
+                        .addKeyValue("event", LogEvent.WAITING)
                         .addKeyValue("cause", String.valueOf(e.getMessage()))
                         .log("BGPPeers cannot be read or written as v1beta1 (nothing else is"
                                 + " affected): allow get, list, watch and patch on the"
@@ -95,7 +96,7 @@ final class ConversionWebhookCaInjector implements AutoCloseable {
                     "spec",
                     Map.of("conversion", conversion)));
             LOG.atInfo()
-                    .addKeyValue("event", "caBundleWritten")
+                    .addKeyValue("event", LogEvent.CA_BUNDLE_WRITTEN)
                     .addKeyValue("definition", CRD_NAME)
                     .addKeyValue("authorities", wanted.required().size())
                     .log("updated the CA bundle of the BGPPeer conversion webhook");

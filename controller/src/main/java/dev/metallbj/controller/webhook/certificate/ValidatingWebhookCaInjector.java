@@ -3,6 +3,7 @@ package dev.metallbj.controller.webhook.certificate;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.metallbj.controller.operator.RetryException;
+import dev.metallbj.runtime.log.LogEvent;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -64,7 +65,7 @@ final class ValidatingWebhookCaInjector {
                 PatchContext.of(PatchType.STRATEGIC_MERGE),
                 client.getKubernetesSerialization().asJson(patch));
         LOG.atInfo()
-                .addKeyValue("event", "caBundleWritten")
+                .addKeyValue("event", LogEvent.CA_BUNDLE_WRITTEN)
                 .addKeyValue("webhooks", changes.size())
                 .addKeyValue("authorities", wanted.required().size())
                 .log("updated the CA bundle of the validating webhooks");

@@ -106,7 +106,7 @@ async function explanationView(kind, name) {
   return {
     title: [icon(details.level), details.title],
     body: [
-      details.problems.length > 0 ? problemCards(details.problems) : [
+      details.problems.length + details.notes.length > 0 ? problemCards([...details.problems, ...details.notes]) : [
         details.text && element("p", {}, details.text),
         details.remedy && element("p", { className: "fix" }, element("b", {}, "Fix: "), withCommands(details.remedy)),
       ],

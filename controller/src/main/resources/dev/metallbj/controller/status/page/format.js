@@ -1,7 +1,7 @@
 // Formats numbers, times, severities, links and commands.
 import { element } from "./dom.js";
 
-const ICONS = { error: "✕", warning: "!", unknown: "?", ok: "✓" };
+const ICONS = { error: "✕", warning: "!", unknown: "?", note: "i", ok: "✓" };
 const SEVERITY_ORDER = Object.keys(ICONS);
 const COPIED_NOTICE_MILLIS = 2000;
 
@@ -32,10 +32,18 @@ export const bySeverityAndName = (a, b) =>
 export const icon = level =>
   element("span", { className: `icon ${level}`, role: "img", ariaLabel: level }, ICONS[level]);
 
-/** Returns the state of a Service or node, with "NotAnnounced" written as "Not announced". */
-export const stateLabel = ({ level, status }) =>
-  element("span", { className: `state ${level}` }, icon(level), statusText(status));
+/** The states that would be misleading next to the icon of a problem. */
+const WORKING_STATES = ["Announced", "Announcing", "Ready"];
 
+/** Returns the state of a Service or node. If it works despite a problem, the label is the problem's title. */
+export function stateLabel({ level, status, problems }, findings) {
+  const worst = problems.map(id => findings.get(id)).filter(Boolean)
+    .sort((a, b) => severityRank(a.level) - severityRank(b.level))[0];
+  const text = worst && WORKING_STATES.includes(status) ? worst.title : statusText(status);
+  return element("span", { className: `state ${level}` }, icon(level), text);
+}
+
+/** Writes "NotAnnounced" as "Not announced". */
 export const statusText = status => status.replace(/(?<=.)[A-Z]/g, letter => ` ${letter.toLowerCase()}`);
 
 /** Returns a link that opens the details view of an object. */

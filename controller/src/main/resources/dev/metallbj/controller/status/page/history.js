@@ -8,7 +8,7 @@ const NAMED_SERVICES = 3;
 /** Entries with the same nodes and cause, or the same peer and reason, are grouped if they are this close in time. */
 const GROUP_GAP_MILLIS = 5000;
 
-const CAUSES = { rules: "config change", asked: "manual", new: "", withdrawn: "" };
+const CAUSES = { rules: "", asked: "manual", new: "", withdrawn: "", failed: "" };
 const SESSION_CHANGES = {
   SessionUp: "established", SessionDown: "down", SessionRefused: "rejected", SessionExists: "in use by another daemon",
 };
@@ -51,8 +51,9 @@ function describeMoves(moves) {
   const [{ from, to, cause, text }] = moves;
   const services = [...new Set(moves.map(move => move.service))];
   const subject = services.length > NAMED_SERVICES ? plural(services.length, "Service") : links("service", services);
-  const action = !to ? ` withdrawn${from && ` from ${from}`}` : from && from !== to ? ` moved from ${from} to ${to}`
-    : ` announced by ${to}`;
+  if (cause === "ip-changed") return [[subject, services.length === 1 ? `: ${text}` : " got other IPs"]];
+  const failure = cause === "failed" ? ": a speaker reported a failure" : ` withdrawn${from && ` from ${from}`}`;
+  const action = !to ? failure : from && from !== to ? ` moved from ${from} to ${to}` : ` announced by ${to}`;
   const downtime = Math.max(...moves.map(move => move.silentMillis));
   return [
     [subject, action],

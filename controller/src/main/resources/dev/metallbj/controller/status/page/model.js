@@ -12,6 +12,7 @@ export const RECENT_MOVE_MILLIS = 10000;
 export const cluster = {
   // The rows of /overview, by name. The problems are called "findings" there, and are keyed by ID.
   services: new Map(), nodes: new Map(), pools: new Map(), peers: new Map(), findings: new Map(),
+  notes: new Map(),
   /** The history, newest first. */
   moves: [],
   /** The previous node and the time, by Service, of moves that this page has just observed. */
@@ -79,12 +80,15 @@ function apply(update) {
     if (performance.now() - time > RECENT_MOVE_MILLIS) cluster.recentMoves.delete(name);
   }
   update.services.forEach(prepareService);
-  for (const kind of ["services", "nodes", "pools", "peers", "findings"]) {
+  for (const kind of ["services", "nodes", "pools", "peers", "findings", "notes"]) {
     if (update.whole) cluster[kind].clear();
     update.gone[kind].forEach(key => cluster[kind].delete(key));
     update[kind].forEach(row => cluster[kind].set(row.id ?? row.name, row));
   }
-  cluster.moves = [...update.moves, ...(update.whole ? [] : cluster.moves)]
+  // An entry is sent again if a later Event changes its details.
+  const moves = new Map([...(update.whole ? [] : cluster.moves), ...update.moves]
+    .map(move => [`${move.time} ${move.service} ${move.to || move.cause}`, move]));
+  cluster.moves = [...moves.values()]
     .sort((a, b) => Date.parse(b.time) - Date.parse(a.time)).slice(0, MAX_MOVES);
   const { health, installation, checks } = update;
   Object.assign(cluster, { health, installation, checks, clockOffset: Date.parse(update.time) - Date.now() });

@@ -41,7 +41,7 @@ function renderCard(card, { node, serviceCount, services }) {
   const interfaces = node.links.map(({ name, up }) => (up ? name : `${name} (down)`));
   card.className = `node ${node.level}`;
   setContent(heading,
-    element("h3", {}, link("node", node.name), stateLabel(node)),
+    element("h3", {}, link("node", node.name), stateLabel(node, cluster.findings)),
     element("p", {}, [plural(serviceCount, "Service"), ...interfaces].join(", ")),
     node.text && element("p", {}, node.text),
     node.sessions.map(session => element("p", {}, sessionSummary(session, ["BGP ", link("peer", session.peer)]))));

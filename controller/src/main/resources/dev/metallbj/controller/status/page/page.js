@@ -12,6 +12,8 @@ import { renderServices } from "./services.js";
 
 /** How long polls may fail before the page marks its data as stale. */
 const STALE_AFTER_MILLIS = 3000;
+/** The kubeconfig context, which only the client knows. `kubectl metallb ui` passes it in the URL. */
+const CONTEXT = new URLSearchParams(location.search).get("context");
 
 /** Skips equal content, which a screen reader would announce again. */
 function update(target, value, render) {
@@ -23,7 +25,8 @@ function update(target, value, render) {
 function renderHeader() {
   const { health, installation, services, nodes, checks } = cluster;
   update(byId("installation"), installation, () => definitions([
-    ["Namespace", installation.namespace], ["Class", installation.loadBalancerClass], ["Version", installation.version],
+    ["Context", CONTEXT], ["Namespace", installation.namespace], ["Class", installation.loadBalancerClass],
+    ["Version", installation.version],
   ]));
   byId("health").className = health.level;
   update(document.querySelector("h1"), health, () => [icon(health.level), health.headline]);
@@ -50,7 +53,8 @@ function renderConnection() {
   const isStale = connection.error !== "" && dataAge > STALE_AFTER_MILLIS;
   document.body.classList.toggle("stale", isStale);
   byId("stale").hidden = !isStale;
-  document.title = [isStale ? "Disconnected" : cluster.health?.headline, "metallb-java"].filter(Boolean).join(" · ");
+  document.title = [isStale ? "Disconnected" : cluster.health?.headline, CONTEXT, "metallb-java"]
+    .filter(Boolean).join(" · ");
   if (!isStale) return;
   setContent(byId("stale-title"), connection.error, cluster.health && ` The data below is ${age(dataAge)} old.`);
   const text = connection.command.replace(/\d+$/, port => (port === location.port ? port : `${location.port}:${port}`));

@@ -1,10 +1,11 @@
-// The list of problems. The controller has already grouped them by cause.
+// The lists of problems and notes. The controller has already grouped them by cause.
 import { byId, element, renderSection, setContent } from "./dom.js";
 import { compare, link, links, number, severityRank, withCommands } from "./format.js";
 import { cluster } from "./model.js";
 import { filterServices } from "./services.js";
 
 const INITIAL_PROBLEMS = 5;
+const INITIAL_NOTES = 3;
 const NAMED_SERVICES = 4;
 
 export function renderProblems() {
@@ -12,6 +13,10 @@ export function renderProblems() {
     severityRank(a.level) - severityRank(b.level) || b.serviceCount - a.serviceCount || compare(a.id, b.id));
   byId("problems").hidden = problems.length === 0;
   renderSection(byId("problems"), problems, INITIAL_PROBLEMS, problem => problem.id, renderProblem);
+
+  const notes = [...cluster.notes.values()].sort((a, b) => compare(a.id, b.id));
+  byId("notes").hidden = notes.length === 0;
+  renderSection(byId("notes"), notes, INITIAL_NOTES, note => note.id, renderProblem);
 }
 
 /** Renders a problem's message, fix and affected Services, with a link to its troubleshooting section. */

@@ -5,7 +5,7 @@ import {
 } from "./format.js";
 import { cluster } from "./model.js";
 
-const PAGE_SIZE = 15;
+const PAGE_SIZE = 50;
 const NAMED_NODES = 3;
 const IP_PATTERN = /^(\d+\.){3}\d+$|^[\da-f]*:[\da-f:.]+$/;
 
@@ -28,7 +28,12 @@ const COLUMNS = {
     cell: service => service.pool && link("pool", service.pool),
   },
   node: { title: "Announced by", key: service => naturalKey(service.nodes.join()), cell: announcers },
-  state: { title: "State", key: service => severityRank(service.level) + service.status, cell: stateLabel },
+  state: {
+    title: "State",
+    key: service => severityRank(service.level) + service.status,
+    cell: service => stateLabel(service, cluster.findings),
+  },
+  reason: { title: "Reason", key: service => service.text, cell: reason },
   age: {
     title: "Age",
     key: service => -Date.parse(service.created) || 0,
@@ -61,7 +66,7 @@ function sortOrder() {
 
 /** Replaces the filters, and scrolls to the table. */
 export function filterServices(filters) {
-  query = new URLSearchParams({ sort: parameter("sort") });
+  query = new URLSearchParams({ sort: parameter("sort"), context: parameter("context") });
   changeQuery(filters);
   section.scrollIntoView({ block: "nearest" });
   section.dispatchEvent(new Event("filter", { bubbles: true }));
@@ -92,7 +97,7 @@ function filtered(services) {
   const hasText = service => [service.name, ...service.addresses, service.pool, ...service.nodes, service.text]
     .some(value => value.toLowerCase().includes(text));
   return services.filter(service => selected.every(([values, wanted]) => values(service).includes(wanted))
-    && (!problem || service.problems.includes(problem))
+    && (!problem || service.problems.includes(problem) || service.notes.includes(problem))
     && (!text || hasText(service)));
 }
 
@@ -105,6 +110,10 @@ function sorted(services) {
 
 function renderRow(row, service) {
   setContent(row, Object.values(COLUMNS).map(({ cell }) => element("td", {}, cell(service) || "–")));
+}
+
+function reason({ text }) {
+  return text && element("small", { className: "reason", title: text }, text);
 }
 
 function announcers({ node, routedBy, peers }) {
@@ -136,9 +145,11 @@ function renderControls(services) {
 function renderPager(shown) {
   const first = page * PAGE_SIZE;
   const isPaged = matches.length > PAGE_SIZE;
-  const problem = parameter("problem") && (cluster.findings.get(parameter("problem"))?.title ?? "resolved");
+  const finding = cluster.findings.get(parameter("problem")) ?? cluster.notes.get(parameter("problem"));
+  const kind = finding?.level === "note" ? "note" : "problem";
+  const problem = parameter("problem") && (finding?.title ?? "resolved");
   const text = (isPaged ? `${number(first + 1)}–${number(first + shown)} of ` : "")
-    + plural(matches.length, "Service") + (problem && ` with the problem: ${problem}`);
+    + plural(matches.length, "Service") + (problem && ` with the ${kind}: ${problem}`);
   const lookup = shown === 0 && IP_PATTERN.test(searchText()) ? [". ", `Look up ${searchText()}`] : [];
   if (byId("matches").textContent !== text + lookup.join("")) {
     setContent(byId("matches"), text, lookup.length > 0 && [lookup[0], link("address", searchText(), lookup[1])]);

@@ -1,8 +1,6 @@
 package dev.metallbj.controller.bootstrap.values;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Set;
@@ -32,7 +30,7 @@ class ObjectsPlanTest {
         assertEquals(
                 List.of(advertisement),
                 ObjectsPlan.of(List.of(WANTED), Set.of(advertisement)).prune());
-        assertFalse(ObjectsPlan.allExist(List.of(WANTED), Set.of(advertisement)));
-        assertTrue(ObjectsPlan.allExist(List.of(WANTED), Set.of(POOL, advertisement)));
+        assertEquals(List.of(WANTED), ObjectsPlan.missing(List.of(WANTED), Set.of(advertisement)));
+        assertEquals(List.of(), ObjectsPlan.missing(List.of(WANTED), Set.of(POOL, advertisement)));
     }
 }

@@ -4,11 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.placement.choice.HomeRule.Facts;
 import dev.metallbj.controller.placement.choice.HomeRule.Request;
 import dev.metallbj.controller.placement.choice.HomeRule.Verdict;
-import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -64,26 +62,6 @@ class HomeRuleTest {
                 new Verdict.LeastLoaded(Optional.of("b")), verdict(false, NONE, Request.ANY_NODE, B, NO_ANNOUNCER));
     }
 
-    @Test
-    void theSameValueIsCorrectedThreeTimesAMinute() {
-        CorrectionRateLimiter requests = new CorrectionRateLimiter();
-        ServiceKey web = new ServiceKey("shop", "web");
-        for (int i = 0; i < CorrectionRateLimiter.MAX_CORRECTIONS; i++) {
-            assertTrue(requests.tryAcquire(web, "a", second(i)));
-        }
-        assertFalse(requests.tryAcquire(web, "a", second(50)));
-        assertTrue(requests.tryAcquire(new ServiceKey("shop", "other"), "a", second(50)));
-        assertTrue(requests.tryAcquire(web, "b", second(50)), "another text");
-        assertTrue(requests.tryAcquire(web, "b", second(111)));
-        for (int i = 0; i < CorrectionRateLimiter.MAX_TRACKED_SERVICES; i++) {
-            assertTrue(requests.tryAcquire(new ServiceKey("many", "s" + i), "", second(112)));
-        }
-        for (int i = 0; i <= CorrectionRateLimiter.MAX_CORRECTIONS; i++) {
-            requests.tryAcquire(new ServiceKey("many", "s5"), "", second(113));
-        }
-        assertFalse(requests.tryAcquire(new ServiceKey("many", "s5"), "", second(113)));
-    }
-
     private static Verdict verdict(
             boolean isNew,
             Optional<String> written,
@@ -91,9 +69,5 @@ class HomeRuleTest {
             Optional<String> known,
             Optional<String> announcer) {
         return HomeRule.of(new Facts(isNew, written, request, known, announcer));
-    }
-
-    private static long second(int seconds) {
-        return Duration.ofSeconds(seconds).toNanos();
     }
 }

@@ -16,7 +16,6 @@ import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.allocator.ServicePort;
 import dev.metallbj.controller.service.request.AssignedCondition;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
-import dev.metallbj.controller.service.request.ServiceEvent;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -351,6 +350,6 @@ class AllocationRulesTest {
     }
 
     private static List<String> reasons(Plan plan) {
-        return plan.events().stream().map(ServiceEvent::reason).toList();
+        return plan.events().stream().map(event -> event.reason().toString()).toList();
     }
 }

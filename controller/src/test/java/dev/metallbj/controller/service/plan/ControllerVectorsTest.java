@@ -12,7 +12,7 @@ import dev.metallbj.controller.allocator.PoolCounters;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.runtime.kubernetes.model.Service;
-import java.io.IOException;
+import dev.metallbj.vectors.Vectors;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -53,13 +53,13 @@ class ControllerVectorsTest {
 
     /** Surefire does not report a test factory that is aborted, but it does report a skipped class. */
     @BeforeAll
-    static void skipWithoutVectors() throws IOException {
-        VectorFile.list("controller.json", "cases");
+    static void skipWithoutVectors() {
+        Vectors.cases("controller.json");
     }
 
     @TestFactory
-    Stream<DynamicTest> controller() throws IOException {
-        return VectorFile.list("controller.json", "cases").stream()
+    Stream<DynamicTest> controller() {
+        return Vectors.cases("controller.json").stream()
                 .map(each -> DynamicTest.dynamicTest(each.get("id").asText(), () -> new Run(each).play()));
     }
 

@@ -166,6 +166,7 @@ public final class PlanFixtures {
                     ingress,
                     false,
                     condition,
+                    false,
                     annotatedState(annotations));
         }
 

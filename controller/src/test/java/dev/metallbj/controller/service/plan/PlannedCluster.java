@@ -34,6 +34,7 @@ final class PlannedCluster {
         allocator.setPools(pools, Map.of());
         Collection<ServiceView> all =
                 services.values().stream().map(PlanFixtures.TestService::view).toList();
+        planner.poolsChanged(now);
         planner.adopt(all);
         settle(all.stream()
                 .sorted(ServicePlanner.ASSIGNED_FIRST)

@@ -11,7 +11,6 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.Allocator;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
-import dev.metallbj.controller.service.request.ServiceEvent;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +26,7 @@ class ServicePlannerTest {
     }
 
     private static List<String> reasons(Plan plan) {
-        return plan.events().stream().map(ServiceEvent::reason).toList();
+        return plan.events().stream().map(event -> event.reason().toString()).toList();
     }
 
     /** The IPs and pool of a write. Other tests check the conditions. */

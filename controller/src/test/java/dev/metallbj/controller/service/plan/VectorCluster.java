@@ -314,6 +314,7 @@ final class VectorCluster {
                 stored.ingress,
                 false,
                 stored.condition,
+                false,
                 PlanFixtures.annotatedState(stored.annotations));
     }
 

@@ -9,7 +9,6 @@ import dev.metallbj.config.IpRange;
 import dev.metallbj.config.Pool;
 import dev.metallbj.config.address.AddressEntry;
 import dev.metallbj.controller.SkippedRules;
-import dev.metallbj.controller.VectorFile;
 import dev.metallbj.controller.allocator.AllocationError;
 import dev.metallbj.controller.allocator.AllocationRequest;
 import dev.metallbj.controller.allocator.Allocator;
@@ -20,6 +19,7 @@ import dev.metallbj.controller.allocator.ServicePort;
 import dev.metallbj.controller.allocator.SharingKey;
 import dev.metallbj.runtime.metrics.ClientMetrics;
 import dev.metallbj.runtime.metrics.Metrics;
+import dev.metallbj.vectors.Vectors;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -54,7 +54,7 @@ class ControllerMetricsVectorsTest {
 
     @Test
     void everyStageMatchesMetalLb() throws IOException, InvalidTextException {
-        String[] stages = VectorFile.text("metrics-controller.txt").split("(?m)^### ", -1);
+        String[] stages = Vectors.text("metrics-controller.txt").split("(?m)^### ", -1);
         assertTrue(stages[0].isEmpty() && stages.length > 1, "stages, and nothing before the first");
         for (String stage : List.of(stages).subList(1, stages.length)) {
             int end = stage.indexOf('\n');

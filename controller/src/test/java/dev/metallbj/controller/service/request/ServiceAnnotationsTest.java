@@ -3,6 +3,7 @@ package dev.metallbj.controller.service.request;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.metallbj.controller.service.plan.PlanMessages;
+import dev.metallbj.text.EventReason;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,7 +93,7 @@ class ServiceAnnotationsTest {
     void suggestsTheClosestNameForAMisspelledAnnotation(String key, String nearest) {
         assertEquals(
                 ServiceEvent.warning(
-                        "UnknownAnnotation",
+                        EventReason.UNKNOWN_ANNOTATION,
                         "The annotation " + key + " is unknown and has no effect; did you mean metallb.io/" + nearest
                                 + "?"),
                 UnknownAnnotation.event(key));

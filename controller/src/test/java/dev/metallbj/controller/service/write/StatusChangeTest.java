@@ -11,14 +11,16 @@ import dev.metallbj.controller.service.plan.DesiredStatus;
 import dev.metallbj.controller.service.request.AssignedCondition;
 import dev.metallbj.controller.service.request.PendingReason;
 import dev.metallbj.controller.service.request.ServiceEvent;
+import dev.metallbj.text.EventReason;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class StatusChangeTest {
 
-    private static final ServiceEvent ASSIGNED = ServiceEvent.normal("IPAllocated", "Assigned IP [\"192.0.2.1\"]");
-    private static final ServiceEvent CLEARED = ServiceEvent.normal("ClearAssignment", "unassigned");
+    private static final ServiceEvent ASSIGNED =
+            ServiceEvent.normal(EventReason.IP_ALLOCATED, "Assigned IP [\"192.0.2.1\"]");
+    private static final ServiceEvent CLEARED = ServiceEvent.normal(EventReason.CLEAR_ASSIGNMENT, "unassigned");
     private static final DesiredStatus GIVE =
             new DesiredStatus(List.of("192.0.2.1"), Optional.of("p"), Optional.empty());
 

@@ -6,10 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.metallbj.controller.SkippedRules;
-import dev.metallbj.controller.VectorFile;
 import dev.metallbj.crd.ConfigParser;
 import dev.metallbj.crd.ParsedConfig;
-import java.io.IOException;
+import dev.metallbj.vectors.Vectors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,12 +37,12 @@ class AdmissionVectorsTest {
             Map.entry("badSelector", "elector"));
 
     @Test
-    void configurations() throws IOException {
+    void configurations() {
         SkippedRules skipped = new SkippedRules("pools.json, admission");
         int accepted = 0;
         int refused = 0;
         try (WebhookFixture webhook = new WebhookFixture()) {
-            for (JsonNode configuration : VectorFile.list("pools.json", "configurations")) {
+            for (JsonNode configuration : Vectors.list("pools.json", "configurations")) {
                 String id = configuration.get("id").asText();
                 JsonNode expected = configuration.get("expect");
                 String errorClass = expected.path("errorClass").asText();

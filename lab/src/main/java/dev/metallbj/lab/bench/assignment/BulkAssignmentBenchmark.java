@@ -13,9 +13,11 @@ import dev.metallbj.lab.bench.measure.Row;
 import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.process.Child;
 import dev.metallbj.lab.process.Command;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
@@ -23,6 +25,7 @@ import java.util.function.ToDoubleFunction;
 /**
  * Measures how long the controller takes to assign IPs to Services that exist when it starts, compared with
  * {@link PlainLoop} and the previous release. They run alternately in the same lab, and are timed from process start.
+ * The property {@code metallb.baseline} replaces the release with a directory that has the layout of {@code target/dist}.
  */
 public final class BulkAssignmentBenchmark implements Measurement {
     private static final List<Integer> SIZES = List.of(1_000, 5_000, 10_000);
@@ -35,7 +38,9 @@ public final class BulkAssignmentBenchmark implements Measurement {
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
         List<Integer> sizes = SIZES.subList(0, effort.of(SIZES.size(), 1));
         try (Lab lab = BenchLab.start(0, BenchLab.LARGE_POOL, progress)) {
-            Build release = Build.release(Build.PREVIOUS_RELEASE, lab.run());
+            Build release = Optional.ofNullable(System.getProperty("metallb.baseline"))
+                    .map(dist -> new Build("the baseline", Path.of(dist)))
+                    .orElseGet(() -> Build.release(Build.PREVIOUS_RELEASE, lab.run()));
             ManyServices services = ManyServices.empty(lab);
             for (int size : sizes) {
                 progress.step("creating Services up to " + size);

@@ -17,7 +17,7 @@ public final class OwnershipProbeBenchmark implements Measurement {
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
         int runs = effort.of(30, 5);
-        ProbedCluster.Settings without = ProbedCluster.Settings.DEFAULT.withSpeakerOptions("-Dmetallb.wireCheck=false");
+        ProbedCluster.Settings without = ProbedCluster.Settings.DEFAULT.withSpeakerFlags("--layer2-probes=false");
         try (ProbedCluster checking = ProbedCluster.start(ProbedCluster.Settings.DEFAULT, progress);
                 UdpProbe probe = checking.probe();
                 ProbedCluster trusting = ProbedCluster.start(without, progress);

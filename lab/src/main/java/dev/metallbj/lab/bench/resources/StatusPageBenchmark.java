@@ -11,6 +11,7 @@ import dev.metallbj.lab.bench.measure.Measurement;
 import dev.metallbj.lab.bench.measure.Progress;
 import dev.metallbj.lab.bench.measure.Row;
 import dev.metallbj.lab.component.ComponentProcess;
+import dev.metallbj.lab.network.AddressPlan;
 import dev.metallbj.lab.page.PageCluster;
 import dev.metallbj.lab.probe.Http;
 import dev.metallbj.lab.process.Cgroup;
@@ -27,12 +28,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
  * Measures what the status page costs a controller that is limited to 100m and 100Mi: before the page is opened, while
- * a browser polls twice a second, and after the page has been closed for over a minute.
+ * a browser polls twice a second, and after the page has been closed for over a minute. The metrics are
+ * scraped throughout.
  */
 public final class StatusPageBenchmark implements Measurement {
     private static final int NODES = 3;
@@ -42,6 +49,9 @@ public final class StatusPageBenchmark implements Measurement {
 
     /** The page's data is kept for a minute after the last request, and the heap shrinks shortly afterwards. */
     private static final Duration EXPIRY_TIME = Duration.ofSeconds(80);
+
+    /** The default of the Prometheus Operator. */
+    private static final Duration SCRAPE_INTERVAL = Duration.ofSeconds(30);
 
     private static final double MIB = 1 << 20;
 
@@ -56,24 +66,28 @@ public final class StatusPageBenchmark implements Measurement {
             Cgroup limits = BenchLab.typicalLimits(lab, "controller");
             ComponentProcess controller = lab.startController(List.of(), Map.of(), Optional.of(limits));
             controller.awaitReady(TIMEOUT);
-            Await.pause(Duration.ofSeconds(effort.of(45, 10)));
-            Page page = new Page(lab);
-            progress.step("page closed");
-            rows.accept(row("page closed", controller, limits, () -> Await.pause(period)));
-            progress.step("opening the page");
-            double first = page.open(services);
-            List<Double> latencies = new ArrayList<>();
-            Row open = row("page open", controller, limits, () -> latencies.addAll(page.follow(period)));
-            List<Measure> measures = new ArrayList<>(open.measures());
-            measures.add(Measure.of("initial load", first, "s"));
-            measures.add(Measure.of(
-                    "poll, median", latencies.stream().sorted().toList().get(latencies.size() / 2), "ms"));
-            measures.add(Measure.of("why", page.seconds("why?service=" + ManyServices.NAMESPACE + "/service-1"), "s"));
-            measures.add(Measure.of("status", page.seconds("status"), "s"));
-            rows.accept(new Row(open.subject(), measures));
-            progress.step("closing the page");
-            Await.pause(EXPIRY_TIME);
-            rows.accept(row("80 s after closing", controller, limits, () -> Await.pause(period)));
+            try (Scraper scraper = new Scraper(lab)) {
+                scraper.awaitSeries(services);
+                Await.pause(Duration.ofSeconds(effort.of(45, 10)));
+                Page page = new Page(lab);
+                progress.step("page closed");
+                rows.accept(row("page closed", controller, limits, scraper, () -> Await.pause(period)));
+                progress.step("opening the page");
+                double first = page.open(services);
+                List<Double> latencies = new ArrayList<>();
+                Row open = row("page open", controller, limits, scraper, () -> latencies.addAll(page.follow(period)));
+                List<Measure> measures = new ArrayList<>(open.measures());
+                measures.add(Measure.of("initial load", first, "s"));
+                measures.add(Measure.of(
+                        "poll, median", latencies.stream().sorted().toList().get(latencies.size() / 2), "ms"));
+                measures.add(
+                        Measure.of("why", page.seconds("why?service=" + ManyServices.NAMESPACE + "/service-1"), "s"));
+                measures.add(Measure.of("status", page.seconds("status"), "s"));
+                rows.accept(new Row(open.subject(), measures));
+                progress.step("closing the page");
+                Await.pause(EXPIRY_TIME);
+                rows.accept(row("80 s after closing", controller, limits, scraper, () -> Await.pause(period)));
+            }
         }
     }
 
@@ -105,7 +119,7 @@ public final class StatusPageBenchmark implements Measurement {
         controller.stop();
     }
 
-    private static Row row(String subject, ComponentProcess controller, Cgroup limits, Runnable work) {
+    private static Row row(String subject, ComponentProcess controller, Cgroup limits, Scraper scraper, Runnable work) {
         long pid = controller.process().pid();
         Duration before = ProcessUsage.cpu(pid);
         long begin = System.nanoTime();
@@ -116,8 +130,63 @@ public final class StatusPageBenchmark implements Measurement {
                 subject,
                 Measure.of("CPU", usage.cpu().minus(before).toNanos() / 1e9 / minutes, "s/min"),
                 Measure.of("anonymous", usage.anonymousBytes() / MIB, "MiB"),
+                Measure.of("working set", limits.workingSet() / MIB, "MiB"),
+                Measure.of("slowest scrape", scraper.takeSlowest(), "s").below(10),
+                Measure.of("failed scrapes", (double) scraper.failures.getAndSet(0), "")
+                        .below(1),
                 Measure.of("threads", usage.threads(), ""),
                 Measure.of("OOM kills", (double) limits.oomKills(), "").below(1));
+    }
+
+    /** Scrapes the controller on a thread of its own, as Prometheus does. */
+    private static final class Scraper implements AutoCloseable {
+        private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
+        private final AtomicLong slowestNanos = new AtomicLong();
+        private final AtomicLong failures = new AtomicLong();
+        private final Future<?> scrapes;
+        private volatile long series;
+
+        Scraper(Lab lab) {
+            scrapes = thread.scheduleAtFixedRate(() -> scrape(lab), 0, SCRAPE_INTERVAL.toSeconds(), TimeUnit.SECONDS);
+        }
+
+        private void scrape(Lab lab) {
+            String url = "http://" + AddressPlan.CONTROL_PLANE.v4() + ":" + ComponentProcess.METRICS_PORT + "/metrics";
+            long begin = System.nanoTime();
+            try {
+                series = Http.get(lab.segment().namespace(), url, REQUEST_TIMEOUT, Map.of())
+                        .body()
+                        .lines()
+                        .filter(line -> line.startsWith("metallb_controller_ip_has_endpoints{"))
+                        .count();
+            } catch (IOException e) {
+                // The controller ends a response that takes too long, and the next scrape may succeed.
+                failures.incrementAndGet();
+            }
+            slowestNanos.accumulateAndGet(System.nanoTime() - begin, Math::max);
+        }
+
+        /** Waits until a scrape has a series for each Service. */
+        void awaitSeries(int services) {
+            Await.require(
+                    POLL_INTERVAL,
+                    TIMEOUT,
+                    () -> series == services || scrapes.isDone(),
+                    () -> "the last scrape had " + series + " of " + services + " IPs");
+        }
+
+        /** Returns the longest scrape since the last call, in seconds. Throws if the scrapes have stopped. */
+        double takeSlowest() {
+            if (scrapes.isDone()) {
+                throw new IllegalStateException("the scrapes have stopped", scrapes.exceptionNow());
+            }
+            return slowestNanos.getAndSet(0) / 1e9;
+        }
+
+        @Override
+        public void close() {
+            thread.shutdownNow();
+        }
     }
 
     /** Sends the same requests as the page's script. */

@@ -33,14 +33,14 @@ import java.util.TreeMap;
 final class CapturePath implements OpenLinks {
     private record Capture(Link link, FrameHandler answerer) {}
 
-    private final Node node;
+    private final NodeLinks node;
     private final CaptureDependencies wiring;
     private final Map<IpFamily, SortedMap<Integer, Capture>> captures = new EnumMap<>(IpFamily.class);
     private final Map<MacAddress, List<Announcement>> groups = new HashMap<>();
 
     private List<IpRange> watched = List.of();
 
-    CapturePath(Node node, CaptureDependencies wiring) {
+    CapturePath(NodeLinks node, CaptureDependencies wiring) {
         this.node = node;
         this.wiring = wiring;
     }
@@ -85,7 +85,7 @@ final class CapturePath implements OpenLinks {
 
     boolean hasJoined(Port port, MacAddress group) {
         return groups.getOrDefault(group, List.of()).stream()
-                .anyMatch(one -> one.interfaces().contains(port.segment().name()));
+                .anyMatch(one -> one.interfaces().contains(port.name()));
     }
 
     @Override
@@ -96,7 +96,7 @@ final class CapturePath implements OpenLinks {
     }
 
     boolean isOpen(Port port, IpFamily family) {
-        return captures(family).containsKey(Node.interfaceIndex(port));
+        return captures(family).containsKey(node.index(port));
     }
 
     @Override
@@ -105,7 +105,7 @@ final class CapturePath implements OpenLinks {
         boolean isOpen =
                 isOpen(port, EthernetFrame.etherType(frame) == EthernetFrame.TYPE_ARP ? IpFamily.IPV4 : IpFamily.IPV6);
         if (isOpen) {
-            port.send(Arrays.copyOf(frame, length));
+            port.send(Arrays.copyOf(frame, length), Frame.Origin.SPEAKER);
         }
         return isOpen;
     }
@@ -125,17 +125,15 @@ final class CapturePath implements OpenLinks {
         if (!target.isV4()) {
             return frame.kind() != Frame.Kind.REQUEST || watches(target);
         }
-        boolean repliesToProbe = frame.kind() == Frame.Kind.REPLY && target.v4Bits() == 0;
-        return repliesToProbe
+        return frame.kind() == Frame.Kind.REPLY
                 || watches(target)
                 || frame.senderIp().filter(this::watches).isPresent();
     }
 
     /** Handles a frame in the capture thread. */
     void deliver(Port port, Frame frame, long capturedMillis) {
-        Capture capture = captures(frame.target().family()).get(Node.interfaceIndex(port));
+        Capture capture = captures(frame.target().family()).get(node.index(port));
         if (capture != null) {
-
             capture.answerer.accept(frame.bytes().clone(), () -> capturedMillis);
         }
     }

@@ -11,32 +11,48 @@ import dev.metallbj.election.NodeView;
 import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.lab.simulation.network.Client;
+import dev.metallbj.lab.simulation.network.Gateway;
+import dev.metallbj.lab.simulation.network.Network;
 import dev.metallbj.lab.simulation.network.Segment;
 import dev.metallbj.lab.simulation.time.Scheduler;
 import dev.metallbj.lab.simulation.time.Timeline;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.membership.SpeakerPod;
+import dev.metallbj.text.EventReason;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Builds a cluster from a {@link Layout} and a seed, and offers the changes that a user can make through the API. */
 public final class Cluster {
+    /** Faults begin after this time. It exceeds the 10 s for which a new speaker defers to the others' rule set. */
+    public static final long WARM_UP_TIME = 14 * Scheduler.SECOND;
+
     private static final int FIRST_SERVICE_HOST = 120;
     private static final int LAST_SERVICE_HOST = 249;
     private static final int API_SERVER_HOST = 250;
+    private static final int GATEWAY_HOST = 254;
 
     private final Layout layout;
+    private final Optional<Reference> reference;
     private final Scheduler scheduler;
     private final Timeline timeline;
     private final SplittableRandom random;
-    private final List<Segment> segments = new ArrayList<>();
+    private final Map<Network, Segment> segments = new EnumMap<>(Network.class);
+    private final Segment serviceSegment;
+    private final Optional<Gateway> gateway;
     private final List<Node> nodes = new ArrayList<>();
+    private final Map<MacAddress, Node> nodesByMac = new HashMap<>();
     private final List<Client> clients = new ArrayList<>();
     private final List<SpeakerPod> speakerPods = new ArrayList<>();
     private final GossipNetwork gossipNetwork;
@@ -44,28 +60,53 @@ public final class Cluster {
     private final Config config;
     private final ControlPlane controlPlane;
     private final HomeController controller;
+    private Consumer<Warning> warningListener = _ -> {};
+
+    /**
+     * Makes all nodes run the model of MetalLB's speaker.
+     *
+     * @param firstChoices for each Service, the node that wins the election while it is a candidate. The others rank by
+     *     MetalLB's hash. This gives an IP the same node in both runs of a history.
+     * @param variant selects the speakers' random numbers, and so the timing of gossip
+     */
+    public record Reference(Map<String, String> firstChoices, int variant) {}
+
+    /** A Warning Event from the speaker on this node. */
+    public record Warning(Node node, EventReason reason, String message) {}
 
     /** The speakers start within the first second. */
-    public Cluster(Layout layout, Scheduler scheduler, Timeline timeline, SplittableRandom random) {
+    public Cluster(
+            Layout layout,
+            Optional<Reference> reference,
+            Scheduler scheduler,
+            Timeline timeline,
+            SplittableRandom random) {
         this.layout = layout;
+        this.reference = reference;
         this.scheduler = scheduler;
         this.timeline = timeline;
         this.random = random;
-        for (int index = 0; index < (layout.has(Layout.Option.TWO_NETWORKS) ? 2 : 1); index++) {
-            segments.add(new Segment(scheduler, timeline, index, random.nextLong()));
+        long networkSeed = random.nextLong();
+        for (Network network : layout.networks()) {
+            Segment segment = new Segment(scheduler, timeline, network, networkSeed);
+            if (network == Network.BR0 || (network == Network.ETH1 && layout.has(Layout.Option.ISOLATED_PORTS))) {
+                segment.isolateNodes();
+            }
+            segments.put(network, segment);
         }
-        if (layout.has(Layout.Option.ISOLATED_PORTS)) {
-            segments.get(1).isolateNodes();
-        }
+        serviceSegment = segment(layout.serviceNetwork());
+        gateway = (layout.has(Layout.Option.NO_GATEWAY)
+                        ? Optional.of(segment(Network.ETH0)).filter(segment -> !segment.equals(serviceSegment))
+                        : Optional.of(serviceSegment))
+                .map(segment -> new Gateway(scheduler, segment.addHost("gateway", GATEWAY_HOST)));
         if (layout.has(Layout.Option.ARP_INSPECTION)) {
-            segments.forEach(Segment::dropStandInReplies);
+            segments.values().forEach(Segment::dropStandInReplies);
         }
         gossipNetwork = new GossipNetwork(scheduler);
-        api = new ApiServer(segments.getFirst().addPort("api", API_SERVER_HOST, false));
+        api = new ApiServer(segment(Network.ETH0).addHost("api", API_SERVER_HOST));
         config = createConfig();
         for (int number = 1; number <= 2; number++) {
-            clients.add(new Client(
-                    scheduler, serviceSegment().addPort("client" + number, API_SERVER_HOST + number, false)));
+            clients.add(new Client(scheduler, serviceSegment().addHost("client" + number, API_SERVER_HOST + number)));
         }
         IntStream.rangeClosed(1, layout.nodes()).forEach(this::addNode);
         controlPlane = new ControlPlane(this);
@@ -79,7 +120,10 @@ public final class Cluster {
                 .map(family -> new IpRange(
                         segment.address(family, FIRST_SERVICE_HOST), segment.address(family, LAST_SERVICE_HOST)))
                 .toList();
-        List<String> interfaces = layout.has(Layout.Option.NAMED_INTERFACE) ? List.of(segment.name()) : List.of();
+        List<String> interfaces = layout.has(Layout.Option.NAMED_INTERFACE)
+                ? List.of(segment.network().toString())
+                : List.of();
+        segments.values().forEach(any -> any.setPool(ranges));
         return new Config(
                 List.of(new Pool("pool", Map.of(), ranges, true, false, Optional.empty())),
                 List.of(new Layer2Advertisement(
@@ -91,6 +135,12 @@ public final class Cluster {
         Node node = new Node(this, number, isOlder ? layout.olderRules() : RuleNegotiation.NEWEST, random.split());
         nodes.add(node);
         gossipNetwork.add(node);
+        node.ports().stream()
+                .filter(port -> port.segment().equals(serviceSegment))
+                .forEach(port -> {
+                    nodesByMac.put(port.mac(), node);
+                    nodesByMac.put(port.alias(), node);
+                });
         List<IpAddress> addresses =
                 List.of(node.address(), node.managementPort().address(IpFamily.IPV6));
         speakerPods.add(new SpeakerPod(node.name(), addresses, ""));
@@ -144,9 +194,19 @@ public final class Cluster {
         return nodes.get(number - 1);
     }
 
+    /** The node to which this MAC address leads on the clients' segment. */
+    public Optional<Node> nodeOf(MacAddress mac) {
+        return Optional.ofNullable(nodesByMac.get(mac));
+    }
+
+    /** Whether the nodes run the model of MetalLB. */
+    public boolean isReference() {
+        return reference.isPresent();
+    }
+
     /** The segment of the pool and the clients. */
     public Segment serviceSegment() {
-        return segments.getLast();
+        return serviceSegment;
     }
 
     public Layout layout() {
@@ -161,8 +221,29 @@ public final class Cluster {
         return timeline;
     }
 
-    public List<Segment> segments() {
-        return segments;
+    public Segment segment(Network network) {
+        return Objects.requireNonNull(segments.get(network), () -> "the layout has no " + network);
+    }
+
+    /** The nodes' default gateway. */
+    public Optional<Gateway> gateway() {
+        return gateway;
+    }
+
+    public boolean isInPool(IpAddress ip) {
+        return config.pools().getFirst().ranges().stream().anyMatch(range -> range.contains(ip));
+    }
+
+    public void onWarning(Consumer<Warning> listener) {
+        warningListener = listener;
+    }
+
+    void emit(Warning warning) {
+        warningListener.accept(warning);
+    }
+
+    Optional<Reference> reference() {
+        return reference;
     }
 
     public List<Node> nodes() {

@@ -45,7 +45,7 @@ final class GossipNetwork implements VirtualNetwork {
 
     @Override
     public Optional<VirtualAgent> agentAt(InetAddress address) {
-        return node(address).speaker().map(SpeakerProcess::agent);
+        return node(address).speaker().map(SimulatedSpeaker::agent);
     }
 
     private Node node(InetAddress address) {

@@ -1,9 +1,10 @@
 package dev.metallbj.lab.simulation.cluster;
 
 import dev.metallbj.config.IpFamily;
+import dev.metallbj.lab.simulation.network.Network;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * The shape of a simulated cluster. Gossip, the API server and the Node addresses are always on eth0.
@@ -31,21 +32,44 @@ public record Layout(
         /** The switches drop stand-in replies. */
         ARP_INSPECTION,
         /** {@code --stand-in=0}. */
-        NO_STAND_IN
-    }
-
-    /** Current speakers, with three Services for each node. */
-    public static Layout of(int nodes, IpFamily family, Option... options) {
-        return new Layout(nodes, 3 * nodes, 0, List.of(family), new TreeSet<>(List.of(options)), 0, 0);
+        NO_STAND_IN,
+        /** {@code --failover-time=4s} on the nodes with odd numbers. */
+        SLOW_FAILOVER,
+        /** The clients' segment has no gateway. With two networks, the gateway is on eth0 instead. */
+        NO_GATEWAY,
+        /** The nodes also have eth2. */
+        STORAGE_NETWORK,
+        /** The nodes also have vxlan0. */
+        OVERLAY,
+        /** The nodes also have br0. */
+        LOCAL_BRIDGE,
+        /** Each node has a second interface, eth3, on the clients' segment. */
+        SECOND_NIC
     }
 
     public boolean has(Option option) {
         return options.contains(option);
     }
 
-    @Override
-    public String toString() {
-        return nodes + " nodes, " + services + " Services (" + localServices + " Local), " + families + " " + options
-                + (olderSpeakers > 0 ? ", last " + olderSpeakers + " with rule set " + olderRules : "");
+    public Layout with(List<IpFamily> newFamilies, Set<Option> newOptions, int older) {
+        return new Layout(nodes, services, localServices, newFamilies, newOptions, older, olderRules);
+    }
+
+    /** The network of the pool and the clients. */
+    public Network serviceNetwork() {
+        return has(Option.TWO_NETWORKS) ? Network.ETH1 : Network.ETH0;
+    }
+
+    /** The networks that the nodes are attached to, starting with eth0. */
+    public List<Network> networks() {
+        List<Network> networks = new ArrayList<>(List.of(Network.values()));
+        networks.removeIf(network -> !switch (network) {
+            case ETH0 -> true;
+            case ETH1 -> has(Option.TWO_NETWORKS);
+            case ETH2 -> has(Option.STORAGE_NETWORK);
+            case VXLAN0 -> has(Option.OVERLAY);
+            case BR0 -> has(Option.LOCAL_BRIDGE);
+        });
+        return networks;
     }
 }

@@ -1,21 +1,16 @@
 package dev.metallbj.lab.simulation.cluster;
 
-import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.lab.simulation.network.Frame;
+import dev.metallbj.lab.simulation.network.FrameRule;
 import dev.metallbj.lab.simulation.network.Kernel;
+import dev.metallbj.lab.simulation.network.Network;
 import dev.metallbj.lab.simulation.network.Port;
-import dev.metallbj.lab.simulation.network.Segment;
 import dev.metallbj.lab.simulation.time.Scheduler;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
-import dev.metallbj.speaker.netlink.Carrier;
-import dev.metallbj.speaker.netlink.Link;
-import dev.metallbj.speaker.netlink.Links;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -25,8 +20,8 @@ import java.util.SplittableRandom;
  * the fault, and faults may overlap.
  */
 public final class Node {
-    private static final int IFF_UP_BROADCAST = 0x3;
-    private static final int FIRST_INTERFACE_INDEX = 2;
+    /** Added to a node's number for the address of its second interface on a segment. */
+    private static final int SECOND_NIC_OFFSET = 100;
 
     /** Reasons why a part of the node does not work. */
     private enum Condition {
@@ -39,37 +34,57 @@ public final class Node {
     }
 
     private final Cluster cluster;
+    private final int number;
     private final String name;
     private final int newestRules;
     private final SplittableRandom random;
     private final List<Port> ports = new ArrayList<>();
+    private final List<Port> servicePorts;
     private final Kernel kernel = new Kernel(ports);
     private final List<Condition> conditions = new ArrayList<>();
-    private Optional<SpeakerProcess> speaker = Optional.empty();
-    private Links links = Links.NONE;
+    private Optional<SimulatedSpeaker> speaker = Optional.empty();
     private long speakerStartedAt;
     private long watchLag;
     private long writeLag;
 
     Node(Cluster cluster, int number, int newestRules, SplittableRandom random) {
         this.cluster = cluster;
+        this.number = number;
         this.name = "n" + number;
         this.newestRules = newestRules;
         this.random = random;
         watchLag = random.nextLong(1, 30) * Scheduler.MILLISECOND;
         writeLag = random.nextLong(2, 30) * Scheduler.MILLISECOND;
-        for (Segment segment : cluster.segments()) {
-            Port port = segment.addPort(name, number, true);
-            port.onFrame(frame -> receive(port, frame));
-            port.onCarrierChange(() -> {
-                if (port.equals(managementPort())) {
-                    kernel.flush();
-                }
-                updateLinks();
-            });
-            ports.add(port);
+        Layout layout = cluster.layout();
+        layout.networks()
+                .forEach(network -> attach(cluster.segment(network).addNode(name, network.toString(), number)));
+        if (layout.has(Layout.Option.SECOND_NIC)) {
+            attach(cluster.serviceSegment().addNode(name, "eth3", number + SECOND_NIC_OFFSET));
         }
-        updateLinks();
+        if (layout.has(Layout.Option.OVERLAY)) {
+            port(Network.VXLAN0).tunnelThrough(managementPort());
+            port(Network.VXLAN0).addRule(new FrameRule(FrameRule.Action.DROP, Set.of(FrameRule.Trait.BROADCAST)));
+        }
+        servicePorts = ports.stream()
+                .filter(port -> port.segment().equals(cluster.serviceSegment()))
+                .limit(layout.has(Layout.Option.NAMED_INTERFACE) ? 1 : ports.size())
+                .toList();
+    }
+
+    private void attach(Port port) {
+        port.onFrame(frame -> receive(port, frame));
+        port.onCarrierChange(() -> {
+            if (port.equals(managementPort())) {
+                kernel.flush();
+            }
+            speaker.ifPresent(SimulatedSpeaker::linksChanged);
+        });
+        ports.add(port);
+    }
+
+    /** Counted from 1. */
+    public int number() {
+        return number;
     }
 
     public String name() {
@@ -85,17 +100,25 @@ public final class Node {
         return ports.getFirst();
     }
 
-    /** The port on the clients' segment. */
-    public Port servicePort() {
-        return ports.getLast();
+    /** The ports on the clients' segment that the L2Advertisement allows. */
+    public List<Port> servicePorts() {
+        return servicePorts;
     }
 
-    public Optional<SpeakerProcess> speaker() {
+    /** The first port on the network. */
+    public Port port(Network network) {
+        return ports.stream()
+                .filter(port -> port.segment().network() == network)
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("the layout has no " + network));
+    }
+
+    public Optional<SimulatedSpeaker> speaker() {
         return speaker;
     }
 
     public boolean hasActiveSpeaker() {
-        return speaker().filter(SpeakerProcess::isActive).isPresent();
+        return speaker().filter(SimulatedSpeaker::isActive).isPresent();
     }
 
     /** Whether packets for a Service that arrive here are forwarded to its endpoints. */
@@ -138,7 +161,7 @@ public final class Node {
     /** Deletes the speaker's Pod. Its replacement starts when the fault has ended and the old process has exited. */
     public Runnable replaceSpeaker() {
         Runnable restart = hold(Condition.SPEAKER_STOPPED);
-        speaker.ifPresent(SpeakerProcess::terminate);
+        speaker.ifPresent(SimulatedSpeaker::terminate);
         return restart;
     }
 
@@ -147,7 +170,7 @@ public final class Node {
         Runnable release = hold(Condition.PAUSED);
         return () -> {
             release.run();
-            speaker.ifPresent(SpeakerProcess::resume);
+            speaker.ifPresent(SimulatedSpeaker::resume);
         };
     }
 
@@ -184,12 +207,16 @@ public final class Node {
         if (speaker.isEmpty() && !has(Condition.SPEAKER_STOPPED)) {
             cluster.timeline().add(name + " speaker starts");
             speakerStartedAt = cluster.scheduler().now();
-            speaker = Optional.of(new SpeakerProcess(cluster, this, newestRules, random.split()));
+            speaker = Optional.of(
+                    cluster.reference().isPresent()
+                            ? new ReferenceSpeaker(
+                                    cluster, this, cluster.reference().get(), random.split())
+                            : new SpeakerProcess(cluster, this, newestRules, random.split()));
         }
     }
 
     void speakerExited() {
-        speaker.ifPresent(SpeakerProcess::kill);
+        speaker.ifPresent(SimulatedSpeaker::kill);
         speaker = Optional.empty();
         startSpeaker();
     }
@@ -198,58 +225,18 @@ public final class Node {
         MacAddress group = frame.destination();
         if (!frame.needsMembership()
                 || kernel.hasJoined(port, group)
+                || kernel.repliesForForeign(frame.target())
                 || speaker.filter(process -> process.hasJoined(port, group)).isPresent()) {
             kernel.receive(port, frame);
             speaker.ifPresent(process -> process.receive(port, frame));
         }
     }
 
-    private void updateLinks() {
-        List<Link> all = new ArrayList<>();
-        Map<IpAddress, String> local = new HashMap<>();
-        for (Port port : ports) {
-            IpAddress ipv4 = port.address(IpFamily.IPV4);
-            IpAddress ipv6 = port.address(IpFamily.IPV6);
-            String link = port.segment().name();
-            all.add(new Link(
-                    interfaceIndex(port),
-                    link,
-                    port.mac(),
-                    IFF_UP_BROADCAST,
-                    port.hasCarrier(),
-                    false,
-                    true,
-                    Optional.of(port.linkLocal()),
-                    Set.of(Cidr.containing(ipv4, 24), Cidr.containing(ipv6, 64))));
-            local.put(ipv4, link);
-            local.put(ipv6, link);
-        }
-        links = new Links(all, local);
-        speaker.ifPresent(SpeakerProcess::wake);
-    }
-
-    static int interfaceIndex(Port port) {
-        return FIRST_INTERFACE_INDEX + port.segment().index();
-    }
-
-    Port port(int interfaceIndex) {
-        return ports.get(interfaceIndex - FIRST_INTERFACE_INDEX);
-    }
-
-    Links links() {
-        return links;
-    }
-
-    Optional<Carrier> gossipCarrier() {
-        Port port = managementPort();
-        return Optional.of(new Carrier(port.segment().name(), port.hasCarrier(), port.carrierChanges()));
-    }
-
     IpAddress address() {
         return managementPort().address(IpFamily.IPV4);
     }
 
-    Kernel kernel() {
+    public Kernel kernel() {
         return kernel;
     }
 

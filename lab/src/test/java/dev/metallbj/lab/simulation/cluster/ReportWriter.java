@@ -38,6 +38,10 @@ final class ReportWriter {
         }
     }
 
+    boolean contains(String service) {
+        return services.contains(service);
+    }
+
     void remove(String service) {
         services.remove(service);
         takenOver.remove(service);

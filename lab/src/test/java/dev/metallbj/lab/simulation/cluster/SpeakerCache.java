@@ -4,8 +4,6 @@ import dev.metallbj.config.Config;
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.election.Members;
 import dev.metallbj.election.NodeView;
-import dev.metallbj.lab.simulation.time.Alarm;
-import dev.metallbj.lab.simulation.time.Scheduler;
 import dev.metallbj.speaker.layer2.Inbox;
 import dev.metallbj.speaker.layer2.ownership.ClusterView;
 import dev.metallbj.speaker.membership.SpeakerPod;
@@ -13,34 +11,25 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** One speaker's informer caches. They lag behind the API server, and freeze while it is unreachable. */
+/** One speaker's informer caches. */
 final class SpeakerCache implements ClusterView {
-    private static final long RECONNECT_INTERVAL = 700 * Scheduler.MILLISECOND;
-
     private final Cluster cluster;
     private final Node node;
     private final Inbox inbox;
-    private final Consumer<Runnable> process;
     private final Runnable onFirstSync;
-    private final Alarm reconnect;
-    private final Runnable unwatch;
+    private final ApiWatch watch;
     private ApiState state = ApiState.EMPTY;
-    private long requestedRevision;
     private long listRevision;
     private long homeRevision;
     private boolean hasBeenReady;
-    private boolean closed;
 
     /** @param process runs an action in the speaker's process and wakes the announcer */
     SpeakerCache(Cluster cluster, Node node, Inbox inbox, Consumer<Runnable> process, Runnable onFirstSync) {
         this.cluster = cluster;
         this.node = node;
         this.inbox = inbox;
-        this.process = process;
         this.onFirstSync = onFirstSync;
-        this.reconnect = new Alarm(cluster.scheduler(), this::fetch);
-        this.unwatch = cluster.api().watch(this::fetch);
-        reconnect.ringBy(cluster.scheduler().now() + 200 * Scheduler.MILLISECOND);
+        this.watch = new ApiWatch(cluster, node, next -> process.accept(() -> apply(next)));
     }
 
     ApiState state() {
@@ -48,21 +37,7 @@ final class SpeakerCache implements ClusterView {
     }
 
     void close() {
-        closed = true;
-        unwatch.run();
-    }
-
-    private void fetch() {
-        if (closed) {
-            return;
-        }
-        ApiState sent = cluster.api().state();
-        if (!node.reachesApi()) {
-            reconnect.ringBy(cluster.scheduler().now() + RECONNECT_INTERVAL);
-        } else if (sent.revision() > requestedRevision) {
-            requestedRevision = sent.revision();
-            cluster.scheduler().after(node.watchLag(), () -> process.accept(() -> apply(sent)));
-        }
+        watch.close();
     }
 
     private void apply(ApiState next) {

@@ -18,15 +18,18 @@ import dev.metallbj.speaker.layer2.Inbox;
 import dev.metallbj.speaker.layer2.capture.CaptureDependencies;
 import dev.metallbj.speaker.layer2.capture.CaptureMetrics;
 import dev.metallbj.speaker.layer2.packet.AnnouncedAddresses;
-import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.layer2.packet.ReceivedFrame;
 import dev.metallbj.speaker.layer2.table.Announcements;
 import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
 import dev.metallbj.speaker.layer2.telemetry.OwnershipMetrics;
+import dev.metallbj.speaker.membership.FailoverTime;
+import dev.metallbj.speaker.membership.GossipInbox;
 import dev.metallbj.speaker.membership.agent.GossipCallbacks;
 import dev.metallbj.speaker.membership.agent.MemberlistGossip;
 import dev.metallbj.speaker.membership.agent.MemberlistMetrics;
 import dev.metallbj.speaker.membership.config.GossipSettings;
+import dev.metallbj.speaker.membership.meta.DirectMessage;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -37,13 +40,15 @@ import java.util.concurrent.atomic.AtomicReference;
 /**
  * One run of a speaker: the production announcer, gossip agent and responders, wired and stopped as in {@code Speaker}.
  */
-public final class SpeakerProcess {
+final class SpeakerProcess implements SimulatedSpeaker {
     private static final long HAND_OVER_TIMEOUT = 2_500 * Scheduler.MILLISECOND;
     private static final long REPLACEMENT_TIMEOUT = 300 * Scheduler.MILLISECOND;
     private static final long LEAVE_TIME = 100 * Scheduler.MILLISECOND;
     private static final long RUNNING = Long.MAX_VALUE;
     private static final int BACKLOG_LENGTH = 2_000;
-    private static final int MAX_BUSY_TURNS = 1_000;
+    private static final long TURN_WINDOW = 5 * Scheduler.SECOND;
+    private static final int MAX_TURNS = 1_000;
+    private static final int MAX_TURNS_PER_NODE = 100;
 
     /** Compression is off because it costs most of the CPU time of gossip, and changes no decision. */
     private static final GossipSettings GOSSIP = new GossipSettings(
@@ -57,6 +62,9 @@ public final class SpeakerProcess {
     private final Scheduler scheduler;
     private final Timeline timeline;
     private final Node node;
+    private final int maxTurns;
+    private final NodeLinks links;
+    private final StatusReporter reporter;
     private final SplittableRandom random;
     private final Inbox inbox = new Inbox();
     private final AtomicReference<Announcements> published;
@@ -70,7 +78,8 @@ public final class SpeakerProcess {
     private final Queue<Runnable> backlog = new ArrayDeque<>();
     private long handOverUntil = RUNNING;
     private long lastWake;
-    private int busyTurns;
+    private long windowStart;
+    private int turns;
     private boolean terminating;
     private boolean announcerStopped;
     private boolean exited;
@@ -79,6 +88,8 @@ public final class SpeakerProcess {
         this.scheduler = cluster.scheduler();
         this.timeline = cluster.timeline();
         this.node = node;
+        this.maxTurns = MAX_TURNS + MAX_TURNS_PER_NODE * cluster.layout().nodes();
+        this.links = new NodeLinks(node);
         this.random = random;
         timeline.enter(node.name());
         published = new AtomicReference<>(Announcements.none(scheduler.now()));
@@ -86,6 +97,7 @@ public final class SpeakerProcess {
         gossipAlarm = new Alarm(scheduler, this::stepGossip);
         cache = new SpeakerCache(cluster, node, inbox, this::runAndWake, this::synced);
         agent = new VirtualAgent(cluster.gossipNetwork(), random.split(), () -> gossipAlarm.ringBy(scheduler.now()));
+        reporter = new StatusReporter(cluster, node, this::run, random.split());
         Metrics metrics = new Metrics();
         gossip = new MemberlistGossip(
                 node.name(),
@@ -96,7 +108,7 @@ public final class SpeakerProcess {
                 agent::create,
                 scheduler::now);
         captures = new CapturePath(
-                node,
+                links,
                 new CaptureDependencies(
                         published::get,
                         this::offer,
@@ -105,17 +117,27 @@ public final class SpeakerProcess {
                         scheduler::now,
                         gossip.pauseDetector(),
                         gossip::dueAt));
-        StatusReporter reporter = new StatusReporter(cluster, node, this::run, random.split());
         Duration standIn = cluster.layout().has(Layout.Option.NO_STAND_IN) ? Duration.ZERO : Duration.ofMinutes(2);
         announcer = new Announcer(
                 new AnnouncerSettings(
-                        node.name(), Optional.of(node.address()), false, Duration.ZERO, false, standIn, newestRules),
+                        node.name(),
+                        Optional.of(node.address()),
+                        false,
+                        Duration.ZERO,
+                        false,
+                        standIn,
+                        true,
+                        cluster.layout().has(Layout.Option.SLOW_FAILOVER) && node.number() % 2 == 1
+                                ? Duration.ofSeconds(4)
+                                : FailoverTime.DEFAULT,
+                        newestRules),
                 new AnnouncerDependencies(
                         cache,
                         gossip,
-                        node::links,
-                        node::gossipCarrier,
+                        links::current,
+                        links::gossipCarrier,
                         node.kernel()::neighbors,
+                        () -> links.gateways(cluster),
                         captures,
                         inbox,
                         reporter,
@@ -137,25 +159,35 @@ public final class SpeakerProcess {
                 cache::isReady,
                 this::wake,
                 () -> {},
-                station -> runAndWake(() -> inbox.spoofCheckAcknowledged(station)),
+                new GossipInbox() {
+                    @Override
+                    public void received(DirectMessage message) {
+                        runAndWake(() -> inbox.received(message));
+                    }
+
+                    @Override
+                    public void kernelResponded(String other) {
+                        runAndWake(() -> inbox.kernelResponded(other));
+                    }
+                },
                 new MemberlistMetrics(metrics),
-                (_, _) -> {});
+                (problem, message) -> reporter.speaker(problem.reason(), message));
     }
 
-    /** The API objects as this speaker has read them. */
+    @Override
     public ApiState view() {
         return cache.state();
     }
 
-    /** Whether the speaker has read the API and so uses the network, and is neither paused nor shutting down. */
+    @Override
     public boolean isActive() {
         return cache.isSynced() && !node.isPaused() && !terminating;
     }
 
-    /** The MAC address with which the speaker would reply to a request for the IP now. */
+    @Override
     public Optional<MacAddress> replyFor(IpAddress ip, Port port) {
         Announcements current = published.get();
-        String name = port.segment().name();
+        String name = port.name();
         boolean replies = !node.isPaused()
                 && current.presence(ip, name) == AnnouncedAddresses.Presence.HERE
                 && captures.isOpen(port, ip.family())
@@ -165,23 +197,37 @@ public final class SpeakerProcess {
                 : Optional.empty();
     }
 
-    VirtualAgent agent() {
+    @Override
+    public boolean reportsAnnouncing(String service) {
+        return reporter.isAnnounced(service);
+    }
+
+    @Override
+    public VirtualAgent agent() {
         return agent;
     }
 
-    boolean hasJoined(Port port, MacAddress group) {
+    @Override
+    public boolean hasJoined(Port port, MacAddress group) {
         return captures.hasJoined(port, group);
     }
 
-    void receive(Port port, Frame frame) {
+    @Override
+    public void receive(Port port, Frame frame) {
         if (backlog.size() < BACKLOG_LENGTH && captures.accepts(port, frame)) {
             long capturedMillis = scheduler.wallMillis();
             run(() -> captures.deliver(port, frame, capturedMillis));
         }
     }
 
+    @Override
+    public void linksChanged() {
+        links.update();
+        wake();
+    }
+
     /** Wakes the announcer after a scheduling latency, which orders the speakers differently for each seed. */
-    void wake() {
+    private void wake() {
         inbox.wake();
         wakeForNews();
     }
@@ -193,8 +239,9 @@ public final class SpeakerProcess {
         }
     }
 
-    /** Continues after a pause. The threads resume in any order. */
-    void resume() {
+    /** The threads resume in any order. */
+    @Override
+    public void resume() {
         announcerAlarm.ringBy(scheduler.now() + latency());
         gossipAlarm.ringBy(scheduler.now() + latency());
         scheduler.after(latency(), () -> {
@@ -204,8 +251,8 @@ public final class SpeakerProcess {
         });
     }
 
-    /** Handles the SIGTERM that follows the deletion of the Pod. */
-    void terminate() {
+    @Override
+    public void terminate() {
         if (terminating) {
             return;
         }
@@ -224,7 +271,8 @@ public final class SpeakerProcess {
                 }));
     }
 
-    void kill() {
+    @Override
+    public void kill() {
         exited = true;
         cache.close();
     }
@@ -239,8 +287,8 @@ public final class SpeakerProcess {
         gossip.nodesChanged();
     }
 
-    private boolean offer(Claim claim) {
-        boolean taken = inbox.offer(claim);
+    private boolean offer(ReceivedFrame frame) {
+        boolean taken = inbox.offer(frame);
         wakeForNews();
         return taken;
     }
@@ -272,16 +320,25 @@ public final class SpeakerProcess {
         }
     }
 
+    /** Code takes no time here, so a loop that wakes too often would otherwise go unnoticed. */
+    private void countTurn() {
+        if (scheduler.now() - windowStart > TURN_WINDOW) {
+            windowStart = scheduler.now();
+            turns = 0;
+        }
+        if (++turns > maxTurns) {
+            throw new IllegalStateException("the announcer on " + node + " ran " + turns + " times in "
+                    + Scheduler.seconds(scheduler.now() - windowStart));
+        }
+    }
+
     private void turn() {
         if (exited || announcerStopped || node.isPaused()) {
             return;
         }
         timeline.enter(node.name());
         long due = announcer.iterate(scheduler.now());
-        busyTurns = due <= scheduler.now() ? busyTurns + 1 : 0;
-        if (busyTurns > MAX_BUSY_TURNS) {
-            throw new IllegalStateException("the announcer's loop on " + node.name() + " never sleeps");
-        }
+        countTurn();
         if (handOverUntil != RUNNING && (announcer.isDone() || scheduler.now() >= handOverUntil)) {
             announcerStopped = true;
             announcer.stop(scheduler.now());

@@ -6,15 +6,17 @@ import dev.metallbj.runtime.report.NodeReport.Problem;
 import dev.metallbj.speaker.layer2.telemetry.AnnouncedServices;
 import dev.metallbj.speaker.layer2.telemetry.ServiceEvents;
 import dev.metallbj.speaker.netlink.Link;
+import dev.metallbj.text.EventReason;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /**
- * Writes one speaker's ServiceL2Status objects and its {@code servicesAwayFromHome} condition, and traces its Events.
+ * Writes one speaker's ServiceL2Status objects and its {@code servicesAwayFromHome} condition, and passes on its Events.
  */
 final class StatusReporter implements AnnouncedServices, ServiceEvents {
+    private final Cluster cluster;
     private final Timeline timeline;
     private final Node node;
     private final ReportWriter statuses;
@@ -22,10 +24,15 @@ final class StatusReporter implements AnnouncedServices, ServiceEvents {
 
     /** @param process runs an action in the speaker's process */
     StatusReporter(Cluster cluster, Node node, Consumer<Runnable> process, SplittableRandom random) {
+        this.cluster = cluster;
         this.timeline = cluster.timeline();
         this.node = node;
         this.statuses = new ReportWriter(cluster.scheduler(), cluster.api().statuses(), node, process, random);
         this.away = new ReportWriter(cluster.scheduler(), cluster.api().awayFromHome(), node, process, random);
+    }
+
+    boolean isAnnounced(String service) {
+        return statuses.contains(service);
     }
 
     @Override
@@ -64,12 +71,22 @@ final class StatusReporter implements AnnouncedServices, ServiceEvents {
     }
 
     @Override
-    public void normal(String service, String reason, String message, Map<String, String> annotations) {
+    public void normal(String service, EventReason reason, String message, Map<String, String> annotations) {
         timeline.trace(node + " Event " + reason + " on " + service + ": " + message);
     }
 
     @Override
-    public void warning(String service, String reason, String message) {
-        normal(service, reason, message, Map.of());
+    public void warning(String service, EventReason reason, String message) {
+        cluster.emit(new Cluster.Warning(node, reason, message));
+    }
+
+    @Override
+    public void speaker(EventReason reason, String message) {
+        cluster.emit(new Cluster.Warning(node, reason, message));
+    }
+
+    @Override
+    public void node(EventReason reason, String message) {
+        cluster.emit(new Cluster.Warning(node, reason, message));
     }
 }

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
  * A host that uses every Service all the time. Its neighbor cache follows RFC 4861 section 7.3 and Linux's defaults: an
@@ -19,8 +20,13 @@ public final class Client {
     private static final long TRUST_TIME = 35 * Scheduler.SECOND;
     private static final int UNICAST_REQUESTS = 3;
 
+    /** Of several ARP replies within this time, Linux keeps the first. */
+    private static final long LOCK_TIME = Scheduler.SECOND;
+
     private static final class Entry {
         Optional<MacAddress> mac = Optional.empty();
+        Frame.Origin origin = Frame.Origin.SPEAKER;
+        long changedAt;
         long trustedUntil;
         int requests;
     }
@@ -28,6 +34,7 @@ public final class Client {
     private final Scheduler scheduler;
     private final Port port;
     private final Map<IpAddress, Entry> cache = new LinkedHashMap<>();
+    private BiConsumer<IpAddress, MacAddress> listener = (_, _) -> {};
 
     public Client(Scheduler scheduler, Port port) {
         this.scheduler = scheduler;
@@ -48,12 +55,23 @@ public final class Client {
         return Objects.requireNonNull(cache.get(ip)).mac;
     }
 
+    /** Whether a kernel or a proxy, rather than a speaker, supplied the cached MAC address. */
+    public boolean wasMisled(IpAddress ip) {
+        Entry entry = Objects.requireNonNull(cache.get(ip));
+        return entry.mac.isPresent() && entry.origin == Frame.Origin.OTHER;
+    }
+
+    /** Calls the listener whenever a speaker's frame changes an entry. */
+    public void onRedirect(BiConsumer<IpAddress, MacAddress> newListener) {
+        listener = newListener;
+    }
+
     private void resolve(IpAddress ip, Entry entry) {
         if (scheduler.now() >= entry.trustedUntil) {
             if (entry.requests++ >= UNICAST_REQUESTS) {
                 entry.mac = Optional.empty();
             }
-            port.send(Frame.request(port, ip, entry.mac));
+            port.send(Frame.request(port, ip, entry.mac), Frame.Origin.OTHER);
         }
     }
 
@@ -63,10 +81,20 @@ public final class Client {
             return;
         }
         boolean differs = !entry.mac.equals(Optional.of(frame.senderMac()));
-        if (differs && entry.mac.isPresent() && !frame.overrides()) {
+        boolean isLocked = frame.target().isV4()
+                && frame.kind() == Frame.Kind.REPLY
+                && scheduler.now() - entry.changedAt < LOCK_TIME;
+        if (differs && entry.mac.isPresent() && (isLocked || !frame.overrides())) {
             return;
         }
-        entry.mac = Optional.of(frame.senderMac());
+        if (differs) {
+            entry.mac = Optional.of(frame.senderMac());
+            entry.origin = frame.origin();
+            entry.changedAt = scheduler.now();
+            if (frame.origin() == Frame.Origin.SPEAKER) {
+                listener.accept(frame.senderIp().orElseThrow(), frame.senderMac());
+            }
+        }
         if (differs || frame.kind() == Frame.Kind.REPLY) {
             entry.trustedUntil = scheduler.now() + TRUST_TIME;
             entry.requests = 0;

@@ -8,11 +8,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
-/** A node's Linux kernel: it replies for the node's own addresses and keeps the neighbor table. */
+/** A host's Linux kernel: it replies for the node's own addresses and keeps the neighbor table. */
 public final class Kernel {
     private final List<Port> ports;
     private final Map<IpAddress, MacAddress> neighbors = new HashMap<>();
+    private final List<Predicate<IpAddress>> foreignAddresses = new ArrayList<>();
 
     public Kernel(List<Port> ports) {
         this.ports = ports;
@@ -27,16 +29,38 @@ public final class Kernel {
     public void receive(Port port, Frame frame) {
         if (frame.kind() == Frame.Kind.REQUEST && isLocal(port, frame.target())) {
             frame.senderIp().ifPresent(ip -> neighbors.put(ip, frame.senderMac()));
-            port.send(frame.reply(port));
+            port.send(frame.reply(port.mac(), true), Frame.Origin.OTHER);
+        } else if (repliesForForeign(frame.target())
+                && (frame.kind() == Frame.Kind.REQUEST || frame.isGratuitousRequest())) {
+            port.send(frame.reply(port.mac(), false), Frame.Origin.OTHER);
         }
+    }
+
+    /**
+     * Also replies for these addresses until the returned action runs, even to gratuitous ARP. Linux does so with
+     * {@code proxy_arp}, and with {@code accept_local} for the addresses on {@code kube-ipvs0}.
+     */
+    public Runnable replyFor(Predicate<IpAddress> addresses) {
+        foreignAddresses.add(addresses);
+        return () -> foreignAddresses.remove(addresses);
+    }
+
+    /** Whether the kernel replies for this address of another host. It then also receives its solicitations. */
+    public boolean repliesForForeign(IpAddress ip) {
+        return !foreignAddresses.isEmpty() && foreignAddresses.stream().anyMatch(addresses -> addresses.test(ip));
     }
 
     /** With the default {@code arp_ignore}, Linux replies to ARP for the addresses of all interfaces. NDP does not. */
     private boolean isLocal(Port port, IpAddress ip) {
         if (!ip.isV4()) {
-            return ip.equals(port.linkLocal()) || ip.equals(port.address(IpFamily.IPV6));
+            return port.hasAddress(ip);
         }
-        return ports.stream().anyMatch(any -> ip.equals(any.address(IpFamily.IPV4)));
+        for (Port any : ports) {
+            if (any.hasAddress(ip)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Resolves the destination of an IPv4 packet. ARP succeeds even if a firewall then drops the packet. */

@@ -3,14 +3,20 @@ package dev.metallbj.lab.simulation.network;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
 /** A network interface and the switch port that it is plugged into. */
 public final class Port {
+    private static final long ALIAS_BIT = 1L << 16;
+
     private final Segment segment;
     private final String host;
+    private final String name;
     private final int number;
     private final boolean isNode;
     private final MacAddress mac;
@@ -18,18 +24,21 @@ public final class Port {
     private final IpAddress ipv6;
     private final IpAddress linkLocal;
     private final Set<IpAddress> claimedIps = new HashSet<>();
+    private final List<FrameRule> rules = new ArrayList<>();
+    private Optional<Port> underlay = Optional.empty();
     private Consumer<Frame> receiver = _ -> {};
+    private Consumer<Frame> sendListener = _ -> {};
     private Runnable carrierListener = () -> {};
     private int disconnections;
     private long carrierChanges;
-    private long sentFrames;
 
-    Port(Segment segment, String host, int number, boolean isNode) {
+    Port(Segment segment, String host, String name, int number, boolean isNode) {
         this.segment = segment;
         this.host = host;
+        this.name = name;
         this.number = number;
         this.isNode = isNode;
-        this.mac = new MacAddress(0x0200_0000_0000L | (long) segment.index() << 8 | number);
+        this.mac = new MacAddress(0x0200_0000_0000L | (long) segment.network().number() << 8 | number);
         this.ipv4 = segment.address(IpFamily.IPV4, number);
         this.ipv6 = segment.address(IpFamily.IPV6, number);
         this.linkLocal = new IpAddress(0xfe80L << 48, mac.bits());
@@ -43,16 +52,26 @@ public final class Port {
         return host;
     }
 
+    /** The name of the interface. */
+    public String name() {
+        return name;
+    }
+
     int number() {
         return number;
     }
 
-    boolean isNode() {
+    public boolean isNode() {
         return isNode;
     }
 
     public MacAddress mac() {
         return mac;
+    }
+
+    /** The MAC address that a {@link FrameRule.Action#REWRITE} rule uses. */
+    public MacAddress alias() {
+        return new MacAddress(mac.bits() | ALIAS_BIT);
     }
 
     public IpAddress address(IpFamily family) {
@@ -63,6 +82,10 @@ public final class Port {
         return linkLocal;
     }
 
+    boolean hasAddress(IpAddress ip) {
+        return ip.equals(ipv4) || ip.equals(ipv6) || ip.equals(linkLocal);
+    }
+
     public boolean hasCarrier() {
         return disconnections == 0;
     }
@@ -71,9 +94,27 @@ public final class Port {
         return carrierChanges;
     }
 
-    /** The number of ARP and NDP frames sent so far. */
-    public long sentFrames() {
-        return sentFrames;
+    /** Makes this a tunnel interface, whose frames pass only if they pass between the underlay ports. */
+    public void tunnelThrough(Port port) {
+        underlay = Optional.of(port);
+    }
+
+    Optional<Port> underlay() {
+        return underlay;
+    }
+
+    /** Applies the rule to the frames that this interface sends, until the returned action runs. */
+    public Runnable addRule(FrameRule rule) {
+        rules.add(rule);
+        return () -> rules.remove(rule);
+    }
+
+    public boolean hasRules() {
+        return !rules.isEmpty();
+    }
+
+    List<FrameRule> rules() {
+        return rules;
     }
 
     /** Whether the port has sent an unsolicited announcement for the IP since {@link #forgetClaim}. */
@@ -87,6 +128,10 @@ public final class Port {
 
     public void onFrame(Consumer<Frame> listener) {
         receiver = listener;
+    }
+
+    public void onSend(Consumer<Frame> listener) {
+        sendListener = listener;
     }
 
     public void onCarrierChange(Runnable listener) {
@@ -109,23 +154,23 @@ public final class Port {
     }
 
     /** Sends an ARP or NDP frame, and keeps the array. */
-    public void send(byte[] frame) {
-        sentFrames++;
-        Frame decoded = Frame.decode(frame);
-        if (decoded.kind() == Frame.Kind.ANNOUNCEMENT && decoded.destination().isGroup()) {
-            claimedIps.add(decoded.target());
+    public void send(byte[] bytes, Frame.Origin origin) {
+        Frame frame = Frame.decode(bytes, origin);
+        if (frame.isClaim()) {
+            claimedIps.add(frame.target());
         }
-        segment.forward(this, decoded);
+        sendListener.accept(frame);
+        segment.forward(this, frame);
     }
 
     void receive(Frame frame) {
         if (hasCarrier()) {
-            receiver.accept(frame);
+            receiver.accept(frame.destination().equals(alias()) ? frame.addressedTo(mac) : frame);
         }
     }
 
     @Override
     public String toString() {
-        return host + "/" + segment.name();
+        return host + "/" + name;
     }
 }

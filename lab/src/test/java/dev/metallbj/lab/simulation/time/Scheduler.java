@@ -29,6 +29,11 @@ public final class Scheduler {
         return now;
     }
 
+    /** The time since the history began. */
+    public long elapsed() {
+        return now - ORIGIN;
+    }
+
     /** The wall clock, in milliseconds since 1970. */
     public long wallMillis() {
         return EPOCH_MILLIS + now / MILLISECOND;
@@ -46,9 +51,9 @@ public final class Scheduler {
         });
     }
 
-    /** Advances the time, unless the history was stopped. */
-    public void runFor(long duration) {
-        long end = now + duration;
+    /** Advances to this time since the history began, unless the history was stopped. */
+    public void runUntil(long elapsed) {
+        long end = Math.max(now, ORIGIN + elapsed);
         while (!stopped && !events.isEmpty() && events.element().at <= end) {
             Event next = events.remove();
             now = next.at;

@@ -55,7 +55,7 @@ public final class Timeline {
     }
 
     private String stamp(String text) {
-        long micros = (scheduler.now() - Scheduler.ORIGIN) / 1_000;
+        long micros = scheduler.elapsed() / 1_000;
         return micros / 1_000_000 + "."
                 + Long.toString(1_000_000 + micros % 1_000_000).substring(1) + " " + text;
     }

@@ -9,6 +9,7 @@ import java.nio.channels.SocketChannel;
 import java.util.Optional;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 import tlschannel.HeapBufferAllocator;
 import tlschannel.NeedsWriteException;
 import tlschannel.ServerTlsChannel;
@@ -41,6 +42,16 @@ final class ClientChannel {
     /** Returns the {@link SelectionKey} operation that an incomplete read or write is waiting for. */
     int awaitedOperation() {
         return awaitedOperation;
+    }
+
+    /** Returns whether a complete ClientHello has been read, and the handshake has not finished yet. */
+    boolean isHandshaking() {
+        SSLEngine engine = engine();
+        return engine != null && engine.getHandshakeSession() != null;
+    }
+
+    private @Nullable SSLEngine engine() {
+        return stream instanceof TlsChannel tls ? tls.getSslEngine() : null;
     }
 
     /** Returns the number of bytes read, which is 0 if none are available and -1 at the end of the stream. */
@@ -83,7 +94,7 @@ final class ClientChannel {
 
     /** Sends the reason for a failed handshake, such as an unsupported version. The library would only disconnect. */
     private void sendAlert() throws IOException {
-        SSLEngine engine = stream instanceof TlsChannel tls ? tls.getSslEngine() : null;
+        SSLEngine engine = engine();
         if (engine != null) {
             ByteBuffer alert = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
             engine.wrap(ByteBuffer.allocate(0), alert);

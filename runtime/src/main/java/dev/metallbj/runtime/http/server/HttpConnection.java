@@ -33,14 +33,14 @@ import org.slf4j.LoggerFactory;
  * Serves the requests of one connection in sequence. The listener's thread receives each request without blocking, so
  * an idle or slow client needs no thread. It then lends the connection to a handler thread for {@link #respond}.
  */
-final class HttpConnection implements OpenConnections.Connection {
+final class HttpConnection implements ConnectionQueue.Connection {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
 
     /** Applies to a TLS handshake, and to a request from its first byte to its last. */
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
 
-    /** Applies to the wait for a handler thread after a complete request, and to the response. */
+    /** Applies to the wait for admission, to the wait for a handler thread, and to the response. */
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(20);
 
     /** Longer than the API server's 90 s, so that the client closes first. Otherwise a request in flight could be lost. */
@@ -51,6 +51,12 @@ final class HttpConnection implements OpenConnections.Connection {
      * 9112 section 9.6).
      */
     private static final Duration LINGER_TIMEOUT = Duration.ofSeconds(2);
+
+    /** A client sends its first message at once, so only the network can delay a part of it. */
+    private static final Duration NEW_STALL_TIMEOUT = Duration.ofMillis(200);
+
+    /** A connection that was used more recently is probably about to carry another request. */
+    private static final Duration IDLE_STALL_TIMEOUT = Duration.ofSeconds(2);
 
     /**
      * This much of a body is received before a handler thread is used, if the client has declared its length. It covers
@@ -75,9 +81,11 @@ final class HttpConnection implements OpenConnections.Connection {
     private RequestHead.Parser parser;
     private @Nullable RequestHead head;
     private @Nullable InvalidRequestException rejection;
+    private boolean isAdmitted;
     private boolean isLast;
     private Phase phase = Phase.NEW;
     private long since = System.nanoTime();
+    private long quietSince = since;
     private volatile long deadline;
 
     /** Registers an accepted socket with the selector, with this object as the key's attachment. */
@@ -86,11 +94,34 @@ final class HttpConnection implements OpenConnections.Connection {
         this.socket = socket;
         this.client = socket.socket().getInetAddress();
         this.parser = new RequestHead.Parser(kind);
-        this.channel = new ClientChannel(socket, tls, () -> setTimeout(IDLE_TIMEOUT));
+        this.channel = new ClientChannel(socket, tls, this::onHandshake);
         this.streams = new ClientStreams(channel, this::awaitSocket);
         // A response must not wait for the client's delayed ACK.
         socket.setOption(StandardSocketOptions.TCP_NODELAY, true).configureBlocking(false);
         this.key = socket.register(selector, SelectionKey.OP_READ, this);
+        setTimeout(READ_TIMEOUT);
+    }
+
+    private void onHandshake() {
+        enter(Phase.IDLE);
+        setTimeout(IDLE_TIMEOUT);
+    }
+
+    /** Returns whether {@link #admit} has yet to be called. Until then, nothing is read. */
+    boolean awaitsAdmission() {
+        return !isAdmitted;
+    }
+
+    /** Leaves the first input unread, and stops selecting the socket. */
+    void suspend() {
+        key.interestOps(0);
+        quietSince = System.nanoTime();
+        setTimeout(RESPONSE_TIMEOUT);
+    }
+
+    /** Starts the time for the handshake or the first request. Call {@link #advance} next. */
+    void admit() {
+        isAdmitted = true;
         setTimeout(READ_TIMEOUT);
     }
 
@@ -105,6 +136,9 @@ final class HttpConnection implements OpenConnections.Connection {
             key.interestOps(0);
             ready.release();
             return false;
+        }
+        if (phase == Phase.IDLE) {
+            quietSince = System.nanoTime();
         }
         if (isLast) {
             // Discard input until the client has read the response and disconnects.
@@ -235,7 +269,17 @@ final class HttpConnection implements OpenConnections.Connection {
         return deadline;
     }
 
-    boolean isClosed() {
+    @Override
+    public long stallsAt() {
+        // A busy client can take seconds for its part of a handshake.
+        if (phase == Phase.ACTIVE || channel.isHandshaking()) {
+            return deadline;
+        }
+        return quietSince + (phase == Phase.NEW ? NEW_STALL_TIMEOUT : IDLE_STALL_TIMEOUT).toNanos();
+    }
+
+    @Override
+    public boolean isClosed() {
         return !socket.isOpen();
     }
 
@@ -274,6 +318,7 @@ final class HttpConnection implements OpenConnections.Connection {
 
     private void enter(Phase next) {
         since = System.nanoTime();
+        quietSince = since;
         phase = next;
     }
 

@@ -4,6 +4,7 @@ import dev.metallbj.runtime.thread.WorkThreads;
 import dev.metallbj.runtime.tls.ServerTls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
@@ -20,8 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Serves one port. Its thread accepts connections, receives requests and enforces timeouts, and never waits for a
- * client. No client can lock others out, either with connections ({@link OpenConnections}) or with requests
- * ({@link RequestQueue}). The methods are thread-safe.
+ * client. No client can lock others out, either with connections ({@link OpenConnections}, {@link ConnectionQueue}) or
+ * with requests ({@link RequestQueue}). The methods are thread-safe.
  */
 public final class HttpListener {
 
@@ -35,12 +36,19 @@ public final class HttpListener {
 
     private static final Duration ACCEPT_RETRY_DELAY = Duration.ofMillis(10);
 
+    /** How often stalled connections are looked for while others are waiting. */
+    private static final Duration STALL_CHECK_INTERVAL = Duration.ofMillis(50);
+
+    /** The unread input of each waiting connection counts towards the container's memory limit. */
+    private static final int RECEIVE_BUFFER_BYTES = 16 << 10;
+
     private final PortKind kind;
     private final Routes routes;
     private final Optional<ServerTls> tls;
     private final ServerSocketChannel socket;
     private final Selector selector;
     private final OpenConnections<HttpConnection> open;
+    private final ConnectionQueue<HttpConnection> connections;
     private final RequestQueue requests = new RequestQueue();
     private final Queue<HttpConnection> responded = new ConcurrentLinkedQueue<>();
     private final ExecutorService handlers;
@@ -60,10 +68,12 @@ public final class HttpListener {
         this.routes = routes;
         this.tls = tls;
         this.open = new OpenConnections<>(kind.maxConnections);
+        this.connections = new ConnectionQueue<>(kind.maxServed, kind.clientShare);
         this.handlers = WorkThreads.onDemand(name, RequestQueue.MAX_RUNNING);
         this.socket = ServerSocketChannel.open();
         this.selector = Selector.open();
         try {
+            socket.setOption(StandardSocketOptions.SO_RCVBUF, RECEIVE_BUFFER_BYTES);
             socket.bind(address, BACKLOG).configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT);
         } catch (IOException e) {
             socket.close();
@@ -92,8 +102,12 @@ public final class HttpListener {
     private void run() {
         try (selector;
                 socket) {
+            long polledAt = System.nanoTime();
             while (!closed) {
-                selector.select(this::onReady, closeExpired());
+                long timeout = closeExpired(polledAt);
+                polledAt = System.nanoTime();
+                selector.select(this::onReady, timeout);
+                admit(polledAt);
                 dispatch();
             }
         } catch (IOException e) {
@@ -106,7 +120,11 @@ public final class HttpListener {
 
     private void onReady(SelectionKey key) {
         if (key.attachment() instanceof HttpConnection connection) {
-            advance(connection);
+            if (connection.awaitsAdmission()) {
+                enqueue(connection);
+            } else {
+                advance(connection);
+            }
             return;
         }
         try {
@@ -130,6 +148,25 @@ public final class HttpListener {
         } catch (IOException e) {
             LOG.atTrace().setCause(e).log("a client is gone");
             client.close();
+        }
+    }
+
+    private void enqueue(HttpConnection connection) {
+        if (!connection.isClosed()) {
+            connection.suspend();
+            connections.add(connection);
+        }
+    }
+
+    /** Starts to read from the waiting connections for which there is room. */
+    private void admit(long polledAt) {
+        while (connections.hasWaiting()) {
+            HttpConnection next = connections.next(polledAt).orElse(null);
+            if (next == null) {
+                return;
+            }
+            next.admit();
+            advance(next);
         }
     }
 
@@ -174,17 +211,20 @@ public final class HttpListener {
         }
     }
 
-    /** Closes the connections that have timed out. Returns the milliseconds until the next timeout, or 0 for none. */
-    private long closeExpired() {
+    /**
+     * Closes the connections that had timed out when the last poll began. The input of others may only be unread.
+     *
+     * @return the milliseconds until the next timeout, or 0 for none
+     */
+    private long closeExpired(long polledAt) {
         long now = System.nanoTime();
-        long next = Long.MAX_VALUE;
+        long next = connections.hasWaiting() ? STALL_CHECK_INTERVAL.toNanos() : Long.MAX_VALUE;
         for (HttpConnection connection : open.all()) {
-            long remaining = connection.deadline() - now;
-            if (remaining <= 0 || connection.isClosed()) {
+            if (connection.deadline() - polledAt <= 0 || connection.isClosed()) {
                 connection.close();
                 open.remove(connection);
             } else {
-                next = Math.min(next, remaining);
+                next = Math.clamp(connection.deadline() - now, 0, next);
             }
         }
         return next == Long.MAX_VALUE ? 0 : TimeUnit.NANOSECONDS.toMillis(next) + 1;

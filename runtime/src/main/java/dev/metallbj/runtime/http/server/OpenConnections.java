@@ -17,9 +17,9 @@ final class OpenConnections<C extends OpenConnections.Connection> {
 
     /** The phases of a connection, in the order in which connections are evicted. */
     enum Phase {
-        /** The client has not sent a request yet. */
+        /** The client has completed neither a TLS handshake nor a request. */
         NEW,
-        /** The connection is kept alive for the next request. */
+        /** The connection is ready for the next request. */
         IDLE,
         /** A request is being handled. */
         ACTIVE

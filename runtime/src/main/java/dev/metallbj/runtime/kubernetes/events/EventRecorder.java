@@ -3,6 +3,7 @@ package dev.metallbj.runtime.kubernetes.events;
 import dev.metallbj.runtime.metrics.Counter;
 import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.text.ControlCharacters;
+import dev.metallbj.text.EventReason;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -76,22 +77,27 @@ public final class EventRecorder implements AutoCloseable {
     /**
      * Queues an Event.
      *
-     * @param reason a CamelCase word, for example {@code IPAllocated}
      * @param message names the object, field and value; invisible characters are escaped
      */
-    public void record(ObjectRef about, Type type, String reason, String message) {
+    public void record(ObjectRef about, Type type, EventReason reason, String message) {
         record(about, type, reason, message, Map.of());
     }
 
     /** Queues an Event with annotations. Events with different annotations do not count as repetitions. */
-    public void record(ObjectRef about, Type type, String reason, String message, Map<String, String> annotations) {
+    public void record(
+            ObjectRef about, Type type, EventReason reason, String message, Map<String, String> annotations) {
         if (pending.incrementAndGet() > maxPending) {
             pending.decrementAndGet();
             dropped.increment();
             return;
         }
         PendingEvent event = new PendingEvent(
-                about, type, reason, ControlCharacters.escape(message), Map.copyOf(annotations), clock.instant());
+                about,
+                type,
+                reason.toString(),
+                ControlCharacters.escape(message),
+                Map.copyOf(annotations),
+                clock.instant());
         queues.get(Math.floorMod(about.key().hashCode(), QUEUES)).write(event, this::onCompleted);
     }
 

@@ -2,6 +2,7 @@ package dev.metallbj.runtime.kubernetes.filter;
 
 import dev.metallbj.crd.MetallbResource;
 import dev.metallbj.runtime.kubernetes.http.RequestQuery;
+import dev.metallbj.runtime.log.LogEvent;
 import io.fabric8.kubernetes.client.http.AsyncBody;
 import io.fabric8.kubernetes.client.http.BasicBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;
@@ -105,7 +106,7 @@ public final class MetadataFilterInterceptor implements Interceptor {
             long smaller = Math.max(1, limit / PAGE_SIZE_DIVISOR);
             pageSizes.merge(path, smaller, Math::min);
             LOG.atWarn()
-                    .addKeyValue("event", "largeObjects")
+                    .addKeyValue("event", LogEvent.LARGE_OBJECTS)
                     .addKeyValue("path", path)
                     .log("a list page of "
                             + limit

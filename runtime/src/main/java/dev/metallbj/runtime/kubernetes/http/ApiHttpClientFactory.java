@@ -12,6 +12,7 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -26,17 +27,22 @@ public final class ApiHttpClientFactory implements HttpClient.Factory, AutoClose
     private final Set<TimedExchange> exchanges = ConcurrentHashMap.newKeySet();
     private final Config config;
     private final ApiTimeouts timeouts;
+    private final Optional<ApiProxy> proxy;
     private final ServerAddresses addresses;
     private volatile boolean closed;
 
-    /** Creates a factory for the API server that {@code config} names. */
-    public ApiHttpClientFactory(Config config, ApiTimeouts timeouts) {
-        this(config, timeouts, InetAddress::getAllByName);
+    /** Creates a factory for the API server that {@code config} names. It removes fabric8's own proxy settings. */
+    public ApiHttpClientFactory(Config config, ApiTimeouts timeouts, Optional<ApiProxy> proxy) {
+        this(config, timeouts, proxy, InetAddress::getAllByName);
     }
 
-    ApiHttpClientFactory(Config config, ApiTimeouts timeouts, ServerAddresses.Resolver resolver) {
+    ApiHttpClientFactory(
+            Config config, ApiTimeouts timeouts, Optional<ApiProxy> proxy, ServerAddresses.Resolver resolver) {
+        config.setHttpProxy(null);
+        config.setHttpsProxy(null);
         this.config = config;
         this.timeouts = timeouts;
+        this.proxy = proxy;
         this.addresses = new ServerAddresses(URI.create(config.getMasterUrl()), resolver);
     }
 
@@ -69,7 +75,9 @@ public final class ApiHttpClientFactory implements HttpClient.Factory, AutoClose
                         .followRedirects(java.net.http.HttpClient.Redirect.NEVER);
             }
         };
-        return ApiHttpClient.Builder.wrapping(jdk.newBuilder(config), this);
+        HttpClient.Builder builder = jdk.newBuilder(config);
+        proxy.ifPresent(selected -> selected.configure(builder));
+        return ApiHttpClient.Builder.wrapping(builder, this);
     }
 
     ServerAddresses addresses() {

@@ -1,5 +1,6 @@
 package dev.metallbj.runtime.kubernetes.http;
 
+import dev.metallbj.runtime.log.LogEvent;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.internal.SSLUtils;
@@ -95,12 +96,12 @@ final class ReloadingSslContext extends SSLContextSpi {
             }
             delegate = SSLUtils.sslContext(config);
             LOG.atInfo()
-                    .addKeyValue("event", "apiCertificatesReloaded")
+                    .addKeyValue("event", LogEvent.API_CERTIFICATES_RELOADED)
                     .addKeyValue("files", files)
                     .log("reloaded the certificates for connections to the API server");
         } catch (GeneralSecurityException | IOException | RuntimeException e) {
             LOG.atWarn()
-                    .addKeyValue("event", "apiCertificatesInvalid")
+                    .addKeyValue("event", LogEvent.API_CERTIFICATES_INVALID)
                     .addKeyValue("files", files)
                     .addKeyValue("cause", e.toString())
                     .log("cannot reload the certificates for connections to the API server, so the previous ones"

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.metallbj.runtime.kubernetes.Backoff;
 import dev.metallbj.runtime.kubernetes.BoundedRequests;
 import dev.metallbj.runtime.kubernetes.Clients;
+import dev.metallbj.runtime.log.LogEvent;
 import dev.metallbj.runtime.thread.WorkThreads;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -71,7 +72,7 @@ public final class WatchPermissions implements AutoCloseable {
         }
         if (failures >= 0) {
             LOG.atWarn()
-                    .addKeyValue("event", "notAllowed")
+                    .addKeyValue("event", LogEvent.NOT_ALLOWED)
                     .addKeyValue("missing", "watch " + describe(selection))
                     .log("RBAC: this component's service account is not allowed to watch "
                             + describe(selection)

@@ -13,7 +13,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** A Node, with only its labels, cordon state, conditions and addresses. */
+/** A Node, with only its labels, cordon state, taints, conditions and addresses. */
 @Group("")
 @Version("v1")
 @Kind("Node")
@@ -69,12 +69,29 @@ public final class Node extends SlimObject {
      * The spec of a Node.
      *
      * @param unschedulable whether the node is cordoned
+     * @param taints the node's taints
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
-    public record NodeSpec(boolean unschedulable) {
+    public record NodeSpec(boolean unschedulable, List<Taint> taints) {
 
         /** The spec with no fields set. */
-        public static final NodeSpec EMPTY = new NodeSpec(false);
+        public static final NodeSpec EMPTY = new NodeSpec(false, List.of());
+
+        // Replaces null, which the deserializer passes for absent fields.
+        public NodeSpec {
+            taints = Compact.sharedList(taints);
+        }
+    }
+
+    /** A taint of a Node. Its effect is {@code NoSchedule}, {@code PreferNoSchedule} or {@code NoExecute}. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Taint(String key, String value, String effect) {
+        // Replaces null, which the deserializer passes for absent fields.
+        public Taint {
+            key = Compact.text(key);
+            value = Compact.text(value);
+            effect = Compact.text(effect);
+        }
     }
 
     /**

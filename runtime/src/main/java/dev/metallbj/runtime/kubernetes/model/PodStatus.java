@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param ready whether the Ready condition is true
  * @param readySince the last transition time of the Ready condition, or empty if unset
  * @param waitingReason the reason of the first waiting container, such as {@code CrashLoopBackOff}, or empty
+ * @param crashReason why a container last crashed, such as {@code OOMKilled}, or empty; it remains after the restart
  * @param containerStates {@code waiting}, {@code running} or {@code terminated}, by container name
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -29,9 +30,10 @@ public record PodStatus(
         boolean ready,
         String readySince,
         String waitingReason,
+        String crashReason,
         Map<String, String> containerStates) {
     /** The status with no fields set. */
-    public static final PodStatus EMPTY = new PodStatus("", "", List.of(), false, "", "", Map.of());
+    public static final PodStatus EMPTY = new PodStatus("", "", List.of(), false, "", "", "", Map.of());
 
     @JsonCreator
     static PodStatus parse(
@@ -54,6 +56,10 @@ public record PodStatus(
                         .flatMap(container -> container.waitingReason().stream())
                         .findFirst()
                         .orElse(""),
+                Compact.list(containers).stream()
+                        .flatMap(container -> container.crashReason().stream())
+                        .findFirst()
+                        .orElse(""),
                 Compact.shared(Compact.list(containers).stream()
                         .collect(Collectors.toUnmodifiableMap(
                                 container -> Compact.text(container.name()),
@@ -62,7 +68,10 @@ public record PodStatus(
     }
 
     @JsonIgnoreProperties(ignoreUnknown = true)
-    record ContainerStatus(@Nullable String name, @Nullable Map<String, ContainerState> state) {
+    record ContainerStatus(
+            @Nullable String name,
+            @Nullable Map<String, ContainerState> state,
+            @Nullable Map<String, ContainerState> lastState) {
         /** The state has one key, or none before the kubelet has reported it. */
         String stateName() {
             return state == null ? "" : state.keySet().stream().findFirst().orElse("");
@@ -72,6 +81,18 @@ public record PodStatus(
             return Optional.ofNullable(state)
                     .map(states -> states.get("waiting"))
                     .map(ContainerState::reason);
+        }
+
+        /** A clean exit has the reason Completed, and a reboot of the node has the reason Unknown. */
+        Optional<String> crashReason() {
+            return terminated(state)
+                    .or(() -> terminated(lastState))
+                    .map(ContainerState::reason)
+                    .filter(reason -> !reason.equals("Completed") && !reason.endsWith("Unknown"));
+        }
+
+        private static Optional<ContainerState> terminated(@Nullable Map<String, ContainerState> states) {
+            return Optional.ofNullable(states).map(known -> known.get("terminated"));
         }
     }
 

@@ -61,6 +61,11 @@ public final class Service extends BriefObject implements Namespaced {
     private boolean storedHistoryIsIngress;
     private boolean annotatedHistoryIsIngress;
 
+    // Without a condition, storedHome and storedHistory hold what adopt() took from the previous version.
+    private boolean hasHomeCondition;
+    private boolean hasHistoryCondition;
+    private boolean assignedConditionRemoved;
+
     @Override
     public String name() {
         return name;
@@ -108,7 +113,7 @@ public final class Service extends BriefObject implements Namespaced {
     /**
      * Returns the effective home node (behaviour 5.9). This is the {@value ServiceStatus#HOME} condition, unless the
      * annotation holds a bare node name, which is a user's request, or a newer revision, which an older controller
-     * wrote. Without the condition, the annotation applies.
+     * wrote. A removed condition still counts (see {@link #adopt}). Without one, the annotation applies.
      */
     public Optional<HomeNode> home() {
         String text = annotations.getOrDefault(HomeNode.ANNOTATION, "");
@@ -128,12 +133,27 @@ public final class Service extends BriefObject implements Namespaced {
 
     /** Returns the message of the {@value ServiceStatus#HOME} condition. Not valid after {@link #keepForAnnouncing}. */
     public Optional<String> homeCondition() {
+        return hasHomeCondition ? lastHomeCondition() : Optional.empty();
+    }
+
+    /** Like {@link #homeCondition}, but includes a condition that another client removed. */
+    public Optional<String> lastHomeCondition() {
         return Optional.ofNullable(storedHome).map(HomeNode::text);
     }
 
     /** Returns the message of the {@value ServiceStatus#ADDRESS_HISTORY} condition. */
     public Optional<String> historyCondition() {
+        return hasHistoryCondition ? lastHistoryCondition() : Optional.empty();
+    }
+
+    /** Like {@link #historyCondition}, but includes a condition that another client removed. */
+    public Optional<String> lastHistoryCondition() {
         return storedHistoryIsIngress ? Optional.of(addresses()) : Optional.ofNullable(storedHistory);
+    }
+
+    /** Returns whether another client removed the {@value ServiceStatus#ASSIGNED} condition. */
+    public boolean isAssignedConditionRemoved() {
+        return assignedConditionRemoved;
     }
 
     /** Returns the value of the {@value #ADDRESS_HISTORY} annotation. */
@@ -250,6 +270,7 @@ public final class Service extends BriefObject implements Namespaced {
     public void keepForAnnouncing() {
         storedHome = home().orElse(null);
         storedHistory = null;
+        storedHistoryIsIngress = false;
         annotations = Compact.only("/allow-shared-ip", annotations);
         spec = Compact.shared(new ServiceSpec(
                 spec.type(),
@@ -279,6 +300,8 @@ public final class Service extends BriefObject implements Namespaced {
         String history = status.message(ServiceStatus.ADDRESS_HISTORY).orElse(null);
         storedHistoryIsIngress = history != null && history.equals(addresses());
         storedHistory = storedHistoryIsIngress ? null : history;
+        hasHomeCondition = storedHome != null;
+        hasHistoryCondition = history != null;
         compactHistory();
     }
 
@@ -301,10 +324,20 @@ public final class Service extends BriefObject implements Namespaced {
                 .or(() -> Optional.ofNullable(annotatedHome).map(HomeNode::text));
     }
 
+    /**
+     * Also remembers the conditions that this version lacks, because a client that replaces {@code status.conditions}
+     * removes them by accident. The speakers keep using the home node, and the controller writes the conditions again.
+     */
     @Override
     public void adopt(BriefObject before) {
         super.adopt(before);
         if (before instanceof Service service) {
+            // After etcd is restored, the resourceVersion goes backwards, and the previous version no longer applies.
+            if (spec.type().equals(ServiceSpec.LOAD_BALANCER)
+                    && isSameAs(service)
+                    && revision() >= service.revision()) {
+                rememberRemovedConditions(service);
+            }
             name = same(name, service.name);
             uidText = same(uidText, service.uidText);
             labels = same(labels, service.labels);
@@ -314,6 +347,22 @@ public final class Service extends BriefObject implements Namespaced {
             conditions = same(conditions, service.conditions);
             storedHome = Objects.equals(storedHome, service.storedHome) ? service.storedHome : storedHome;
             annotatedHome = Objects.equals(annotatedHome, storedHome) ? storedHome : annotatedHome;
+        }
+    }
+
+    private void rememberRemovedConditions(Service before) {
+        assignedConditionRemoved =
+                conditions.isEmpty() && (!before.conditions.isEmpty() || before.assignedConditionRemoved);
+        if (!hasHistoryCondition) {
+            storedHistory = before.lastHistoryCondition().orElse(null);
+        }
+        // After keepForAnnouncing, storedHome comes from the annotation, which may be a request or an outdated copy.
+        if (!hasHomeCondition
+                && before.storedHome != null
+                && (storedHome == null || storedHome.revision() < before.storedHome.revision())
+                && !ingress.isEmpty()
+                && addresses().equals(before.addresses())) {
+            storedHome = before.storedHome;
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.metallbj.runtime.kubernetes.watch;
 
 import dev.metallbj.runtime.kubernetes.http.ApiTimeouts;
 import dev.metallbj.runtime.kubernetes.http.RequestQuery;
+import dev.metallbj.runtime.log.LogEvent;
 import dev.metallbj.runtime.metrics.GaugeFamily;
 import dev.metallbj.runtime.metrics.Metrics;
 import io.fabric8.kubernetes.client.http.AsyncBody;
@@ -100,21 +101,23 @@ public final class StaleCacheReporter implements Interceptor {
             return;
         }
         lastLogged = now;
+        setStale(true);
         LOG.atWarn()
-                .addKeyValue("event", "cachesStale")
+                .addKeyValue("event", LogEvent.CACHES_STALE)
                 .addKeyValue("resources", resources)
                 .addKeyValue("cause", cause)
                 .log("cannot watch the API server, so changes in the cluster are not seen;"
                         + " continuing with the cached state and retrying");
-        setStale(true);
         scheduleExpiry();
     }
 
     private synchronized void checkRecovery() {
         caches.expire(System.nanoTime());
         if (stale && caches.staleResources().isEmpty()) {
-            LOG.atInfo().addKeyValue("event", "cachesCurrent").log("all watches on the API server are running again");
             setStale(false);
+            LOG.atInfo()
+                    .addKeyValue("event", LogEvent.CACHES_CURRENT)
+                    .log("all watches on the API server are running again");
         }
         scheduleExpiry();
     }
@@ -127,6 +130,7 @@ public final class StaleCacheReporter implements Interceptor {
         }
     }
 
+    /** Call this before logging the change, so that a scrape after the log line agrees with it. */
     private void setStale(boolean stale) {
         this.stale = stale;
         gauge.ifPresent(metric -> metric.set(stale ? 1 : 0));

@@ -3,6 +3,7 @@ package dev.metallbj.runtime.kubernetes.watch;
 import dev.metallbj.runtime.kubernetes.http.ApiTimeouts;
 import dev.metallbj.runtime.kubernetes.http.RequestQuery;
 import dev.metallbj.runtime.kubernetes.http.TimedExchange;
+import dev.metallbj.runtime.log.LogEvent;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.http.AsyncBody;
 import io.fabric8.kubernetes.client.http.BasicBuilder;
@@ -221,7 +222,7 @@ public final class WatchSupervisor implements Interceptor {
         if (now - lastLogged >= LOG_INTERVAL_NANOS) {
             lastLogged = now;
             LOG.atWarn()
-                    .addKeyValue("event", "storeWentBack")
+                    .addKeyValue("event", LogEvent.STORE_WENT_BACK)
                     .addKeyValue("path", watch.uri().getPath())
                     .addKeyValue("seen", seen)
                     .addKeyValue("present", present)

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.runtime.kubernetes.Clients;
 import dev.metallbj.runtime.metrics.Metrics;
+import dev.metallbj.text.EventReason;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.ByteArrayOutputStream;
@@ -62,7 +63,7 @@ class EventRecorderTest {
         events.record(
                 ObjectRef.service("default", "web-" + object, "uid-" + object, "1"),
                 EventRecorder.Type.NORMAL,
-                "IPAllocated",
+                EventReason.IP_ALLOCATED,
                 "Assigned IP [\"192.0.2.1\"]");
     }
 

@@ -24,7 +24,6 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ProtocolException;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
@@ -33,6 +32,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -233,19 +233,11 @@ class ApiHttpClientTest {
         assertFails(ProtocolException.class, send(request().header("Name", "a\r\nOther: b")));
     }
 
+    /** fabric8 fills these settings from ALL_PROXY and other variables, and would throw on both values. */
     @Test
-    void aProxyIsUsedUnlessTheServerIsExempt() throws Exception {
-        try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
-            proxy.setSoTimeout(30_000);
-            ConfigBuilder config = config().withHttpsProxy("http://127.0.0.1:" + proxy.getLocalPort());
-            use(config);
-            var _ = send(request());
-            try (Socket tunnel = proxy.accept()) {
-                assertTrue(TlsServer.read(tunnel).startsWith("CONNECT 127.0.0.1:" + server.port()));
-            }
-            use(config.withNoProxy("127.0.0.1"));
-            usedConnection();
-        }
+    void theProxySettingsOfFabric8AreIgnored() throws Exception {
+        use(config().withHttpsProxy("socks5://127.0.0.1").withNoProxy("*.example.com"));
+        usedConnection();
     }
 
     /** The cancellation timer may lose the race against the sending thread when a paused process resumes. */
@@ -340,8 +332,8 @@ class ApiHttpClientTest {
             client.close();
             client = new KubernetesClientBuilder()
                     .withConfig(config)
-                    .withHttpClientFactory(new ApiHttpClientFactory(
-                            config, ApiTimeouts.DEFAULT, _ -> new InetAddress[] {first.getLocalAddress(), second}))
+                    .withHttpClientFactory(new ApiHttpClientFactory(config, ApiTimeouts.DEFAULT, Optional.empty(), _ ->
+                            new InetAddress[] {first.getLocalAddress(), second}))
                     .build();
 
             assertFails(ConnectException.class, send(request()));

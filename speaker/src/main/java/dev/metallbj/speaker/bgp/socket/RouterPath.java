@@ -4,7 +4,7 @@ import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.bgp.Peer;
 import dev.metallbj.speaker.bgp.state.LocalEndpoint;
-import dev.metallbj.speaker.datapath.ProcReader;
+import dev.metallbj.speaker.netlink.RouteLookup;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -30,7 +30,7 @@ public record RouterPath(InetAddress source, InetAddress router, String device, 
         InetAddress router = transport.address().isPresent()
                 ? InetAddress.getByAddress(transport.address().get().toBytes())
                 : RouterDiscovery.find(transport.link());
-        String device = transport.link().isEmpty() ? transport.vrf() : transport.link();
+        String device = device(transport);
         InetAddress source = source(transport, router, device);
         return new RouterPath(
                 source,
@@ -63,13 +63,18 @@ public record RouterPath(InetAddress source, InetAddress router, String device, 
                 .map(RouterPath::ip)
                 .sorted()
                 .toList();
-        // With a /32 or /128 address, as from DHCPv6, only the routing table shows what is on the link.
-        boolean onLink = addresses.stream().anyMatch(address -> contains(address, ip(router)))
-                || new ProcReader(ProcReader.PROC)
-                        .routes()
-                        .interfacesOnLinkWith(ip(router))
-                        .contains(link.getName());
+        // The router is on the link only if the selected route leads straight to it. It must also be able to reach the
+        // source address directly: that address is on the outgoing interface, or in the router's subnet.
+        boolean inSubnet = addresses.stream().anyMatch(address -> contains(address, ip(router)));
+        boolean onLink = RouteLookup.find(ip(source), ip(router), device(transport))
+                .map(route -> route.gateway().orElse(ip(router)).equals(ip(router))
+                        && (inSubnet || route.index() == link.getIndex()))
+                .orElse(inSubnet);
         return Optional.of(new LocalEndpoint(ip(source), others, onLink));
+    }
+
+    private static String device(Peer.Transport transport) {
+        return transport.link().isEmpty() ? transport.vrf() : transport.link();
     }
 
     /** Finds the source address by connecting a datagram socket, which consults the routing table but sends nothing. */

@@ -1,5 +1,7 @@
 package dev.metallbj.speaker.bgp.state;
 
+import dev.metallbj.text.EventReason;
+
 /**
  * A problem of an established session.
  *
@@ -7,14 +9,12 @@ package dev.metallbj.speaker.bgp.state;
  * @param text what is wrong
  * @param remedy the suggested fix
  */
-public record SessionWarning(String reason, String text, String remedy) {
-    private static final String DEGRADED_REASON = "SessionDegraded";
-    private static final String BFD_DOWN_REASON = "BfdDown";
+public record SessionWarning(EventReason reason, String text, String remedy) {
 
     /** Returns the warning about a BFD session that stays down while the BGP session is established. */
     public static SessionWarning bfdDown(boolean multiHop, int port) {
         return new SessionWarning(
-                BFD_DOWN_REASON,
+                EventReason.BFD_DOWN,
                 "BFD is down although BGP is established, so the router cannot use it to detect a failed node",
                 "enable " + (multiHop ? "multi-hop" : "single-hop")
                         + " BFD for this neighbor on the router, allow UDP port " + port
@@ -23,6 +23,6 @@ public record SessionWarning(String reason, String text, String remedy) {
 
     /** Returns a warning with the general reason {@code SessionDegraded}. */
     public static SessionWarning degraded(String text, String remedy) {
-        return new SessionWarning(DEGRADED_REASON, text, remedy);
+        return new SessionWarning(EventReason.SESSION_DEGRADED, text, remedy);
     }
 }

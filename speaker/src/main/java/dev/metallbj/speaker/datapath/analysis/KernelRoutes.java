@@ -6,6 +6,7 @@ import java.nio.ByteOrder;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -115,5 +116,14 @@ public record KernelRoutes(String defaultInterface, List<OnLink> onLink) {
     private static int bits(String hexadecimal, ByteOrder order) {
         int bits = Integer.parseUnsignedInt(hexadecimal, 16);
         return order == ByteOrder.LITTLE_ENDIAN ? Integer.reverseBytes(bits) : bits;
+    }
+
+    /** Returns one gateway for each interface that has any: that of the first route, which is usually the default. */
+    public Map<String, IpAddress> gateways() {
+        return onLink.stream()
+                .filter(route -> route.network().prefixLength()
+                        == 8 * route.network().base().family().byteLength())
+                .collect(Collectors.toMap(
+                        OnLink::interfaceName, route -> route.network().base(), (first, _) -> first));
     }
 }

@@ -1,6 +1,6 @@
 package dev.metallbj.speaker.layer2.capture;
 
-import dev.metallbj.speaker.layer2.packet.Claim;
+import dev.metallbj.speaker.layer2.packet.ReceivedFrame;
 import dev.metallbj.speaker.layer2.table.Announcements;
 import dev.metallbj.speaker.membership.PauseDetector;
 import java.util.function.LongSupplier;
@@ -11,7 +11,7 @@ import java.util.function.Supplier;
  * A capture's dependencies.
  *
  * @param published supplies the latest announcements. It is called for each frame, so it must be one volatile read
- * @param claims queues another host's claim, and returns false if the queue is full; must not block
+ * @param claims queues another host's claim or proof frame, and returns false if the queue is full; must not block
  * @param metrics counts dropped frames
  * @param onFailure called on the capture's thread if it ends unexpectedly; must not block
  * @param nanoTime the monotonic clock of the published snapshot
@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  */
 public record CaptureDependencies(
         Supplier<Announcements> published,
-        Predicate<Claim> claims,
+        Predicate<ReceivedFrame> claims,
         CaptureMetrics metrics,
         Runnable onFailure,
         LongSupplier nanoTime,

@@ -31,7 +31,7 @@ public final class CaptureMetrics {
     private final Map<FrameVerdict, Counter> dropped = new EnumMap<>(FrameVerdict.class);
     private final Counter fenced;
     private final Counter shed;
-    private final Counter otherOwner;
+
     private final Counter claimsDropped;
     private final Counter sendFailed;
     private final Counter internalError;
@@ -49,7 +49,7 @@ public final class CaptureMetrics {
         }
         fenced = family.series("fenced");
         shed = family.series("shed");
-        otherOwner = family.series("other_owner");
+        family.series("other_owner"); // No longer a reason, but queries may name it.
         claimsDropped = family.series("claim_queue_full");
         sendFailed = family.series("send_failed");
         internalError = family.series("internal_error");
@@ -83,11 +83,6 @@ public final class CaptureMetrics {
     /** Counts a frame dropped because gossip was waiting for the CPU and has priority. */
     void shed() {
         shed.increment();
-    }
-
-    /** Counts a frame dropped because another node owned the IP at the time of capture, or does now. */
-    void otherOwner() {
-        otherOwner.increment();
     }
 
     void claimDropped() {

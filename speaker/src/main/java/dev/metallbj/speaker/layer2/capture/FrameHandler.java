@@ -6,9 +6,12 @@ import dev.metallbj.speaker.layer2.packet.EthernetFrame;
 import dev.metallbj.speaker.layer2.packet.FrameVerdict;
 import dev.metallbj.speaker.layer2.packet.IpMap;
 import dev.metallbj.speaker.layer2.packet.NdpView;
+import dev.metallbj.speaker.layer2.packet.ProofFrame;
+import dev.metallbj.speaker.layer2.packet.ReceivedFrame;
 import dev.metallbj.speaker.layer2.packet.Responder;
 import dev.metallbj.speaker.layer2.table.Announcements;
 import dev.metallbj.speaker.layer2.telemetry.AddressCounters;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,7 +85,14 @@ public final class FrameHandler {
             dependencies.metrics().dropped(verdict);
         }
         if (current.isForeignClaim(frame, length, announced)) {
-            Claim.read(frame, length, current.interfaceName()).ifPresent(claim -> report(claim, announced));
+            Claim.read(frame, length, current.interfaceName()).ifPresent(this::report);
+        }
+        if (verdict == FrameVerdict.NOT_ANNOUNCED) {
+            // No method reference, because creating one for each frame would allocate.
+            Optional<ProofFrame.Received> proof = ProofFrame.read(frame, length, current.interfaceName());
+            if (proof.isPresent()) {
+                report(proof.get());
+            }
         }
     }
 
@@ -90,14 +100,14 @@ public final class FrameHandler {
         boolean isArp = EthernetFrame.etherType(frame) == EthernetFrame.TYPE_ARP;
         long high = isArp ? 0 : NdpView.targetHigh(frame);
         long low = isArp ? IpMap.lowOfIpv4(ArpView.targetIp(frame)) : NdpView.targetLow(frame);
-        AddressCounters counters = announced.counters(high, low);
+        // Older speakers audit this one with unicast ARP probes, which would hide the clients' much lower rate.
+        boolean isAudit = isArp && ArpView.senderIp(frame) == 0 && EthernetFrame.isUnicast(frame);
+        AddressCounters counters = isAudit ? Announcements.UNCOUNTED : announced.counters(high, low);
         counters.requests().increment();
         long now = dependencies.nanoTime().getAsLong();
         if (dependencies.pauseDetector().pausedSince(announced.iterationNanos(), now)
                 || announced.needsFrameTime() && !announced.mayAnswerFrameOf(capturedMillis.getAsLong())) {
             dependencies.metrics().fenced();
-        } else if (announced.isAnsweredElsewhere(high, low, now, capturedMillis)) {
-            dependencies.metrics().otherOwner();
         } else if (now - dependencies.gossipDueAt().getAsLong() > GOSSIP_LATE_NANOS && !allowance.take(now)) {
             dependencies.metrics().shed();
         } else if (sender.send(reply, reply.length)) {
@@ -110,11 +120,8 @@ public final class FrameHandler {
         }
     }
 
-    private void report(Claim claim, Announcements announced) {
-        if (claim.form().isGratuitous()) {
-            announced.claimed(claim.ip(), dependencies.nanoTime().getAsLong());
-        }
-        if (!dependencies.claims().test(claim)) {
+    private void report(ReceivedFrame frame) {
+        if (!dependencies.claims().test(frame)) {
             dependencies.metrics().claimDropped();
         }
     }

@@ -23,15 +23,15 @@ final class KernelFilter {
     private KernelFilter() {}
 
     /**
-     * Returns the filter for ARP (RFC 826). It matches the target for requests and the sender for claims. Probes are
-     * sent from 0.0.0.0 (RFC 5227 section 2.1.1), so that is the target of their replies.
+     * Returns the filter for ARP (RFC 826). It matches the target for requests and the sender for claims. It also passes
+     * all replies, which are rare and include those to probes.
      *
      * @param prefixes at most {@link #MAX_PREFIXES} disjoint IPv4 prefixes; if empty, nothing passes
      */
     static String arp(List<Cidr> prefixes) {
         return prefixes.isEmpty()
                 ? "arp" + NO_FRAME
-                : "arp and ((arp[6:2] = 2 and arp[24:4] = 0) or " + anyOf(prefixes, 0, _ -> "arp[24:4]") + " or "
+                : "arp and (arp[6:2] = 2 or " + anyOf(prefixes, 0, _ -> "arp[24:4]") + " or "
                         + anyOf(prefixes, 0, _ -> "arp[14:4]") + ")";
     }
 

@@ -2,138 +2,175 @@ package dev.metallbj.speaker.layer2.listen;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.layer2.members.SpeakerMacs;
-import dev.metallbj.speaker.layer2.ownership.AnnouncementPlanner;
 import dev.metallbj.speaker.layer2.ownership.ClusterView;
 import dev.metallbj.speaker.layer2.ownership.ForeignHosts;
+import dev.metallbj.speaker.layer2.ownership.OwnershipTable;
+import dev.metallbj.speaker.layer2.ownership.PlanningContext;
 import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.layer2.packet.ProofFrame;
+import dev.metallbj.speaker.layer2.packet.ReceivedFrame;
 import dev.metallbj.speaker.layer2.plan.Notice;
+import dev.metallbj.speaker.layer2.probe.Target;
+import dev.metallbj.speaker.layer2.sync.Knowledge;
 import dev.metallbj.speaker.layer2.table.ServiceAnnouncements;
 import dev.metallbj.speaker.layer2.telemetry.ClaimLog;
 import dev.metallbj.speaker.membership.Gossip;
-import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.membership.meta.SpoofCheckAck;
 import dev.metallbj.speaker.netlink.Links;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Attributes each received claim or reply to a speaker or to a foreign host, and passes it on (behaviour 7). Owned by
- * the announcer's loop thread.
+ * Processes the frames of other hosts (behaviour 7.4). Apart from proof frames, they only confirm this node's own
+ * probes or cause Events. Owned by the announcer's loop thread.
  */
 public final class ClaimListener {
     /** After this time as the owner, the previous owner has stopped replying. */
     private static final long HANDOVER_WINDOW = Duration.ofSeconds(2).toNanos();
 
-    private final String node;
+    private static final long MAX_FRAME_DELAY = Duration.ofMillis(500).toNanos();
+
+    /** A reply that may have come from the node's kernel. */
+    private record Suspect(Claim claim, String node) {}
+
     private final Gossip gossip;
     private final ClusterView cluster;
     private final SpeakerMacs macs;
     private final ForeignHosts foreign;
-    private final AnnouncementPlanner planner;
+    private final PlanningContext context;
+    private final OwnershipTable ownerships;
     private final ServiceAnnouncements services;
     private final Consumer<Notice> notices;
     private final ClaimLog log = new ClaimLog();
     private final DuplicateReplyTracker duplicates = new DuplicateReplyTracker();
+    private final Map<Suspect, Long> suspects = new LinkedHashMap<>();
 
     /**
      * @param gossip carries the acknowledgements of other speakers' anti-spoofing checks
      * @param notices receives what is worth a log line, an Event or a metric
      */
     public ClaimListener(
-            String node,
             Gossip gossip,
             ClusterView cluster,
             SpeakerMacs macs,
             ForeignHosts foreign,
-            AnnouncementPlanner planner,
+            PlanningContext context,
+            OwnershipTable ownerships,
             ServiceAnnouncements services,
             Consumer<Notice> notices) {
-        this.node = node;
         this.gossip = gossip;
         this.cluster = cluster;
         this.macs = macs;
         this.foreign = foreign;
-        this.planner = planner;
+        this.context = context;
+        this.ownerships = ownerships;
         this.services = services;
         this.notices = notices;
     }
 
     /**
-     * Processes one claim.
+     * Processes one frame.
      *
-     * @param own this node's interfaces
+     * @param own this node's interfaces, two of which may be on the same segment
      */
-    public void process(Claim claim, Links own, long now) {
-        // Two interfaces of this node may be on the same segment.
-        if (isOwn(claim.source(), own)
-                || planner.standIns().replied(claim, now)
-                || macs.identified(claim, cluster::speakerPods, now)) {
-            return;
-        }
-        Optional<String> sender = speaker(claim.source(), now);
-        if (claim.form() == Claim.Form.PASSAGE_TEST) {
-            sender.ifPresent(speaker -> gossip.acknowledgeSpoofCheck(speaker, claim.source()));
-            return;
-        }
-        // A proxy that is not a speaker, such as an EVPN fabric, may reply with a speaker's MAC address.
-        Optional<String> named = isOwn(claim.mac(), own) ? Optional.of(node) : speaker(claim.mac(), now);
-        if (sender.isEmpty() && named.isEmpty()) {
-            processForeignClaim(claim, now);
-        } else if (sender.isPresent() && !sender.get().equals(node) && isAnnouncement(claim.form())) {
-            reportIfDuplicate(claim, sender.get(), now);
-            planner.ownerships().heard(sender.get(), named.orElse(sender.get()), claim, now);
-        }
-    }
-
-    private Optional<String> speaker(MacAddress mac, long now) {
-        return macs.nodeOf(mac, cluster::speakerPods, now);
-    }
-
-    private void processForeignClaim(Claim claim, long now) {
-        Set<String> holders = services.holders(claim.ip());
-        if (!holders.isEmpty() || foreign.isWatching(claim.ip())) {
-            log.claimed(claim, now);
-        }
-        if (planner.ownerships().isServiceIp(claim.ip())
-                && isAnnouncement(claim.form())
-                && planner.rules().keepsTakenOverIps()) {
-            macs.identify(claim, cluster.speakerPods(), node, now);
-        }
-        if (claim.form() != Claim.Form.DUPLICATE_ADDRESS_DETECTION) {
-            foreign.claimed(claim, holders, now);
-            if (foreign.refuses()) {
-                planner.ownerships().occupied(claim.ip());
+    public void process(ReceivedFrame frame, Links own, long now) {
+        switch (frame) {
+            case ProofFrame.Received proof ->
+                context.proofs().received(proof, cluster.revision(), cluster.readUpTo(), now);
+            case Claim claim when isOwn(claim.source(), own) -> {}
+            case Claim claim
+            when claim.form() == Claim.Form.PASSAGE_TEST ->
+                speaker(claim.source(), now)
+                        .ifPresent(speaker -> gossip.send(speaker, new SpoofCheckAck(claim.source())));
+            case Claim claim -> {
+                if (claim.form().isReply()) {
+                    context.interfaces().replied(claim, now);
+                    context.standIns().replied(claim, now);
+                }
+                // A stand-in, or a proxy such as an EVPN fabric, may reply with this node's MAC address.
+                if (!isOwn(claim.mac(), own)) {
+                    processClaim(claim, now);
+                }
             }
         }
     }
 
-    /** A live speaker stops replying after a handover, so a later reply from its node comes from the kernel. */
-    private void reportIfDuplicate(Claim claim, String other, long now) {
-        GroupSnapshot.Peer peer = gossip.group().peers().get(other);
-        if (planner.rules().wireCheck()
-                && peer != null
-                && peer.isLive()
-                && !claim.form().isGratuitous()
-                && !claim.isProxied()) {
-            services.ownedFor(claim.ip(), HANDOVER_WINDOW, now).ifPresent(service -> {
-                if (duplicates.heard(claim, other, now)) {
-                    notices.accept(new Notice.DuplicateAnswer(service, claim, other));
-                }
-            });
+    private void processClaim(Claim claim, long now) {
+        Set<String> holders = services.holders(claim.ip());
+        if (holders.isEmpty() && !foreign.isWatching(claim.ip())) {
+            return;
+        }
+        Optional<String> speaker = speaker(claim.source(), now);
+        if (speaker.isPresent()) {
+            processClaimOfNode(claim, speaker.get(), now);
+        } else if (speaker(claim.mac(), now).isEmpty()) {
+            log.claimed(claim, now);
+            if (claim.form() != Claim.Form.DUPLICATE_ADDRESS_DETECTION
+                    && (foreign.isKnown(claim) || foreign.confirms(claim, now))) {
+                foreign.claimed(claim, holders, now);
+            }
         }
     }
 
-    /** Processes timeouts, after all waiting claims. Returns the Services that have to be evaluated again. */
-    public Set<String> conclude(long now) {
-        Set<String> due = new LinkedHashSet<>(planner.ownerships().conclude(now));
-        planner.standIns().takeChanges().forEach(change -> notices.accept(new Notice.StandIn(change)));
-        planner.standIns()
+    private void processClaimOfNode(Claim claim, String node, long now) {
+        if (claim.form().isGratuitous() && context.proofs().isDeaf(node, now)) {
+            // Its claim misleads the clients, and it cannot hear the correction, so the two do not continue.
+            ownerships.defend(claim.ip());
+        }
+        if (!claim.isProxied()
+                && claim.form() != Claim.Form.DUPLICATE_ADDRESS_DETECTION
+                && mayBeKernel(claim, node, now).isPresent()
+                && foreign.confirms(claim, now)) {
+            suspects.putIfAbsent(new Suspect(claim, node), now);
+            context.sync().poll(node);
+        }
+    }
+
+    /** Returns this node's Service, if the other node's speaker reports that it does not reply for the IP. */
+    private Optional<String> mayBeKernel(Claim claim, String node, long now) {
+        return services.ownedFor(claim.ip(), HANDOVER_WINDOW, now)
+                .filter(_ -> context.sync().knowledge(node) == Knowledge.CURRENT
+                        && context.sync().holders(claim.ip()).stream()
+                                .noneMatch(holder -> holder.speaker().equals(node)));
+    }
+
+    /** A speaker's frames can arrive before or after its reports, so only steady holdings show that a kernel replied. */
+    private boolean decide(Suspect suspect, long heardAt, long now) {
+        if (now - heardAt < MAX_FRAME_DELAY) {
+            return false;
+        }
+        Optional<String> service = mayBeKernel(suspect.claim, suspect.node, now);
+        if (service.isEmpty()) {
+            return true;
+        }
+        if (context.sync().wasUnchanged(suspect.node, heardAt - MAX_FRAME_DELAY, heardAt)) {
+            if (duplicates.heard(suspect.claim, suspect.node, now)) {
+                notices.accept(new Notice.DuplicateAnswer(service.get(), suspect.claim, suspect.node));
+            }
+        } else {
+            foreign.scheduleProbe(new Target(suspect.claim.ip(), suspect.claim.interfaceName()), now);
+        }
+        return true;
+    }
+
+    private Optional<String> speaker(MacAddress mac, long now) {
+        return context.proofs().sender(mac).or(() -> macs.nodeOf(mac, cluster::speakerPods, now));
+    }
+
+    /** Processes timeouts, after all waiting frames. The arguments are as in {@link OwnershipTable#conclude}. */
+    public void conclude(long now, Consumer<String> urgent, Consumer<String> later) {
+        ownerships.conclude(now, urgent, later);
+        context.standIns().takeChanges().forEach(change -> notices.accept(new Notice.StandIn(change)));
+        context.standIns()
                 .takeSpoofCheckResults()
                 .forEach((name, isOpen) -> notices.accept(new Notice.SpoofCheckResult(name, isOpen)));
+        suspects.entrySet().removeIf(entry -> decide(entry.getKey(), entry.getValue(), now));
         if (!duplicates.isEmpty()) {
             duplicates.conclude(
                     now,
@@ -142,21 +179,14 @@ public final class ClaimListener {
                     ip -> notices.accept(new Notice.DuplicateEnded(ip)));
         }
         foreign.conclude(now);
-        due.addAll(foreign.takeAffected());
-        return due;
+        foreign.takeAffected().forEach(urgent);
     }
 
-    /** Returns the addresses that this node does not announce, but whose claims must be processed at once. */
+    /** Returns the addresses that this node does not announce, but whose claims must be processed. */
     public Set<IpAddress> watched() {
         Set<IpAddress> watched = new HashSet<>();
         foreign.watched(watched);
-        planner.standIns().watched(watched);
         return watched.isEmpty() ? Set.of() : watched;
-    }
-
-    /** A host that only sends from an address, or is about to use it, does not reply for it. */
-    private static boolean isAnnouncement(Claim.Form form) {
-        return form != Claim.Form.REQUEST && form != Claim.Form.DUPLICATE_ADDRESS_DETECTION;
     }
 
     private static boolean isOwn(MacAddress mac, Links own) {

@@ -1,6 +1,5 @@
 /**
- * Receives claims and replies from other speakers and foreign hosts, and delivers them to the ownership state machines
- * and to conflict detection.
+ * Receives the frames of other hosts, and delivers them to the probes and to conflict detection.
  *
  * <p>This is the last stage of the data flow. It may depend on the other stages, and its changes take effect in the
  * next evaluations. See behaviour 7.

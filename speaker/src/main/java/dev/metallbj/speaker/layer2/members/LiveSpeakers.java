@@ -72,35 +72,42 @@ public final class LiveSpeakers {
         // earlier metadata contained.
         Map<String, Interfaces> up = new HashMap<>();
         up.put(node, MetadataConverter.interfacesUp(own));
+        group.live()
+                .forEach(other ->
+                        group.meta(other).ifPresent(meta -> up.put(other, MetadataConverter.interfacesUp(meta))));
+        return new NodeSnapshot(cluster.nodes(), leaving ? live : live.with(node), ignoreExcludeLabel, rules.rules())
+                .withInterfacesUp(up)
+                .withReach(reach(group, own, rules.rules().reportsHoldings()));
+    }
+
+    /** Returns a copy of the last {@link #snapshot} in which no interface has failed. */
+    public NodeSnapshot withoutFailures(NodeSnapshot snapshot, GroupSnapshot group, MemberMeta own) {
+        return group.phase() == Phase.OFF ? snapshot : snapshot.withReach(reach(group, own, false));
+    }
+
+    private Map<String, NodeReachability> reach(GroupSnapshot group, MemberMeta own, boolean countsFailures) {
         Map<String, NodeReachability> reach = new HashMap<>();
-        // If no other speaker can learn that this one is starting, that state must not affect the ranking.
+        // What no other speaker can learn about this one must not affect the ranking.
         reach.put(
                 node,
                 group.hasLive()
-                        ? MetadataConverter.reach(own)
-                        : MetadataConverter.reach(own).started());
+                        ? MetadataConverter.reach(own, countsFailures)
+                        : MetadataConverter.reach(own, false).started());
+        // The last metadata of a lost speaker applies if it proves that it runs, or if this one stands in for it.
         group.peers()
-                .forEach((other, peer) -> peer.meta().ifPresent(meta -> {
-                    if (peer.isLive()) {
-                        up.put(other, MetadataConverter.interfacesUp(meta));
-                        reach.put(other, MetadataConverter.reach(meta));
-                    } else {
-                        // If its frames are heard, its last metadata applies: it uses that itself, and has finished
-                        // starting.
-                        reach.put(other, MetadataConverter.reach(meta).started());
-                    }
-                }));
-        return new NodeSnapshot(cluster.nodes(), leaving ? live : live.with(node), ignoreExcludeLabel, rules.rules())
-                .withInterfacesUp(up)
-                .withReach(reach);
+                .forEach((other, peer) -> peer.meta()
+                        .ifPresent(meta -> reach.put(
+                                other,
+                                peer.isLive()
+                                        ? MetadataConverter.reach(meta, countsFailures)
+                                        : MetadataConverter.reach(meta, false).started())));
+        return reach;
     }
 
-    /**
-     * Excludes the speakers that are being replaced, which are no longer candidates although they are still members.
-     */
+    /** Excludes the speakers that are exiting, which are no longer candidates although they are still members. */
     private static Set<String> staying(GroupSnapshot group) {
         Set<String> staying = group.live();
-        staying.removeIf(name -> Objects.requireNonNull(group.peers().get(name)).isReplaced());
+        staying.removeIf(name -> Objects.requireNonNull(group.peers().get(name)).isExiting());
         return staying;
     }
 

@@ -22,16 +22,21 @@ final class MetadataConverter {
                         .collect(Collectors.toSet()));
     }
 
-    /** Returns which IPs the speaker can announce. */
-    static NodeReachability reach(MemberMeta meta) {
+    /**
+     * Returns which IPs the speaker can announce.
+     *
+     * @param countsFailures whether to leave out its failed interfaces
+     */
+    static NodeReachability reach(MemberMeta meta, boolean countsFailures) {
         boolean isWhole = !meta.truncated();
         List<NodeReachability.ReachableInterface> places =
                 new ArrayList<>(meta.interfaces().size());
         for (MemberMeta.Interface one : meta.interfaces()) {
             Optional<Reach> reach = one.reach();
             isWhole &= reach.isPresent();
-            reach.ifPresent(there -> places.add(
-                    new NodeReachability.ReachableInterface(one.name(), there.families(), there.networks())));
+            reach.filter(_ -> !countsFailures || !one.hasFailed())
+                    .ifPresent(there -> places.add(
+                            new NodeReachability.ReachableInterface(one.name(), there.families(), there.networks())));
         }
         return new NodeReachability(meta.starting(), isWhole, places);
     }
@@ -41,6 +46,7 @@ final class MetadataConverter {
         return one.truncated() == other.truncated()
                 && one.starting() == other.starting()
                 && one.absence().isReplaced() == other.absence().isReplaced()
+                && one.takeovers().isLeaving() == other.takeovers().isLeaving()
                 && one.servicesFirst().equals(other.servicesFirst())
                 && one.interfaces().equals(other.interfaces());
     }

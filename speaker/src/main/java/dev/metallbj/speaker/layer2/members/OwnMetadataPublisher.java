@@ -3,7 +3,9 @@ package dev.metallbj.speaker.layer2.members;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.NetworkDigest;
-import dev.metallbj.speaker.layer2.ownership.OpenInterfaces;
+import dev.metallbj.speaker.layer2.ownership.ClusterView;
+import dev.metallbj.speaker.layer2.probe.OpenInterfaces;
+import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.membership.Gossip;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
@@ -42,9 +44,11 @@ public final class OwnMetadataPublisher {
 
     private final Gossip gossip;
     private final int newestRules;
+    private final FailoverTime failoverTime;
     private Optional<MemberMeta> published = Optional.empty();
     private OpenInterfaces known = OpenInterfaces.NONE;
     private List<MemberMeta.Interface> interfaces = List.of();
+    private Set<String> failed = Set.of();
     private boolean starting = true;
     private StandInState absence = StandInState.NONE;
     private Homes homes = Homes.NONE;
@@ -54,7 +58,8 @@ public final class OwnMetadataPublisher {
     private MemberMeta visible;
 
     /** @param newestRules the highest rule set that this speaker supports */
-    public OwnMetadataPublisher(Gossip gossip, int newestRules) {
+    public OwnMetadataPublisher(Gossip gossip, int newestRules, FailoverTime failoverTime) {
+        this.failoverTime = failoverTime;
         this.gossip = gossip;
         this.newestRules = newestRules;
         // Until the interfaces have been read, all of them count as usable.
@@ -66,14 +71,20 @@ public final class OwnMetadataPublisher {
      *
      * @param open the interfaces on which it can announce
      * @param addresses the node's own addresses, with their interfaces
+     * @param failedInterfaces those on which no host replies any more
      * @param isStarting whether its Node has not been Ready since this speaker started
      * @return whether election results may change
      */
-    public boolean update(OpenInterfaces open, Map<IpAddress, String> addresses, boolean isStarting) {
-        if (open.equals(known) && addresses.equals(local) && isStarting == starting) {
+    public boolean update(
+            OpenInterfaces open, Map<IpAddress, String> addresses, Set<String> failedInterfaces, boolean isStarting) {
+        if (open.equals(known)
+                && failedInterfaces.equals(failed)
+                && addresses.equals(local)
+                && isStarting == starting) {
             return false;
         }
         known = open;
+        failed = failedInterfaces;
         local = addresses;
         starting = isStarting;
         // The interfaces that are open for at least one family, by index.
@@ -82,26 +93,34 @@ public final class OwnMetadataPublisher {
             open.of(family).forEach(link -> any.put(link.index(), link));
         }
         interfaces = any.values().stream()
-                .map(link -> new MemberMeta.Interface(link.name(), link.mac(), reach(link), address(link)))
+                .map(link -> new MemberMeta.Interface(
+                        link.name(), link.mac(), reach(link), address(link), failed.contains(link.name())))
                 .toList();
         return updateVisible();
     }
 
     /**
-     * Updates what is gossiped about home nodes and takeovers.
+     * Updates what older speakers need to know about this one's view of the API.
      *
-     * @param newestHome the newest home decision that this speaker has read
-     * @param urgent whether other speakers may be about to compare their view with this one
+     * @param urgent whether they may be about to compare their view with this one
      */
-    public void update(GroupSnapshot group, long newestHome, MemberMeta.Takeovers current, boolean urgent, long now) {
+    public void update(GroupSnapshot group, ClusterView cluster, boolean urgent, long now) {
         // Every speaker reads every home decision. In a large group, reporting each at once would flood gossip.
         long interval = Math.max(MIN_HOMES_INTERVAL, (group.peers().size() + 1L) * HOMES_INTERVAL_PER_MEMBER);
-        boolean due = urgent || homes.seen() == 0 || now - homesUpdatedAt >= interval || !current.equals(takeovers);
+        boolean hasOlder = group.live().stream()
+                .anyMatch(other -> group.meta(other)
+                        .filter(meta -> !meta.reportsHoldings())
+                        .isPresent());
+        boolean due = homes.seen() == 0 || hasOlder && (urgent || now - homesUpdatedAt >= interval);
         if (due) {
             homesUpdatedAt = now;
         }
-        takeovers = current;
-        homes = new Homes(seniority(group), false, due ? newestHome : homes.seen());
+        homes = new Homes(seniority(group), false, due ? cluster.homeRevision() : homes.seen());
+        long release = group.live().stream()
+                .mapToLong(other -> group.takeovers(other).releaseRevision())
+                .max()
+                .orElse(0);
+        takeovers = new MemberMeta.Takeovers(takeovers.isLeaving(), Math.min(release, cluster.readUpTo()), 0);
     }
 
     /** Returns the value with which speakers of rule set 3 rank this one equal to the most senior member. */
@@ -143,6 +162,11 @@ public final class OwnMetadataPublisher {
                 .sorted()
                 .toList();
         return Optional.of(new Reach(families, networks));
+    }
+
+    /** Records that this speaker is exiting, and that none will follow on its node. */
+    public void leaving() {
+        takeovers = new MemberMeta.Takeovers(true, takeovers.viewRevision(), 0);
     }
 
     /** Records that another speaker will follow this one on its node. */
@@ -195,7 +219,10 @@ public final class OwnMetadataPublisher {
                         servicesFirst,
                         newestRules < FIRST_RULE_SET_WITH_HOMES ? Homes.NONE : homes,
                         absence,
-                        newestRules < FIRST_RULE_SET_WITH_TAKEOVERS ? MemberMeta.Takeovers.NONE : takeovers);
+                        newestRules < FIRST_RULE_SET_WITH_TAKEOVERS
+                                ? MemberMeta.Takeovers.NONE
+                                : new MemberMeta.Takeovers(
+                                        takeovers.isLeaving(), takeovers.viewRevision(), 0, failoverTime.gossiped()));
     }
 
     private boolean hasAloneFlag(GroupSnapshot group, boolean announces, long now) {

@@ -8,36 +8,58 @@ import dev.metallbj.election.NodeSnapshot;
 import dev.metallbj.election.RuleSet;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.speaker.layer2.plan.AnnouncementPlan;
-import dev.metallbj.speaker.layer2.plan.AnnouncementPlan.Announce;
 import dev.metallbj.speaker.layer2.plan.Coverage;
-import dev.metallbj.speaker.layer2.plan.Notice;
-import dev.metallbj.speaker.layer2.probe.Neighbors;
-import dev.metallbj.speaker.layer2.probe.Prober;
+import dev.metallbj.speaker.layer2.probe.OpenInterfaces;
+import dev.metallbj.speaker.layer2.probe.Segments;
 import dev.metallbj.speaker.layer2.standin.StandIn;
-import dev.metallbj.speaker.layer2.standin.StandIns;
 import dev.metallbj.speaker.membership.GroupSnapshot;
-import dev.metallbj.speaker.membership.meta.MemberMeta;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashSet;
+import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
+import dev.metallbj.speaker.membership.SpeakerPod;
+import dev.metallbj.speaker.membership.meta.Holding;
+import dev.metallbj.speaker.membership.meta.Holding.Standing;
+import dev.metallbj.speaker.membership.meta.Holding.Tenure;
+import dev.metallbj.speaker.netlink.Link;
+import dev.metallbj.speaker.netlink.Links;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Evaluates one Service at a time: it ranks the nodes, steps the Service's {@link Ownership} state machines, and
- * returns a plan. Owned by the announcer's loop thread. Times are monotonic nanoseconds.
+ * Evaluates one Service at a time: it ranks the nodes, steps the Service's {@link Ownership}, and returns a plan. Owned
+ * by the announcer's loop thread. Times are monotonic nanoseconds.
  */
 public final class AnnouncementPlanner {
+    /**
+     * This node's network, as the planner needs it.
+     *
+     * @param closedInterface the gossip interface while it is down or this speaker rejoins; otherwise empty
+     * @param gateways the gateway of each interface that has one
+     */
+    public record Network(Links links, OpenInterfaces open, String closedInterface, Map<String, IpAddress> gateways) {
+        /** The value before the interfaces have been read. */
+        public static final Network NONE = new Network(Links.NONE, OpenInterfaces.NONE, "", Map.of());
+    }
+
+    /** Everything on which the probes depend. */
+    private record ProbeInputs(
+            GroupSnapshot group,
+            Network network,
+            Set<String> interfaces,
+            Set<String> speakerNodes,
+            boolean announces) {}
 
     private final String node;
+    private final boolean sendsProbes;
     private final PlanningContext context;
     private final Elections elections;
     private final OwnershipTable table;
-    private final NodeSegmentLocator segments;
     private final PlanBuilder plans;
     private final ForeignHosts foreign;
     private final UnannouncedServices unannounced;
@@ -45,47 +67,46 @@ public final class AnnouncementPlanner {
     private final NodeAddressPrecedence servicesFirst;
 
     private NodeSnapshot nodes = new NodeSnapshot(List.of(), Members.EVERY_NODE, false, RuleSet.CLASSIC);
-    private Set<String> watched = Set.of();
-    private boolean watchedChanged;
-    private boolean started;
+    private NodeSnapshot withoutFailures = nodes;
+    private Network network = Network.NONE;
+    private Set<String> speakerNodes = Set.of();
+    private Set<String> predecessors = Set.of();
+    private Optional<ProbeInputs> probeInputs = Optional.empty();
 
-    /**
-     * @param standIn how long to stand in for a speaker whose node is up; zero turns the feature off
-     * @param notices receives what is worth a log line, an Event or a metric
-     */
-    public AnnouncementPlanner(
-            String node,
-            ClusterView cluster,
-            Neighbors neighbors,
-            Prober prober,
-            ForeignHosts foreign,
-            Duration standIn,
-            Consumer<Notice> notices) {
-        this.node = node;
-        this.segments = new NodeSegmentLocator(cluster, neighbors, this::services);
-        this.context = new PlanningContext(
-                node, cluster, neighbors, prober, new StandIns(standIn, segments, neighbors), notices);
+    /** @param sendsProbes {@code --layer2-probes} */
+    public AnnouncementPlanner(PlanningContext context, ForeignHosts foreign, boolean sendsProbes) {
+        this.node = context.node;
+        this.sendsProbes = sendsProbes;
+        this.context = context;
         this.elections = context.elections;
-        this.table = new OwnershipTable(context, this::situation);
+        this.table = new OwnershipTable(context);
         this.plans = new PlanBuilder(context, table, foreign);
         this.foreign = foreign;
-        this.unannounced = new UnannouncedServices(node, notices);
+        this.unannounced = new UnannouncedServices(node, context.notices);
         this.servicesFirst = new NodeAddressPrecedence(table.sharers);
     }
 
-    private Collection<ServiceState> services() {
-        return table.services.values();
+    /**
+     * Uses these nodes and members from the next evaluation on.
+     *
+     * @param unimpaired the same snapshot, as if no interface had failed
+     */
+    public void follow(NodeSnapshot current, NodeSnapshot unimpaired, GroupSnapshot group) {
+        nodes = current;
+        withoutFailures = unimpaired;
+        servicesFirst.follow(current.addressesOfNodes(), group);
+        followNodes();
+        speakerNodes = context.cluster.speakerPods().stream()
+                .map(SpeakerPod::node)
+                .filter(name -> !name.equals(node))
+                .collect(Collectors.toSet());
+        unannounced.follow(group, current.members());
+        foreign.setEnabled(sendsProbes && current.rules().wireCheck() && group.phase() != Phase.OFF);
     }
 
-    /** Uses these nodes and members from the next evaluation on. */
-    public void follow(NodeSnapshot current, GroupSnapshot group) {
-        nodes = current;
-        servicesFirst.follow(current.addressesOfNodes(), group);
-        elections.follow(current.withServicesFirst(servicesFirst.all()));
-        segments.follow(current);
-        context.follow(group);
-        unannounced.follow(group, current.members());
-        foreign.setEnabled(current.rules().wireCheck() && group.phase() != GroupSnapshot.Phase.OFF);
+    private void followNodes() {
+        elections.follow(
+                nodes.withServicesFirst(servicesFirst.all()), withoutFailures.withServicesFirst(servicesFirst.all()));
     }
 
     /**
@@ -93,38 +114,46 @@ public final class AnnouncementPlanner {
      *
      * @param mayTakeOver false while this speaker is joining the group
      */
-    public void follow(GroupSnapshot group, OpenInterfaces open, boolean mayTakeOver, long now) {
-        if (mayTakeOver != context.mayTakeOver) {
-            context.prober.restart();
-        }
+    public void follow(GroupSnapshot group, Network current, boolean mayTakeOver, long now) {
         context.mayTakeOver = mayTakeOver;
         GroupSnapshot before = context.group;
-        if (!group.equals(before) || !open.equals(context.open)) {
-            if (started && !context.open.names().containsAll(open.names())) {
-                plans.linkRecovered(now);
+        if (!group.equals(before) || !current.equals(network)) {
+            network = current;
+            context.group = group;
+            context.isolation.followInterfaces(context.open, current.open(), current.links(), now);
+            context.open = current.open();
+            context.segments.follow(group, current.open(), current.links().local());
+            boolean isCutOff = !current.closedInterface().isEmpty() && !context.segments.leadsToNodes();
+            context.isolation.follow(before, group, isCutOff, now);
+            context.sync.follow(group);
+            if (group.peers().size() == 1
+                    && before.hasLive()
+                    && before.live().stream().allMatch(other -> group.status(other) == Status.DEAD)) {
+                // The other speaker may have lost this one at the same time, and claimed its IPs before it failed.
+                table.defendAll();
             }
-            context.open = open;
-            Set<String> behind =
-                    context.group.live().stream().filter(context::hasOlderView).collect(Collectors.toSet());
-            context.neighbors.follow(group);
-            context.follow(group);
-            behind.removeIf(context::hasOlderView);
-            table.evaluateAgain(behind);
-            table.newerViews.follow(before, group, context.cluster.revision(), now);
-            segments.follow(group, open);
-            context.standIns.follow(before, group, segments.links(), watched, now);
+            context.standIns.follow(before, predecessors, now);
+        }
+        followProbeInputs(now);
+    }
+
+    private void followProbeInputs(long now) {
+        Set<String> interfaces = new HashSet<>(context.segments.links().keySet());
+        boolean isAlone = context.group.peers().isEmpty() && speakerNodes.isEmpty();
+        interfaces.removeIf(name -> !sendsProbes
+                || isAlone
+                || context.group.phase() == Phase.OFF
+                || table.allowed.inUse().stream().noneMatch(allowed -> allowed.contains(name)));
+        ProbeInputs current = new ProbeInputs(context.group, network, interfaces, speakerNodes, isAnnouncing());
+        if (!probeInputs.equals(Optional.of(current))) {
+            probeInputs = Optional.of(current);
+            context.interfaces.follow(interfaces, network.gateways(), now);
+            context.proofs.follow(interfaces, speakerNodes, predecessors, isAnnouncing(), now);
         }
     }
 
-    /** Records that every Service has been evaluated once. A Service that appears later has no previous owner. */
-    public void started() {
-        started = true;
-    }
-
-    /** Restarts all probes, after this process was paused. */
-    public void resumed(long now) {
-        context.prober.restart();
-        context.standIns.restart(now);
+    private boolean isAnnouncing() {
+        return context.mayTakeOver && context.exit == Situation.Exit.NONE;
     }
 
     /**
@@ -133,31 +162,16 @@ public final class AnnouncementPlanner {
      * @param isReplaced whether another speaker will follow on this node, so that the others should stand in
      */
     public void leave(boolean isReplaced) {
-        context.leaving = true;
-        context.replaced = isReplaced;
+        context.exit = isReplaced ? Situation.Exit.REPLACED : Situation.Exit.LEAVING;
     }
 
     /** Returns whether this node keeps its Services while its speaker is replaced. */
     public boolean isReplaced() {
-        return context.replaced;
+        return context.exit == Situation.Exit.REPLACED;
     }
 
     public OwnershipTable ownerships() {
         return table;
-    }
-
-    public StandIns standIns() {
-        return context.standIns;
-    }
-
-    public RuleSet rules() {
-        return elections.rules();
-    }
-
-    /** Returns what this speaker gossips about its takeovers. */
-    public MemberMeta.Takeovers takeovers() {
-        context.confirmReleases();
-        return new MemberMeta.Takeovers(plans.hasTakenOverIps(), context.viewRevision, context.releaseRevision);
     }
 
     /** Returns the digests of the Node addresses that a Service had first. */
@@ -165,18 +179,13 @@ public final class AnnouncementPlanner {
         return servicesFirst.known();
     }
 
-    /** Returns the speakers from which this one would take over an IP, if they may have changed since the last call. */
+    /** Returns the speakers from which this one would take over an IP, if they have changed since the last call. */
     public Optional<Set<String>> takeSuccessions() {
-        if (!watchedChanged) {
+        if (predecessors.equals(table.predecessors.inUse())) {
             return Optional.empty();
         }
-        watchedChanged = false;
-        watched = services().stream()
-                .map(service -> service.watched)
-                .filter(name -> !name.isEmpty())
-                .collect(Collectors.toSet());
-        table.auditor.watch(watched);
-        return Optional.of(watched);
+        predecessors = Set.copyOf(table.predecessors.inUse());
+        return Optional.of(predecessors);
     }
 
     /**
@@ -184,17 +193,16 @@ public final class AnnouncementPlanner {
      *
      * @param again receives the other Services that have to be evaluated again as a result
      */
-    public void forget(String name, Consumer<String> again) {
+    public void forget(String name, long now, Consumer<String> again) {
         ServiceState service = table.services.remove(name);
         table.sharers.remove(name).forEach(again);
         followNodeAddresses();
         unannounced.close(name);
         if (service != null) {
-            table.replace(service, List.of());
-            context.standIns.release(name, Ownership.NO_NODE);
+            table.reset(service, now);
+            table.allowed.replace(service.allowed, Interfaces.NONE);
             newEndpoints.forget(name);
-            plans.release(name);
-            watchedChanged |= !service.watched.isEmpty();
+            foreign.release(name);
         }
     }
 
@@ -208,123 +216,102 @@ public final class AnnouncementPlanner {
     public AnnouncementPlan plan(String name, ServiceView latest, Coverage current, long now, Consumer<String> again) {
         ServiceView view = settled(name, latest, now);
         ServiceState service = table.services.computeIfAbsent(name, _ -> elections.newState(name, view));
-        List<IpAddress> previousIps = service.placedIps;
+        boolean isKnown = !service.placedIps.isEmpty();
         elections.prepare(service, view);
         table.sharers.put(name, view.ips()).forEach(again);
         servicesFirst.follow(view.ips());
         followNodeAddresses();
+        followInterfaces(service, view, current, now);
+        followDecidedIps(service, view, current, now);
 
-        Situation situation = new Situation(context, service, view, now);
+        ServiceSituation situation = new ServiceSituation(context, service, view, now);
         String previousWinner = service.winner;
-        service.winner = situation.decision().winnerIfAny().orElse(Ownership.NO_NODE);
+        service.winner = situation.decision().winnerIfAny().orElse("");
         service.isCandidate = situation.ranking().contains(node);
         if (!view.home().equals(service.home)) {
-            service.homeRequested = !previousIps.isEmpty()
+            service.homeRequested = isKnown
                     && view.home()
                             .filter(home -> home.name().equals(service.winner))
                             .isPresent();
             service.home = view.home();
         }
-        Interfaces allowed = elections.interfaces(service, view, node);
-        allowed = service.isCandidate || current.ips().isEmpty() ? allowed : current.interfaces();
-
-        boolean isElected = !(situation.decision() instanceof Decision.Unannounced);
-        boolean lacksCandidate = situation.decision() instanceof Decision.Unannounced failed
-                && failed.reason() == Decision.Reason.NO_CANDIDATE;
-        boolean announceable = isElected || lacksCandidate && !context.mayTakeOver;
-        // While this speaker finds no candidate, a node that it cannot reach may still announce the Service.
-        List<IpAddress> knownIps = service.wasAnnounceable ? previousIps : List.of();
-        service.wasAnnounceable = isElected || lacksCandidate;
-        if (lacksCandidate && context.mayTakeOver && service.isHeld()) {
-            situation.gossipRevision(); // A speaker with an older view may still be a candidate.
-        }
-        table.replace(
-                service, announceable ? ownerships(service, situation, view, allowed, current, knownIps) : List.of());
+        step(service, situation);
         if (context.mayTakeOver) {
-            table.step(service, situation);
-            context.standIns.release(name, situation.requestedStandIn());
             reportIfUnannounced(service, view, situation.decision(), now);
         }
-        AnnouncementPlan plan = plans.build(service, situation, view, allowed, current);
-        service.homeRequested &= !context.mayTakeOver;
-        updateWatched(service, situation);
-        Coverage planned = plan instanceof Announce announce ? announce.coverage() : Coverage.NOTHING;
+
+        AnnouncementPlan plan = plans.build(service, situation, view, current);
+        Coverage planned = plan instanceof AnnouncementPlan.Announce announce ? announce.coverage() : Coverage.NOTHING;
         if (!service.winner.equals(previousWinner) || !planned.equals(current)) {
             table.sharers.of(name).forEach(again);
         }
         return plan;
     }
 
+    private void step(ServiceState service, ServiceSituation situation) {
+        boolean lacksCandidate = situation.decision() instanceof Decision.Unannounced failed
+                && failed.reason() == Decision.Reason.NO_CANDIDATE;
+        if (context.mayTakeOver && !service.winner.isEmpty() && !service.decidedIps.isEmpty()) {
+            table.step(service, situation);
+        } else if (context.mayTakeOver
+                || !service.isHeld()
+                || service.winner.isEmpty() && !lacksCandidate
+                || dependsOnGossipInterface(service, situation)) {
+            table.reset(service, situation.now());
+        }
+    }
+
+    /** While this speaker rejoins, it keeps only the IPs whose clients could reach it in the meantime. */
+    private boolean dependsOnGossipInterface(ServiceState service, ServiceSituation situation) {
+        Predicate<Link> isInSubnet = link -> service.allowed.contains(link.name())
+                && service.decidedIps.stream().anyMatch(ip -> Segments.isInSubnet(ip, link));
+        return !situation.canAnnounce()
+                || !network.closedInterface().isEmpty()
+                        && service.allowed.contains(network.closedInterface())
+                        && context.segments.links().values().stream().noneMatch(isInSubnet);
+    }
+
+    /** A node that is no longer selected keeps its interfaces until it has handed over. */
+    private void followInterfaces(ServiceState service, ServiceView view, Coverage current, long now) {
+        Interfaces allowed = elections.interfaces(service, view, node);
+        allowed = allowed.equals(Interfaces.NONE) && !current.ips().isEmpty() ? current.interfaces() : allowed;
+        if (!allowed.equals(service.allowed)) {
+            boolean isNew = !table.allowed.inUse().contains(allowed);
+            service.allowed = table.allowed.replace(service.allowed, allowed);
+            if (isNew) {
+                followProbeInputs(now);
+            }
+        }
+    }
+
+    private void followDecidedIps(ServiceState service, ServiceView view, Coverage current, long now) {
+        List<IpAddress> before = service.decidedIps;
+        List<IpAddress> decided = view.ips().stream()
+                .distinct()
+                .filter(ip -> table.decider(service, ip).equals(service) && !elections.isOfAnotherNode(ip, node))
+                .toList();
+        if (decided.equals(before)) {
+            return;
+        }
+        service.decidedIps = decided.equals(service.placedIps) ? service.placedIps : decided;
+        if (Collections.disjoint(before, decided)) {
+            table.reset(service, now);
+        }
+        if (!service.isHeld() && !Collections.disjoint(current.ips(), decided)) {
+            // Another Service that shares the IP has announced it from this node until now.
+            Holding holding = new Holding(
+                    Standing.ELECTED,
+                    Tenure.MOVED,
+                    context.cluster.readUpTo(),
+                    current.standIn().map(StandIn::node));
+            service.ownership = new Ownership.Announcing(holding, view.home());
+        }
+    }
+
     private ServiceView settled(String name, ServiceView view, long now) {
         // Called under every rule set, because it also ends the delays that began under a newer one.
         ServiceView settled = newEndpoints.settled(name, view, now);
         return elections.rules().readyEndpointsFirst() ? settled : view;
-    }
-
-    private Optional<Situation> situation(ServiceState service, long now) {
-        if (context.cluster.service(service.name) instanceof ClusterView.Lookup.Present(ServiceView view)
-                && view.ips().equals(service.placedIps)) {
-            return Optional.of(new Situation(context, service, settled(service.name, view, now), now));
-        }
-        return Optional.empty();
-    }
-
-    /**
-     * Returns one state machine for each IP and usable interface, and reuses the existing ones.
-     *
-     * @param knownIps the IPs that another node may already announce
-     */
-    private List<Ownership> ownerships(
-            ServiceState service,
-            Situation situation,
-            ServiceView view,
-            Interfaces allowed,
-            Coverage current,
-            List<IpAddress> knownIps) {
-        List<Ownership> ownerships = new ArrayList<>(service.ownerships.size());
-        for (IpAddress ip : new LinkedHashSet<>(view.ips())) {
-            if (!table.decider(service, ip).equals(service) || elections.isOfAnotherNode(ip, node)) {
-                continue;
-            }
-            List<Ownership> existing = service.ownerships(ip);
-            for (String interfaceName : context.open.names(ip.family(), allowed)) {
-                ownerships.add(existing.stream()
-                        .filter(ownership -> ownership.interfaceName.equals(interfaceName))
-                        .findFirst()
-                        .orElseGet(() -> {
-                            boolean isNew = started
-                                    && !knownIps.contains(ip)
-                                    && table.sharers.inOrder(ip).size() == 1;
-                            Ownership created = new Ownership(
-                                    ip,
-                                    interfaceName,
-                                    isNew ? situation.ownerOfNewIp(interfaceName) : Ownership.UNKNOWN);
-                            if (existing.isEmpty() && current.of(ip).contains(interfaceName)) {
-                                created.inherit(
-                                        situation,
-                                        current.standIn().map(StandIn::node).orElse(node));
-                            }
-                            return created;
-                        }));
-            }
-        }
-        return ownerships;
-    }
-
-    /** Gossip probes a speaker more often if this one is next in line for one of its IPs. */
-    private void updateWatched(ServiceState service, Situation situation) {
-        String replier = service.ownerships.isEmpty()
-                ? Ownership.NO_NODE
-                : service.ownerships.getFirst().replier();
-        boolean isNext = situation.ranking().stream()
-                .filter(candidate -> !candidate.equals(replier))
-                .findFirst()
-                .map(node::equals)
-                .orElse(service.isCandidate);
-        String speaker =
-                isNext && !replier.equals(node) && !replier.equals(Ownership.UNKNOWN) ? replier : Ownership.NO_NODE;
-        watchedChanged |= !speaker.equals(service.watched);
-        service.watched = speaker;
     }
 
     private void reportIfUnannounced(ServiceState service, ServiceView view, Decision decision, long now) {
@@ -334,7 +321,7 @@ public final class AnnouncementPlanner {
                         .filter(each -> context.cluster.isAnnouncedOtherwise(each.pool()))
                         .isPresent()) {
             unannounced.close(service.name);
-        } else if (!context.leaving) {
+        } else if (context.exit == Situation.Exit.NONE) {
             unannounced.decided(service.name, view, service, decision, now);
         }
     }
@@ -342,19 +329,20 @@ public final class AnnouncementPlanner {
     /** A Node's address that a Service had first becomes the Node's again once the Service gives it up. */
     private void followNodeAddresses() {
         if (servicesFirst.removeStale()) {
-            elections.follow(nodes.withServicesFirst(servicesFirst.all()));
+            followNodes();
         }
     }
 
-    /** Processes timeouts, and starts the audits that are due. */
+    /** Processes timeouts. Call it after the Services have been evaluated. */
     public void tick(long now, Consumer<String> again) {
-        unannounced.tick(now, context.mayTakeOver && !context.leaving, again);
+        unannounced.tick(now, isAnnouncing(), again);
         newEndpoints.tick(now, again);
-        table.audit(now);
+        context.sync.watch(table.watched());
+        followProbeInputs(now);
     }
 
     /** Returns when this class has work next. */
-    public long nextDue(long now) {
-        return Math.min(table.nextDue(now), Math.min(unannounced.nextDue(), newEndpoints.nextDue()));
+    public long nextDue() {
+        return Math.min(table.nextDue(), Math.min(unannounced.nextDue(), newEndpoints.nextDue()));
     }
 }

@@ -38,6 +38,11 @@ public interface ClusterView {
      */
     long listRevision();
 
+    /** Returns the resourceVersion up to which the API has been read. */
+    default long readUpTo() {
+        return Math.max(revision(), listRevision());
+    }
+
     /** Returns whether the Node exists and Kubernetes does not report it as NotReady. */
     boolean isReady(String node);
 

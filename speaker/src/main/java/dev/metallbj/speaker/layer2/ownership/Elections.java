@@ -7,6 +7,7 @@ import dev.metallbj.election.Interfaces;
 import dev.metallbj.election.Members;
 import dev.metallbj.election.NodeOrder;
 import dev.metallbj.election.NodeSnapshot;
+import dev.metallbj.election.NodeView;
 import dev.metallbj.election.Placement;
 import dev.metallbj.election.RuleSet;
 import dev.metallbj.election.ServiceView;
@@ -22,12 +23,14 @@ final class Elections {
 
     private final ClusterView cluster;
 
-    /** Snapshots in which one more node counts as live. Thousands of Services need the same ones in a row. */
-    private final Map<String, NodeSnapshot> withExtraMember = new HashMap<>();
+    /** Snapshots in which more nodes count as live. Thousands of Services need the same ones in a row. */
+    private final Map<Set<String>, NodeSnapshot> withExtraMembers = new HashMap<>();
 
     // Nearly all Services have the same placement as the previous one, and can share the object.
     private Optional<Placement> lastPlacement = Optional.empty();
     private NodeSnapshot snapshot = new NodeSnapshot(List.of(), Members.EVERY_NODE, false, RuleSet.CLASSIC);
+
+    private NodeSnapshot withoutFailures = snapshot;
 
     // Every Service keeps a reference, so the object is replaced only when the nodes change.
     private Set<String> nodes = Set.of();
@@ -38,8 +41,14 @@ final class Elections {
 
     /** Uses the snapshot from the next election on. */
     void follow(NodeSnapshot current) {
+        follow(current, current);
+    }
+
+    /** @param unimpaired the same snapshot, as if no interface had failed */
+    void follow(NodeSnapshot current, NodeSnapshot unimpaired) {
         snapshot = current;
-        withExtraMember.clear();
+        withoutFailures = unimpaired;
+        withExtraMembers.clear();
         if (!nodes.equals(current.nodeNames())) {
             nodes = current.nodeNames();
         }
@@ -79,12 +88,26 @@ final class Elections {
     /**
      * Ranks the nodes.
      *
-     * @param alsoLive a node that counts as live although gossip does not consider it so, or the empty string
+     * @param alsoLive the nodes that count as live whatever gossip reports
      */
-    Decision decide(ServiceState service, ServiceView view, String alsoLive) {
+    Decision decide(ServiceState service, ServiceView view, Set<String> alsoLive) {
+        return decideWith(with(alsoLive), service, view);
+    }
+
+    /** Ranks the nodes as if no interface had failed. */
+    Decision decideWithoutFailures(ServiceState service, ServiceView view) {
+        return decideWith(withoutFailures, service, view);
+    }
+
+    private static Decision decideWith(NodeSnapshot nodes, ServiceState service, ServiceView view) {
         return service.placement.isPresent()
-                ? Election.decide(view, service.placement.get(), with(alsoLive), service.order)
+                ? Election.decide(view, service.placement.get(), nodes, service.order)
                 : new Decision.Unannounced(Decision.Reason.IP_NOT_ALLOWED, List.of());
+    }
+
+    /** Returns the addresses that the Node reports. */
+    List<IpAddress> addresses(String node) {
+        return snapshot.node(node).map(NodeView::addresses).orElse(List.of());
     }
 
     /** Returns the interfaces on which the node may announce the Service. */
@@ -94,15 +117,20 @@ final class Elections {
                 .orElse(Interfaces.NONE);
     }
 
-    private NodeSnapshot with(String alsoLive) {
-        if (alsoLive.isEmpty() || isLive(alsoLive)) {
+    private NodeSnapshot with(Set<String> alsoLive) {
+        if (alsoLive.stream().allMatch(this::isLive)) {
             return snapshot;
         }
-        if (withExtraMember.size() >= MAX_CACHED_SNAPSHOTS && !withExtraMember.containsKey(alsoLive)) {
-            withExtraMember.clear();
+        if (withExtraMembers.size() >= MAX_CACHED_SNAPSHOTS && !withExtraMembers.containsKey(alsoLive)) {
+            withExtraMembers.clear();
         }
-        return withExtraMember.computeIfAbsent(
-                alsoLive, node -> snapshot.withMembers(snapshot.members().with(node)));
+        return withExtraMembers.computeIfAbsent(alsoLive, _ -> {
+            Members members = snapshot.members();
+            for (String node : alsoLive) {
+                members = members.with(node);
+            }
+            return snapshot.withMembers(members);
+        });
     }
 
     // An IP whose pool is deleted keeps its last advertisements until the status drops it (behaviour 6.8).

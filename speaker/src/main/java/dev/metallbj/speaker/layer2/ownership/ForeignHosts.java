@@ -6,11 +6,11 @@ import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.layer2.probe.AddressConflictTracker;
 import dev.metallbj.speaker.layer2.probe.AddressProbes;
-import dev.metallbj.speaker.layer2.probe.ProbeRateLimiter;
+import dev.metallbj.speaker.layer2.probe.FrameBudget;
+import dev.metallbj.speaker.layer2.probe.OpenInterfaces;
 import dev.metallbj.speaker.layer2.probe.ProbeRequest;
 import dev.metallbj.speaker.layer2.probe.Target;
 import dev.metallbj.speaker.netlink.Link;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -44,11 +44,6 @@ public final class ForeignHosts {
     public ForeignHosts(boolean refuses, Consumer<Notice> notices) {
         this.refuses = refuses;
         this.notices = notices;
-    }
-
-    /** Returns whether an IP that another host uses is left unannounced. */
-    public boolean refuses() {
-        return refuses;
     }
 
     /** Returns whether a Service is waiting to announce the IP. */
@@ -106,8 +101,22 @@ public final class ForeignHosts {
         }
     }
 
+    /** Returns whether the frame is a reply to a probe for conflicts. If not, the IP is probed soon. */
+    public boolean confirms(Claim claim, long now) {
+        // With IPv6, the reply to such a probe is an unsolicited advertisement (RFC 4861 section 7.2.4).
+        boolean isReply = claim.form().isReply() || claim.form() == Claim.Form.UNSOLICITED_ADVERTISEMENT;
+        return enabled
+                && (isReply && !probes.waiting(claim.ip()).isEmpty()
+                        || conflicts.confirms(new Target(claim.ip(), claim.interfaceName()), isReply, now));
+    }
+
+    /** Returns whether the host is known to use the IP. */
+    public boolean isKnown(Claim claim) {
+        return conflicts.isKnown(claim.ip(), claim.mac());
+    }
+
     /**
-     * Records a claim from a host that is not a speaker.
+     * Records a confirmed claim from a host that is not a speaker.
      *
      * @param holders the Services that announce the IP
      */
@@ -194,11 +203,10 @@ public final class ForeignHosts {
         }
     }
 
-    /** Returns the broadcast probes to send now. */
-    public List<ProbeRequest> collect(ProbeRateLimiter rateLimiter, long now) {
-        List<ProbeRequest> requests = new ArrayList<>(probes.collect(rateLimiter, now));
-        requests.addAll(conflicts.collect(rateLimiter, now));
-        return requests;
+    /** Passes on the broadcast probes to send now. */
+    public void collect(FrameBudget budget, long now, Consumer<ProbeRequest> out) {
+        probes.collect(budget, now, out);
+        conflicts.collect(budget, now, out);
     }
 
     /** Adds the IPs that this node does not announce, but whose claims it must process. */

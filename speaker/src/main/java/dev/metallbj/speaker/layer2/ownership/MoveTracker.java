@@ -4,9 +4,10 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.layer2.plan.Origin;
 import dev.metallbj.speaker.layer2.plan.Origin.Cause;
-import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.layer2.probe.InterfaceMonitor;
+import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
-import java.util.OptionalLong;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
 
 /** Works out why a Service has moved to this node, for logs and Events. Owned by the announcer's loop thread. */
 final class MoveTracker {
@@ -29,6 +30,7 @@ final class MoveTracker {
             return;
         }
         service.leader = leader;
+        context.standIns.moved(service.order.ip(), now);
         if (previous.isEmpty() || !isSelf && !previous.equals(context.node)) {
             return;
         }
@@ -37,28 +39,21 @@ final class MoveTracker {
         if (!isSelf) {
             return;
         }
-        OptionalLong lastHeard = lastHeardIfFailed(service, previous);
-        if (lastHeard.isPresent()) {
-            long silence = Math.max(0, now - lastHeard.getAsLong());
+        Peer peer = context.group.peers().get(previous);
+        boolean isDead = peer != null && peer.status() == Status.DEAD;
+        if (peer != null
+                && (isDead
+                        || peer.meta().filter(MemberMeta::hasFailedInterface).isPresent()
+                                && plannedCause(service, previous) == Cause.RULES)) {
+            long silence = isDead
+                    ? Math.max(0, now - Math.max(peer.heardAt(), context.standIns.heardAt(previous)))
+                    : InterfaceMonitor.DETECTION_TIME;
             service.origin = new Origin(previous, Cause.FAILOVER, silence);
-            context.notices.accept(new Notice.Failover(service.name, ip, previous, silence));
+            context.notices.accept(new Notice.Failover(service.name, ip, previous, isDead, silence, now - silence));
         } else {
             service.origin = new Origin(previous, plannedCause(service, previous), 0);
         }
-    }
-
-    private OptionalLong lastHeardIfFailed(ServiceState service, String node) {
-        GroupSnapshot.Peer peer = context.group.peers().get(node);
-        if (peer != null && peer.status() == Status.DEAD) {
-            long byGossipOrKernel = Math.max(peer.heardAt(), context.standIns.heardAt(node));
-            return OptionalLong.of(service.interfaceNames().stream()
-                    .mapToLong(name -> context.neighbors.heardAt(node, name))
-                    .reduce(byGossipOrKernel, Math::max));
-        }
-        return service.interfaceNames().stream()
-                .filter(name -> context.neighbors.isLive(node) && context.neighbors.isSilent(node, name))
-                .mapToLong(name -> context.neighbors.heardAt(node, name))
-                .max();
+        service.homeRequested = false;
     }
 
     private Cause plannedCause(ServiceState service, String previous) {
@@ -67,7 +62,7 @@ final class MoveTracker {
                 .node(previous)
                 .filter(node -> !node.unschedulable())
                 .isPresent();
-        if (!context.neighbors.isLive(previous) || !schedulable) {
+        if (!context.elections.isLive(previous) || !schedulable) {
             return Cause.DRAIN;
         }
         if (service.home.filter(home -> home.name().equals(context.node)).isEmpty()) {

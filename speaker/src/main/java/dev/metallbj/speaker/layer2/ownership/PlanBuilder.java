@@ -2,43 +2,29 @@ package dev.metallbj.speaker.layer2.ownership;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.Decision;
-import dev.metallbj.election.Interfaces;
 import dev.metallbj.election.Placement;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.speaker.layer2.plan.AnnouncementPlan;
-import dev.metallbj.speaker.layer2.plan.AnnouncementPlan.Announce;
-import dev.metallbj.speaker.layer2.plan.AnnouncementPlan.Unable;
-import dev.metallbj.speaker.layer2.plan.AnnouncementPlan.Withdraw;
 import dev.metallbj.speaker.layer2.plan.Coverage;
 import dev.metallbj.speaker.layer2.plan.Origin;
-import dev.metallbj.speaker.layer2.plan.Origin.Cause;
 import dev.metallbj.speaker.layer2.standin.StandIn;
-import dev.metallbj.speaker.membership.GroupSnapshot;
-import java.time.Duration;
+import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collection;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Turns the states of a Service's {@link Ownership} machines into a plan. Owned by the announcer's loop thread. */
+/** Turns a Service's {@link Ownership} into a plan. Owned by the announcer's loop thread. */
 final class PlanBuilder {
-    /** After a switch restart, nodes regain their links one by one. What the first ones take, they give back. */
-    private static final long LINK_RECOVERY_PERIOD = Duration.ofSeconds(5).toNanos();
-
     private final String node;
     private final PlanningContext context;
     private final OwnershipTable table;
     private final ForeignHosts foreign;
     private final MoveTracker moves;
-
-    /** The Services that this node took over from a failed node, and whose home it is not yet. */
-    private final Set<String> takenOver = new HashSet<>();
-
-    private long linkRecoveredAt = Long.MIN_VALUE / 2;
 
     PlanBuilder(PlanningContext context, OwnershipTable table, ForeignHosts foreign) {
         this.node = context.node;
@@ -48,155 +34,115 @@ final class PlanBuilder {
         this.moves = new MoveTracker(context);
     }
 
-    void linkRecovered(long now) {
-        linkRecoveredAt = now;
-    }
-
-    boolean hasTakenOverIps() {
-        return !takenOver.isEmpty();
-    }
-
-    /** Records that this node does not own the Service. */
-    void release(String service) {
-        foreign.release(service);
-        takenOver.remove(service);
-    }
-
-    AnnouncementPlan build(
-            ServiceState service, Situation situation, ServiceView view, Interfaces allowed, Coverage current) {
-        List<Ownership> all = new ArrayList<>();
-        for (IpAddress ip : new LinkedHashSet<>(view.ips())) {
-            ServiceState decider = table.decider(service, ip);
-            if (decider.equals(service) || service.isCandidate && context.open.hasAny(ip.family(), allowed)) {
-                all.addAll(decider.ownerships(ip));
+    AnnouncementPlan build(ServiceState service, ServiceSituation situation, ServiceView view, Coverage current) {
+        Map<IpAddress, Ownership> states = states(service, view);
+        Map<IpAddress, Ownership.Held> held = new LinkedHashMap<>();
+        states.forEach((ip, state) -> {
+            if (state instanceof Ownership.Held each) {
+                held.put(ip, each);
             }
-        }
-        List<Ownership> held = all.stream().filter(Ownership::isHeld).toList();
-        String owner = held.isEmpty() ? expectedOwner(service, all) : heldOwner(held);
-        if (!current.ips().isEmpty() && current.standIn().isEmpty() && service.origin.cause() == Cause.NEW) {
+        });
+        String owner = held.isEmpty() ? expectedOwner(service, states.values()) : heldOwner(held.values());
+        if (!current.ips().isEmpty() && current.standIn().isEmpty() && service.origin.cause() == Origin.Cause.NEW) {
             service.origin = Origin.RESUMED;
         }
         moves.setLeader(service, owner, situation.now());
-
         List<IpAddress> unanswerable = !service.winner.equals(node) || !context.mayTakeOver
                 ? List.of()
                 : view.ips().stream()
                         .distinct()
-                        .filter(ip -> !context.open.hasAny(ip.family(), allowed))
+                        .filter(ip -> !context.open.hasAny(ip.family(), service.allowed))
                         .toList();
         if (held.isEmpty() || !owner.equals(node)) {
-            release(service.name);
+            foreign.release(service.name);
         }
         if (held.isEmpty()) {
             return unanswerable.containsAll(view.ips())
-                    ? new Unable(unanswerable, allowed)
-                    : new Withdraw(withdrawalReason(service, situation.decision(), all));
+                    ? new AnnouncementPlan.Unable(unanswerable, service.allowed)
+                    : new AnnouncementPlan.Withdraw(withdrawalReason(service, situation, states));
         }
-        Coverage coverage = coverage(service, all, owner, allowed, situation.now());
+        Coverage coverage = coverage(service, held, owner, situation.now());
         if (coverage.ips().isEmpty()) {
-            return new Withdraw("addressConflict");
+            return new AnnouncementPlan.Withdraw("addressConflict");
         }
         boolean away = owner.equals(node)
                 && context.elections.rules().homes()
                 && view.home().filter(home -> home.name().equals(node)).isEmpty();
-        updateTakenOver(
-                service, away, current.ips().isEmpty() || current.standIn().isPresent(), situation.now());
-        return new Announce(
+        return new AnnouncementPlan.Announce(
                 coverage,
                 unanswerable,
                 service.placement.map(Placement::pool).orElse(""),
                 service.origin,
-                isFromLiveNode(owner.equals(node) ? service.origin.from() : owner, view),
-                held.stream().anyMatch(ownership -> !context.prober.isCutOff(ownership.interfaceName)),
-                away && !mayBeIsolatedFromHome(view, held));
+                away && !mayBeIsolatedFromHome(view, situation));
     }
 
-    /** A node that hears no other speaker cannot tell whether the home node has failed, until that is NotReady. */
-    private boolean mayBeIsolatedFromHome(ServiceView view, List<Ownership> held) {
-        boolean isAlone = context.group.phase() != GroupSnapshot.Phase.OFF && !context.group.hasLive();
+    /** Returns the state of each IP that this node could reply for. A shared IP has that of the Service that decides. */
+    private Map<IpAddress, Ownership> states(ServiceState service, ServiceView view) {
+        Map<IpAddress, Ownership> states = new LinkedHashMap<>();
+        for (IpAddress ip : view.ips()) {
+            ServiceState decider = table.decider(service, ip);
+            if (decider.decidedIps.contains(ip)
+                    && (decider.equals(service) || service.isCandidate)
+                    && context.open.hasAny(ip.family(), service.allowed)) {
+                states.put(ip, decider.ownership);
+            }
+        }
+        return states;
+    }
+
+    /** A node that reaches no other cannot tell whether the home node has failed, until that is NotReady. */
+    private boolean mayBeIsolatedFromHome(ServiceView view, ServiceSituation situation) {
+        boolean isAlone = context.group.phase() != Phase.OFF && !context.group.hasLive();
+        Set<String> failed = context.interfaces.failed();
         return view.home().filter(home -> context.cluster.isReady(home.name())).isPresent()
-                && (isAlone || held.stream().anyMatch(each -> context.prober.hearsNoSpeaker(each.interfaceName)));
+                && (isAlone || !failed.isEmpty() && failed.containsAll(situation.clientInterfaces()));
     }
 
-    /** With the Local policy, an owner without an endpoint stops without waiting for a claim. */
-    private boolean isFromLiveNode(String previous, ServiceView view) {
-        boolean dead = !previous.isEmpty() && context.neighbors.status(previous) == GroupSnapshot.Status.DEAD;
-        return !dead && context.group.hasLive() && view.canServeFrom(previous);
-    }
-
-    private String expectedOwner(ServiceState service, List<Ownership> ownerships) {
-        String owner =
-                ownerships.isEmpty() ? service.winner : ownerships.getFirst().owner();
-        return owner.equals(node) || owner.equals(Ownership.UNKNOWN) || !context.mayTakeOver && ownerships.isEmpty()
-                ? Ownership.NO_NODE
-                : owner;
+    private String expectedOwner(ServiceState service, Collection<Ownership> states) {
+        return states.stream()
+                .findFirst()
+                .orElse(service.ownership)
+                .owner(node)
+                .map(Ownership.Owner::node)
+                .filter(owner -> !owner.equals(node))
+                .orElse("");
     }
 
     /** A stand-in applies to a whole Service. If any of its IPs has been taken over, all are. */
-    private String heldOwner(List<Ownership> held) {
-        String owner = held.getFirst().owner();
-        return held.stream().allMatch(ownership -> ownership.owner().equals(owner)) ? owner : node;
+    private String heldOwner(Collection<Ownership.Held> held) {
+        List<String> owners = held.stream()
+                .map(each -> each.holding().standsInFor().orElse(node))
+                .distinct()
+                .toList();
+        return owners.size() == 1 ? owners.getFirst() : node;
     }
 
-    private static String withdrawalReason(ServiceState service, Decision decision, List<Ownership> ownerships) {
-        if (decision instanceof Decision.Unannounced failed) {
+    private static String withdrawalReason(
+            ServiceState service, ServiceSituation situation, Map<IpAddress, Ownership> states) {
+        if (situation.decision() instanceof Decision.Unannounced failed) {
             return failed.reason().toString();
         }
-        if (service.ownerships.isEmpty()) {
-            return ownerships.isEmpty() ? "noInterface" : "announcedForAnotherService";
+        if (states.isEmpty()) {
+            return "noInterface";
         }
-        return service.withdrawalReason;
+        return service.decidedIps.isEmpty() ? "announcedForAnotherService" : service.withdrawalReason;
     }
 
-    private Coverage coverage(ServiceState service, List<Ownership> all, String owner, Interfaces allowed, long now) {
+    private Coverage coverage(ServiceState service, Map<IpAddress, Ownership.Held> held, String owner, long now) {
         List<IpAddress> ips = new ArrayList<>(2);
-        Map<IpAddress, Interfaces> limits = new HashMap<>();
         Set<IpAddress> releasing = new HashSet<>();
-        Set<String> interfaces = new HashSet<>();
-        for (IpAddress ip :
-                all.stream().map(ownership -> ownership.ip).distinct().toList()) {
-            Set<String> heldOn = new HashSet<>();
-            boolean everywhere = true;
-            boolean claimed = false;
-            for (Ownership ownership : all) {
-                if (ownership.ip.equals(ip)) {
-                    everywhere &= ownership.isHeld();
-                    claimed |= ownership.state() == Ownership.State.ANNOUNCING;
-                    if (ownership.isHeld()) {
-                        heldOn.add(ownership.interfaceName);
-                    }
+        held.forEach((ip, state) -> {
+            if (!owner.equals(node)
+                    || foreign.admits(ip, service.name, service.isNew, context.open, service.allowed, now)) {
+                ips.add(ip);
+                if (state instanceof Ownership.Releasing each && now - each.since() < OwnershipRules.RECLAIM_DELAY) {
+                    releasing.add(ip);
                 }
             }
-            if (heldOn.isEmpty()
-                    || owner.equals(node)
-                            && !foreign.admits(ip, service.name, service.isNew, context.open, allowed, now)) {
-                continue;
-            }
-            ips.add(ip);
-            interfaces.addAll(heldOn);
-            if (!everywhere) {
-                limits.put(ip, Interfaces.named(heldOn));
-            }
-            if (!claimed) {
-                releasing.add(ip);
-            }
-        }
+        });
         Optional<StandIn> standIn =
-                owner.equals(node) ? Optional.empty() : Optional.of(context.standIns.identity(owner, interfaces));
+                owner.equals(node) ? Optional.empty() : Optional.of(context.standIns.identity(owner));
         return new Coverage(
-                ips.equals(service.placedIps) ? service.placedIps : ips, allowed, limits, releasing, standIn);
-    }
-
-    private void updateTakenOver(ServiceState service, boolean away, boolean acquired, long now) {
-        if (!away) {
-            takenOver.remove(service.name);
-        } else if (acquired && now - linkRecoveredAt > LINK_RECOVERY_PERIOD) {
-            Origin origin = service.origin;
-            boolean ownerWasGone = origin.cause() == Cause.FAILOVER
-                    || origin.cause() == Cause.DRAIN && !context.elections.isLive(origin.from());
-            if (ownerWasGone || !service.winner.equals(node)) {
-                takenOver.add(service.name);
-            }
-        }
+                ips.equals(service.placedIps) ? service.placedIps : ips, service.allowed, releasing, standIn);
     }
 }

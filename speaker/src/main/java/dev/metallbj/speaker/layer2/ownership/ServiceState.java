@@ -2,61 +2,58 @@ package dev.metallbj.speaker.layer2.ownership;
 
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.election.Interfaces;
 import dev.metallbj.election.NodeOrder;
 import dev.metallbj.election.Placement;
 import dev.metallbj.speaker.layer2.plan.Origin;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** What the planner remembers about a Service between two evaluations. Owned by the announcer's loop thread. */
 final class ServiceState {
+    /** The state of a Service about whose owner nothing is known. */
+    static Ownership unowned(long now) {
+        return new Ownership.Waiting(Optional.empty(), now);
+    }
+
     /** The Service's namespace/name. */
     final String name;
-
     /** The nodes in hash order for the Service's first IP. Hashing is the expensive part of an election. */
     NodeOrder order;
-
     /** The pool and advertisements of {@link #placedIps}. They are kept if the pool is deleted. */
     Optional<Placement> placement = Optional.empty();
 
     List<IpAddress> placedIps = List.of();
+    /** The IPs to which {@link #ownership} applies. An IP that another Service decides is not among them. */
+    List<IpAddress> decidedIps = List.of();
+    /** The IPs for which this speaker reports a holding. */
+    List<IpAddress> reportedIps = List.of();
+    /** The interfaces on which this node may announce the Service. */
+    Interfaces allowed = Interfaces.NONE;
 
-    /** One state machine for each IP and usable interface. An IP that another Service decides has none. */
-    List<Ownership> ownerships = List.of();
-
+    Ownership ownership = unowned(0);
     Optional<HomeNode> home = Optional.empty();
-
-    /** Whether the home node has just been set to the node that wins the election, which asks for a move. */
+    /** Whether the home node was last set to the node that wins the election, which asks for a move. */
     boolean homeRequested;
-
     /** The first node of the ranking; empty if there is none. */
-    String winner = Ownership.NO_NODE;
-
+    String winner = "";
     /** The node that receives the Service's traffic, or last did. */
-    String leader = Ownership.NO_NODE;
-
+    String leader = "";
     /** The speaker from which this one would take over; empty if another node would. */
-    String watched = Ownership.NO_NODE;
-
-    /** Whether the API allowed any node to announce the Service at the last evaluation. */
-    boolean wasAnnounceable;
-
+    String predecessor = "";
+    /** The speaker that has to keep responding to direct messages; empty if there is none. */
+    String watched = "";
     /** Whether this node could announce the Service. */
     boolean isCandidate;
-
     /** How the Service came to this node. */
     Origin origin = Origin.NEW;
-
     /** Whether no node has announced the Service before this one, as far as this speaker knows. */
     boolean isNew;
-
     /** The reason to log when this node stops announcing the Service. */
     String withdrawalReason = "notOwner";
-
     /** When to evaluate the Service again. */
-    long dueAt = Ownership.NEVER;
+    long dueAt = Step.NEVER;
 
     ServiceState(String name, NodeOrder order) {
         this.name = name;
@@ -64,29 +61,15 @@ final class ServiceState {
     }
 
     boolean isHeld() {
-        for (Ownership ownership : ownerships) {
-            if (ownership.isHeld()) {
-                return true;
-            }
-        }
-        return false;
+        return ownership instanceof Ownership.Held;
     }
 
-    List<Ownership> ownerships(IpAddress ip) {
-        return ownerships.stream().filter(ownership -> ownership.ip.equals(ip)).toList();
-    }
-
-    Set<String> interfaceNames() {
-        return ownerships.stream().map(ownership -> ownership.interfaceName).collect(Collectors.toSet());
-    }
-
-    /** Returns whether one of the nodes owns, replies for, or is expected to take any of the Service's IPs. */
-    boolean involves(Set<String> nodes) {
-        for (Ownership ownership : ownerships) {
-            if (nodes.contains(ownership.owner()) || nodes.contains(ownership.replier())) {
-                return true;
-            }
-        }
-        return nodes.contains(winner);
+    /** Returns whether one of the nodes owns, replies for, or is expected to take the Service's IPs. */
+    boolean involves(Set<String> nodes, String self) {
+        return nodes.contains(winner)
+                || ownership
+                        .owner(self)
+                        .filter(owner -> nodes.contains(owner.speaker()) || nodes.contains(owner.node()))
+                        .isPresent();
     }
 }

@@ -46,13 +46,7 @@ public final class ArpResponder implements Responder {
         int sender = ArpView.senderIp(frame);
         return (operation == ArpView.REQUEST || operation == ArpView.REPLY)
                 && sender != 0
-                && (announced.watches(0, IpMap.lowOfIpv4(sender))
-                        || ArpView.isGratuitous(frame)
-                        || isProbeReply(frame));
-    }
-
-    private static boolean isProbeReply(byte[] frame) {
-        return ArpView.operation(frame) == ArpView.REPLY && ArpView.targetIp(frame) == 0;
+                && (operation == ArpView.REPLY || announced.watches(0, IpMap.lowOfIpv4(sender)));
     }
 
     @Override

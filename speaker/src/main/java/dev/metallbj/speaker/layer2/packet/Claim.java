@@ -12,7 +12,8 @@ import java.util.Optional;
  * @param form the kind of frame
  * @param interfaceName the interface on which it was received
  */
-public record Claim(IpAddress ip, MacAddress mac, MacAddress source, Form form, String interfaceName) {
+public record Claim(IpAddress ip, MacAddress mac, MacAddress source, Form form, String interfaceName)
+        implements ReceivedFrame {
     /** Creates a claim that a host makes for itself. */
     public Claim(IpAddress ip, MacAddress mac, Form form, String interfaceName) {
         this(ip, mac, mac, form, interfaceName);
@@ -27,7 +28,7 @@ public record Claim(IpAddress ip, MacAddress mac, MacAddress source, Form form, 
     public enum Form {
         /** An ARP request whose sender and target are the same address (RFC 5227 section 2.3). */
         GRATUITOUS_REQUEST(true),
-        /** An ARP reply whose sender and target are the same address. */
+        /** An unsolicited ARP reply whose sender and target are the same address. */
         GRATUITOUS_REPLY(true),
         /** An ARP request for another IP, which shows that the sender uses this one (RFC 5227 section 2.4). */
         REQUEST(false),
@@ -46,6 +47,11 @@ public record Claim(IpAddress ip, MacAddress mac, MacAddress source, Form form, 
 
         Form(boolean gratuitous) {
             this.gratuitous = gratuitous;
+        }
+
+        /** Returns whether the frame responds to a request. */
+        public boolean isReply() {
+            return this == REPLY || this == SOLICITED_ADVERTISEMENT;
         }
 
         /** Returns whether the claim is unsolicited and sent to all hosts, like those of an announcing speaker. */
@@ -103,9 +109,21 @@ public record Claim(IpAddress ip, MacAddress mac, MacAddress source, Form form, 
             case ArpView.REQUEST ->
                 Optional.of(ofSender(frame, gratuitous ? Form.GRATUITOUS_REQUEST : Form.REQUEST, interfaceName));
             case ArpView.REPLY ->
-                Optional.of(ofSender(frame, gratuitous ? Form.GRATUITOUS_REPLY : Form.REPLY, interfaceName));
+                Optional.of(ofSender(
+                        frame,
+                        gratuitous && !isReplyToRequester(frame) ? Form.GRATUITOUS_REPLY : Form.REPLY,
+                        interfaceName));
             default -> Optional.empty();
         };
+    }
+
+    /**
+     * A kernel that replies to a gratuitous request also has the same sender and target IP, but it addresses the
+     * requester. A speaker's claim is broadcast, or has the sender's own MAC address as the target.
+     */
+    private static boolean isReplyToRequester(byte[] frame) {
+        return EthernetFrame.isUnicast(frame)
+                && NetworkOrder.readU48(frame, ArpView.TARGET_MAC) != ArpView.senderMac(frame);
     }
 
     private static Claim ofSender(byte[] frame, Form form, String interfaceName) {

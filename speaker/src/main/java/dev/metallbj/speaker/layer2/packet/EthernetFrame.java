@@ -54,7 +54,7 @@ public final class EthernetFrame {
     }
 
     /** Returns whether the destination is a unicast address. */
-    static boolean isUnicast(byte[] frame) {
+    public static boolean isUnicast(byte[] frame) {
         return (frame[0] & 1) == 0;
     }
 

@@ -87,6 +87,15 @@ public final class NdpWriter {
         finish(out, NdpView.SOURCE_LINK_LAYER, mac);
     }
 
+    /** Writes a solicitation that resolves the target (RFC 4861 section 7.2.2), in {@link #LENGTH} bytes. */
+    public static void multicastSolicitation(
+            byte[] out, long mac, long sourceHigh, long sourceLow, long targetHigh, long targetLow) {
+        writeAddresses(out, SOLICITED_NODE_MAC | targetLow & LAST_24_BITS, mac, sourceHigh, sourceLow);
+        writeDestination(out, ALL_NODES_HIGH, SOLICITED_NODE_LOW | targetLow & LAST_24_BITS);
+        writeMessage(out, NdpView.SOLICITATION, 0, targetHigh, targetLow);
+        finish(out, NdpView.SOURCE_LINK_LAYER, mac);
+    }
+
     /**
      * Writes a solicitation from the unspecified address, which changes no cache (RFC 4862 section 5.4.2), in
      * {@link #SHORT_LENGTH} bytes.

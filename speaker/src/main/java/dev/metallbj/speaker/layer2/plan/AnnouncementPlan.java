@@ -11,19 +11,9 @@ public sealed interface AnnouncementPlan {
      *
      * @param unanswerable the IPs that this node should announce, but for which no allowed interface is open
      * @param origin how the Service came to this node
-     * @param fromLiveNode whether another node replies until it sees this node's claim
-     * @param reachable false if the IPs are announced only on interfaces that are cut off. The Service is then not
-     *     reported as announced, so that the controller can move its home
      * @param awayFromHome whether this node should become the Service's home node
      */
-    record Announce(
-            Coverage coverage,
-            List<IpAddress> unanswerable,
-            String pool,
-            Origin origin,
-            boolean fromLiveNode,
-            boolean reachable,
-            boolean awayFromHome)
+    record Announce(Coverage coverage, List<IpAddress> unanswerable, String pool, Origin origin, boolean awayFromHome)
             implements AnnouncementPlan {}
 
     /** This node should announce the IPs, but no allowed interface is open for any of them. */

@@ -4,7 +4,6 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.speaker.layer2.standin.StandIn;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -12,27 +11,18 @@ import java.util.Set;
  * The IPs of a Service that this node replies for, and where. Immutable.
  *
  * @param interfaces the interfaces that the advertisements allow
- * @param limits the IPs that are announced on fewer interfaces, because another speaker announces them on the rest
+ *
  * @param releasing the IPs that are no longer claimed, because another node should take over
  * @param standIn the node on whose behalf this one replies
  */
 public record Coverage(
-        List<IpAddress> ips,
-        Interfaces interfaces,
-        Map<IpAddress, Interfaces> limits,
-        Set<IpAddress> releasing,
-        Optional<StandIn> standIn) {
-    public static final Coverage NOTHING =
-            new Coverage(List.of(), Interfaces.NONE, Map.of(), Set.of(), Optional.empty());
+        List<IpAddress> ips, Interfaces interfaces, Set<IpAddress> releasing, Optional<StandIn> standIn) {
+
+    public static final Coverage NOTHING = new Coverage(List.of(), Interfaces.NONE, Set.of(), Optional.empty());
 
     public Coverage {
         ips = List.copyOf(ips);
-        limits = Map.copyOf(limits);
-        releasing = Set.copyOf(releasing);
-    }
 
-    /** Returns the interfaces on which this node replies for the IP. */
-    public Interfaces of(IpAddress ip) {
-        return ips.contains(ip) ? limits.getOrDefault(ip, interfaces) : Interfaces.NONE;
+        releasing = Set.copyOf(releasing);
     }
 }

@@ -4,6 +4,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.probe.Target;
 import dev.metallbj.speaker.layer2.standin.StandInChange;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
@@ -15,25 +16,31 @@ public sealed interface Notice {
     /**
      * This node takes over from a failed node.
      *
+     * @param isDead false if only its interface has failed
      * @param silentNanos the time since that node was last heard
+     * @param heardAt when that was, in monotonic nanoseconds
      */
-    record Failover(String service, IpAddress ip, String from, long silentNanos) implements Notice {}
+    record Failover(String service, IpAddress ip, String from, boolean isDead, long silentNanos, long heardAt)
+            implements Notice {}
+
+    /** Another node took over this one's IPs during a pause, so this one now gets more time. */
+    record FalseFailover(Duration pause, Duration failoverTime) implements Notice {}
 
     /** An ownership state machine has changed its state. This is logged at debug level. */
     record Transition(String service, Target target, String from, String to, String reason, List<String> ranking)
             implements Notice {}
 
     /**
-     * This node has lost or regained contact with the other speakers on an interface, while gossip works.
+     * An interface of this node has failed or recovered.
      *
-     * @param silentNodes the speakers that no longer reply; empty when contact is restored
+     * @param silentHosts the hosts that no longer reply; empty after a recovery
      */
-    record PathChanged(String interfaceName, List<String> silentNodes) implements Notice {}
+    record PathChanged(String interfaceName, List<String> silentHosts) implements Notice {}
 
     /** No node announces the Service, and this speaker is responsible for reporting it. */
     record Unannounced(String service, IpAddress ip, String message) implements Notice {}
 
-    /** A node that gossip considers dead still replies, so this node does not take over. Reported once per outage. */
+    /** A node that gossip considers dead has proven that it runs, so this node does not take over. Reported once per outage. */
     record SplitBrainAvoided(String service, Target target, String other) implements Notice {}
 
     /** This node starts or stops replying on behalf of a node whose speaker is down. */

@@ -2,21 +2,22 @@ package dev.metallbj.speaker.layer2.probe;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
-import dev.metallbj.speaker.layer2.probe.ProbeRateLimiter.Purpose;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Tracks hosts that are not speakers and use an IP that this node announces (behaviour 7.4, based on RFC 5227 and RFC
- * 4862). They are detected by their claims, and by a broadcast probe two seconds after an IP is first announced on an
- * interface. A conflict lasts as long as the host replies.
+ * 4862). Only a reply to a broadcast probe shows a conflict. An IP is probed two seconds after it is first announced on
+ * an interface, and when another host claims it. A conflict lasts as long as the host replies.
  */
 public final class AddressConflictTracker {
     /** By this time, the previous owner has handed over. */
@@ -25,8 +26,10 @@ public final class AddressConflictTracker {
     /** How often the IP is probed during a conflict. */
     static final long PROBE_INTERVAL = Duration.ofSeconds(5).toNanos();
 
-    /** Covers two unanswered probes, plus delays from the rate limit. */
-    static final long EXPIRY_TIMEOUT = Duration.ofSeconds(14).toNanos();
+    /** How long after a probe a reply counts. A router with proxy ARP delays its replies by up to 0.8 s. */
+    private static final long REPLY_TIMEOUT = Duration.ofSeconds(1).toNanos();
+    /** Unanswered probes are counted instead of the time, because the rate limit may delay them by minutes. */
+    private static final int MAX_UNANSWERED = 2;
 
     /** RFC 5227 section 2.4 (c): DEFEND_INTERVAL. */
     static final long DEFEND_INTERVAL = Duration.ofSeconds(10).toNanos();
@@ -35,18 +38,23 @@ public final class AddressConflictTracker {
     private static final int MAX_CONFLICTS = 1_000;
 
     private static final int MAX_MACS = 8;
-    private static final long RATE_LIMIT_PAUSE = Duration.ofMillis(20).toNanos();
+    private static final long RATE_LIMIT_PAUSE = Duration.ofMillis(250).toNanos();
 
     private static final class Conflict {
         final Set<MacAddress> macs = new LinkedHashSet<>();
         final Set<String> interfaces = new HashSet<>();
-        long heardAt;
+        int unanswered;
         long nextProbe;
         long nextDefense = Long.MIN_VALUE;
     }
 
     // Insertion order is also due order, because all probes have the same delay.
     private final Map<Target, Long> probes = new LinkedHashMap<>();
+    /** The targets that another host has claimed. They are probed first. */
+    private final Set<Target> claimed = new LinkedHashSet<>();
+    /** When the recently probed targets were probed. */
+    private final Map<Target, Long> probedAt = new HashMap<>();
+
     private final Map<IpAddress, Conflict> conflicts = new LinkedHashMap<>();
 
     /** Records that the IP is now announced on the interface. */
@@ -57,6 +65,21 @@ public final class AddressConflictTracker {
     /** Records that the IP is no longer announced on the interface. */
     public void withdrawn(Target target) {
         probes.remove(target);
+        claimed.remove(target);
+    }
+
+    /**
+     * Returns whether a frame follows a probe for its IP. If not, schedules a probe, so that the sender can confirm it.
+     *
+     * @param isReply whether the frame has the form of a reply to a probe
+     */
+    public boolean confirms(Target target, boolean isReply, long now) {
+        Long last = probedAt.get(target);
+        boolean confirms = isReply && last != null && now - last < REPLY_TIMEOUT;
+        if (!confirms && probes.getOrDefault(target, now) <= now) {
+            claimed.add(target);
+        }
+        return confirms;
     }
 
     /** Discards an IP that this node no longer uses. Returns whether it had a conflict. */
@@ -69,6 +92,7 @@ public final class AddressConflictTracker {
         Set<IpAddress> had = Set.copyOf(conflicts.keySet());
         conflicts.clear();
         probes.clear();
+        claimed.clear();
         return had;
     }
 
@@ -87,9 +111,15 @@ public final class AddressConflictTracker {
             conflict.nextProbe = now + PROBE_INTERVAL;
             conflicts.put(target.ip(), conflict);
         }
-        conflict.heardAt = now;
+        conflict.unanswered = 0;
         conflict.interfaces.add(target.interfaceName());
         return conflict.macs.size() < MAX_MACS && conflict.macs.add(mac);
+    }
+
+    /** Returns whether the host with this MAC address currently uses the IP. */
+    public boolean isKnown(IpAddress ip, MacAddress mac) {
+        Conflict conflict = conflicts.get(ip);
+        return conflict != null && conflict.macs.contains(mac);
     }
 
     /** Returns whether another host currently uses the IP. */
@@ -109,48 +139,53 @@ public final class AddressConflictTracker {
 
     /** Ends the conflicts whose hosts have fallen silent. Returns their IPs. */
     public Set<IpAddress> conclude(long now) {
+        probedAt.values().removeIf(time -> now - time >= REPLY_TIMEOUT);
         Set<IpAddress> ended = new HashSet<>();
         conflicts
                 .entrySet()
-                .removeIf(entry -> now - entry.getValue().heardAt >= EXPIRY_TIMEOUT && ended.add(entry.getKey()));
+                .removeIf(entry -> entry.getValue().unanswered >= MAX_UNANSWERED
+                        && now >= entry.getValue().nextProbe
+                        && ended.add(entry.getKey()));
         return ended;
     }
 
-    /** Returns the broadcast probes to send now. */
-    public List<ProbeRequest> collect(ProbeRateLimiter rateLimiter, long now) {
-        List<ProbeRequest> requests = new ArrayList<>();
-        conflicts.forEach((ip, conflict) -> {
-            // A probe that the rate limit delays stays due. Otherwise the conflict would expire without being probed.
-            if (conflict.nextProbe <= now
-                    && conflict.interfaces.stream()
-                            .allMatch(name -> add(new Target(ip, name), rateLimiter, now, requests))) {
-                conflict.nextProbe = now + PROBE_INTERVAL;
+    /** Passes on the broadcast probes to send now. */
+    public void collect(FrameBudget budget, long now, Consumer<ProbeRequest> out) {
+        Predicate<Target> send = target -> {
+            boolean isAllowed = budget.take(target.interfaceName(), FrameBudget.Purpose.BACKGROUND, now);
+            if (isAllowed) {
+                probedAt.put(target, now);
+                out.accept(ProbeRequest.forConflicts(target));
             }
-        });
+            return isAllowed;
+        };
+        claimed.removeIf(target -> !probedAt.containsKey(target) && send.test(target));
         for (Iterator<Map.Entry<Target, Long>> all = probes.entrySet().iterator(); all.hasNext(); ) {
             Map.Entry<Target, Long> one = all.next();
-            if (one.getValue() > now || !add(one.getKey(), rateLimiter, now, requests)) {
+            if (one.getValue() > now || !send.test(one.getKey())) {
                 break;
             }
             all.remove();
         }
-        return requests;
+        conflicts.entrySet().stream()
+                .filter(entry -> entry.getValue().nextProbe <= now)
+                .sorted(Comparator.comparingLong(entry -> entry.getValue().nextProbe))
+                .takeWhile(entry -> entry.getValue().interfaces.stream()
+                        .allMatch(name -> send.test(new Target(entry.getKey(), name))))
+                .forEach(entry -> {
+                    entry.getValue().unanswered++;
+                    entry.getValue().nextProbe = now + PROBE_INTERVAL;
+                });
     }
 
-    private static boolean add(Target target, ProbeRateLimiter rateLimiter, long now, List<ProbeRequest> requests) {
-        return rateLimiter.take(target.interfaceName(), 1, Purpose.BACKGROUND, now)
-                && requests.add(new ProbeRequest(target, List.of(), Purpose.BACKGROUND));
-    }
-
-    /** Returns when {@link #conclude} or {@link #collect} has work next, or {@link Prober#NEVER}. */
+    /** Returns when {@link #conclude} or {@link #collect} has work next. */
     public long nextDue(long now) {
-        long next = probes.isEmpty()
-                ? Prober.NEVER
-                : Math.max(probes.values().iterator().next(), now + RATE_LIMIT_PAUSE);
+        long next = !claimed.isEmpty()
+                ? now
+                : probes.isEmpty() ? Long.MAX_VALUE : probes.values().iterator().next();
         for (Conflict conflict : conflicts.values()) {
-            long probeAt = conflict.nextProbe > now ? conflict.nextProbe : now + RATE_LIMIT_PAUSE;
-            next = Math.min(next, Math.min(probeAt, conflict.heardAt + EXPIRY_TIMEOUT));
+            next = Math.min(next, conflict.nextProbe);
         }
-        return next;
+        return next > now ? next : now + RATE_LIMIT_PAUSE;
     }
 }

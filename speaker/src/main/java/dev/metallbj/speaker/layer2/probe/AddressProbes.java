@@ -1,14 +1,12 @@
 package dev.metallbj.speaker.layer2.probe;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.layer2.probe.ProbeRateLimiter.Purpose;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Probes new IPs for conflicts before they are announced, three times within 150 ms (behaviour 7.4,
@@ -18,7 +16,7 @@ public final class AddressProbes {
     /** The longest that a Service waits when probes are rate limited. The background probe follows in any case. */
     private static final long MAX_WAIT = Duration.ofMillis(400).toNanos();
 
-    private static final long RATE_LIMIT_PAUSE = Duration.ofMillis(5).toNanos();
+    private static final ProbeRound.Pace PACE = new ProbeRound.Pace(3, 50);
 
     private static final class Probe {
         final long endsAt;
@@ -55,7 +53,7 @@ public final class AddressProbes {
     private Probe begin(IpAddress ip, Set<String> interfaces, long now) {
         Probe probe = new Probe(now + MAX_WAIT);
         for (String name : interfaces) {
-            probe.rounds.put(new Target(ip, name), new ProbeRound(now));
+            probe.rounds.put(new Target(ip, name), PACE.startAt(now));
         }
         return probe;
     }
@@ -83,20 +81,17 @@ public final class AddressProbes {
         return affected;
     }
 
-    /** Returns the broadcast probes to send now. */
-    public List<ProbeRequest> collect(ProbeRateLimiter rateLimiter, long now) {
-        List<ProbeRequest> requests = new ArrayList<>();
+    /** Passes on the broadcast probes to send now. */
+    public void collect(FrameBudget budget, long now, Consumer<ProbeRequest> out) {
         for (Probe probe : probes.values()) {
             probe.rounds.forEach((target, round) -> {
                 if (!probe.isOver
-                        && round.nextDue() <= now
-                        && rateLimiter.take(target.interfaceName(), 1, Purpose.STANDBY, now)
-                        && round.takeProbe(now)) {
-                    requests.add(new ProbeRequest(target, List.of(), Purpose.BACKGROUND));
+                        && round.takeProbe(
+                                now, () -> budget.take(target.interfaceName(), FrameBudget.Purpose.BACKGROUND, now))) {
+                    out.accept(ProbeRequest.forConflicts(target));
                 }
             });
         }
-        return requests;
     }
 
     /** Adds the IPs for which replies are expected. */
@@ -108,14 +103,14 @@ public final class AddressProbes {
         });
     }
 
-    /** Returns when {@link #conclude} or {@link #collect} has work next, or {@link Prober#NEVER}. */
+    /** Returns when {@link #conclude} or {@link #collect} has work next. */
     public long nextDue(long now) {
-        long next = Prober.NEVER;
+        long next = Long.MAX_VALUE;
         for (Probe probe : probes.values()) {
             if (!probe.isOver) {
                 next = Math.min(next, probe.endsAt);
                 for (ProbeRound round : probe.rounds.values()) {
-                    next = Math.min(next, Math.max(round.nextDue(), now + RATE_LIMIT_PAUSE));
+                    next = Math.min(next, round.nextDue() > now ? round.nextDue() : now + FrameBudget.RETRY_INTERVAL);
                 }
             }
         }

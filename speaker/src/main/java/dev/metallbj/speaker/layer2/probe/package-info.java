@@ -1,12 +1,11 @@
 /**
- * Finds out by probing which hosts reply for an IP, and which speakers can be heard on each interface.
+ * Decides which ARP and NDP frames this speaker adds to those of MetalLB, and what their responses show.
  *
- * <p>{@link dev.metallbj.speaker.layer2.probe.Neighbors} records who is heard,
- * {@link dev.metallbj.speaker.layer2.probe.Prober} runs ownership probes,
- * {@link dev.metallbj.speaker.layer2.probe.Auditor} checks other speakers continuously, and
- * {@link dev.metallbj.speaker.layer2.probe.AddressConflictTracker} tracks foreign hosts. The package is pure: it takes
- * the time, the gossip membership and replies, and returns probes and results. It is owned by the announcer's loop
- * thread. It must not depend on frames, and knows Services only by name. See behaviour 7.
+ * <p>{@link dev.metallbj.speaker.layer2.probe.InterfaceMonitor} checks this node's own interfaces,
+ * {@link dev.metallbj.speaker.layer2.probe.ProofTracker} finds the speakers that run although gossip has lost them, and
+ * {@link dev.metallbj.speaker.layer2.probe.AddressConflictTracker} tracks foreign hosts. All frames share one
+ * {@link dev.metallbj.speaker.layer2.probe.FrameBudget}. The package is pure, and is owned by the announcer's loop
+ * thread. It knows Services only by name. See behaviour 7.
  */
 @NullMarked
 package dev.metallbj.speaker.layer2.probe;

@@ -1,13 +1,19 @@
 package dev.metallbj.speaker.layer2.send;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.layer2.packet.ArpView;
 import dev.metallbj.speaker.layer2.packet.ArpWriter;
 import dev.metallbj.speaker.layer2.packet.EthernetFrame;
+import dev.metallbj.speaker.layer2.packet.LivenessProbe;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.NdpWriter;
+import dev.metallbj.speaker.layer2.probe.ProbeRequest;
+import dev.metallbj.speaker.layer2.probe.ProofTracker;
 import dev.metallbj.speaker.layer2.probe.Target;
+import dev.metallbj.speaker.layer2.standin.SpoofCheckFrame;
 import dev.metallbj.speaker.netlink.Link;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Writes claims and probes, and sends each one immediately. Nothing is sent unless the target's interface is open for
@@ -23,47 +29,61 @@ public final class FrameSender {
     }
 
     /**
-     * Sends a unicast probe. IPv4 uses the unspecified sender address (RFC 5227 section 2.1.1). IPv6 uses the
-     * interface's address, because the reply would otherwise be multicast (RFC 4861 section 7.2.4).
+     * Sends an ARP request or neighbor solicitation.
+     *
+     * @param ownAddress returns the interface's IPv4 address; IPv6 uses the link-local one
      */
-    void sendProbe(Target target, MacAddress destination) {
-        IpAddress ip = target.ip();
-        link(target).ifPresent(link -> {
+    void sendProbe(ProbeRequest request, Supplier<Optional<IpAddress>> ownAddress) {
+        IpAddress ip = request.target().ip();
+        link(request.target()).ifPresent(link -> {
             long own = link.mac().bits();
             if (ip.isV4()) {
-                ArpWriter.probe(arp, destination.bits(), own, ip.v4Bits());
+                int source = request.isAddressProbe()
+                        ? 0
+                        : ownAddress.get().map(IpAddress::v4Bits).orElse(0);
+                ArpWriter.write(
+                        arp,
+                        request.to().orElse(MacAddress.BROADCAST).bits(),
+                        own,
+                        ArpView.REQUEST,
+                        source,
+                        0,
+                        ip.v4Bits());
+                send(link, arp);
+            } else if (request.isAddressProbe()) {
+                NdpWriter.duplicateAddressDetection(ndp, own, ip.high(), ip.low());
+                links.send(link.index(), ndp, NdpWriter.SHORT_LENGTH);
             } else {
                 IpAddress source = link.linkLocal().orElseThrow();
-                NdpWriter.unicastSolicitation(
-                        ndp, destination.bits(), own, source.high(), source.low(), ip.high(), ip.low());
+                request.to()
+                        .ifPresentOrElse(
+                                mac -> NdpWriter.unicastSolicitation(
+                                        ndp, mac.bits(), own, source.high(), source.low(), ip.high(), ip.low()),
+                                () -> NdpWriter.multicastSolicitation(
+                                        ndp, own, source.high(), source.low(), ip.high(), ip.low()));
+                send(link, ndp);
             }
-            send(link, ip.isV4() ? arp : ndp);
         });
     }
 
-    /** Broadcasts a probe from the unspecified address (RFC 5227 section 2.1.1, RFC 4862 section 5.4.2). */
-    void broadcastProbe(Target target) {
-        IpAddress ip = target.ip();
-        if (ip.isV4()) {
-            sendProbe(target, MacAddress.BROADCAST);
-            return;
-        }
-        link(target).ifPresent(link -> {
-            NdpWriter.duplicateAddressDetection(ndp, link.mac().bits(), ip.high(), ip.low());
-            links.send(link.index(), ndp, NdpWriter.SHORT_LENGTH);
+    /** Broadcasts a proof frame from the interface's IPv4 address, or from 0.0.0.0 if it has none. */
+    void sendProof(ProofTracker.Outgoing proof, Optional<IpAddress> ownAddress) {
+        link(new Target(LivenessProbe.TARGET, proof.interfaceName())).ifPresent(link -> {
+            proof.content()
+                    .write(
+                            arp,
+                            link.mac().bits(),
+                            ownAddress.map(IpAddress::v4Bits).orElse(0),
+                            proof.tag());
+            send(link, arp);
         });
     }
 
-    /**
-     * Sends a claim to one speaker only.
-     *
-     * @param owner the MAC address to claim the IP for; empty for this interface's own
-     */
-    void sendClaim(Target target, Optional<MacAddress> owner, MacAddress destination) {
-        link(target).ifPresent(link -> {
-            byte[] frame =
-                    writeClaim(link, target.ip(), owner.orElse(link.mac()).bits(), false);
-            EthernetFrame.writeDestination(frame, destination.bits());
+    /** Sends a claim on behalf of another node to one speaker only. */
+    void sendSpoofCheck(SpoofCheckFrame check) {
+        link(new Target(check.ip(), check.interfaceName())).ifPresent(link -> {
+            byte[] frame = writeClaim(link, check.ip(), check.mac().bits(), false);
+            EthernetFrame.writeDestination(frame, check.witness().bits());
             send(link, frame);
         });
     }

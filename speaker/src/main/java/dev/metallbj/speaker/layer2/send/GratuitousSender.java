@@ -1,5 +1,6 @@
 package dev.metallbj.speaker.layer2.send;
 
+import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.speaker.layer2.packet.AnnouncedAddresses.Presence;
@@ -10,11 +11,13 @@ import dev.metallbj.speaker.layer2.telemetry.AnnouncementLog;
 import dev.metallbj.speaker.netlink.Link;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +34,7 @@ public final class GratuitousSender {
     // The open interfaces, by family and index.
     private Map<IpFamily, Map<Integer, Link>> known = Map.of();
 
+    private Set<String> failedLinks = Set.of();
     private long nextRefresh;
 
     /**
@@ -48,8 +52,13 @@ public final class GratuitousSender {
         this.log = log;
     }
 
-    /** Starts a burst for all IPs on each interface that is new or has changed its MAC address or name. */
-    public void followLinks(long now) {
+    /**
+     * Starts a burst for all IPs on each interface that is new or has changed its MAC address or name, or that shares a
+     * subnet with one that has stopped working.
+     *
+     * @param failed the interfaces that pass nothing although they have carrier
+     */
+    public void followLinks(Set<String> failed, long now) {
         Map<IpFamily, Map<Integer, Link>> before = known;
         Map<IpFamily, Map<Integer, Link>> present = new EnumMap<>(IpFamily.class);
         for (IpFamily family : IpFamily.values()) {
@@ -60,10 +69,24 @@ public final class GratuitousSender {
             present.put(family, open);
         }
         known = present;
+        Set<String> failedBefore = failedLinks;
+        failedLinks = failed;
+        if (present.equals(before) && failed.equals(failedBefore)) {
+            return;
+        }
         for (IpFamily family : IpFamily.values()) {
+            List<Cidr> lostSubnets = before.getOrDefault(family, Map.of()).values().stream()
+                    .filter(link -> !failedBefore.contains(link.name()))
+                    .filter(link -> failed.contains(link.name())
+                            || open(family).stream().noneMatch(other -> other.index() == link.index()))
+                    .flatMap(link -> link.networks().stream())
+                    .toList();
             for (Link link : open(family)) {
                 Link was = before.getOrDefault(family, Map.of()).get(link.index());
-                if (was == null || !was.mac().equals(link.mac()) || !was.name().equals(link.name())) {
+                if (was == null
+                        || !was.mac().equals(link.mac())
+                        || !was.name().equals(link.name())
+                        || !failed.contains(link.name()) && !Collections.disjoint(link.networks(), lostSubnets)) {
                     burstOn(link, family, table.announcements(), now);
                 }
             }
@@ -149,13 +172,22 @@ public final class GratuitousSender {
     private void send(GratuitousSchedule.Frame due, Announcements current) {
         IpAddress ip = due.ip();
         Link link = known.getOrDefault(ip.family(), Map.of()).get(due.interfaceIndex());
-        if (link == null || current.presence(ip, link.name()) != Presence.HERE) {
+        if (link == null || current.presence(ip, link.name()) != Presence.HERE || isReplaced(link, ip, current)) {
             return;
         }
         long mac = current.mac(ip, link.name(), link.mac().bits());
         if (frames.broadcastClaim(link, ip, mac, due.form() == GratuitousSchedule.Form.REQUEST)) {
             current.counters(ip).gratuitous().increment();
         }
+    }
+
+    /** A failed interface may still send. Its claims would draw clients away from a working one on the same segment. */
+    private boolean isReplaced(Link link, IpAddress ip, Announcements current) {
+        return failedLinks.contains(link.name())
+                && open(ip.family()).stream()
+                        .anyMatch(other -> !failedLinks.contains(other.name())
+                                && current.presence(ip, other.name()) == Presence.HERE
+                                && !Collections.disjoint(other.networks(), link.networks()));
     }
 
     private Collection<Link> open(IpFamily family) {

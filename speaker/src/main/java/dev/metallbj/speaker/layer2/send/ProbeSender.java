@@ -1,70 +1,64 @@
 package dev.metallbj.speaker.layer2.send;
 
-import dev.metallbj.speaker.layer2.members.SpeakerMacs;
-import dev.metallbj.speaker.layer2.ownership.AnnouncementPlanner;
+import dev.metallbj.speaker.layer2.ownership.ClusterView;
 import dev.metallbj.speaker.layer2.ownership.ForeignHosts;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
-import dev.metallbj.speaker.layer2.probe.ProbeRateLimiter;
+import dev.metallbj.speaker.layer2.ownership.OwnershipTable;
+import dev.metallbj.speaker.layer2.ownership.PlanningContext;
+import dev.metallbj.speaker.layer2.packet.LivenessProbe;
+import dev.metallbj.speaker.layer2.probe.FrameBudget;
 import dev.metallbj.speaker.layer2.probe.ProbeRequest;
-import dev.metallbj.speaker.layer2.probe.Prober;
 import dev.metallbj.speaker.layer2.probe.Target;
 import dev.metallbj.speaker.layer2.telemetry.OwnershipMetrics;
-import java.util.Optional;
 
-/** Sends the probes that are due (behaviour 7). Owned by the announcer's loop thread. */
+/** Sends the probes that are due, within one {@link FrameBudget} (behaviour 7.7). Owned by the announcer's loop thread. */
 public final class ProbeSender {
-    private final Prober prober;
-    private final AnnouncementPlanner planner;
+    private final PlanningContext context;
+    private final OwnershipTable ownerships;
     private final ForeignHosts foreign;
-    private final SpeakerMacs macs;
-    private final ProbeRateLimiter rateLimiter;
     private final FrameSender sender;
     private final OwnershipMetrics metrics;
+    private final FrameBudget budget = new FrameBudget();
 
-    /** @param rateLimiter the rate limit that all probes share */
     public ProbeSender(
-            Prober prober,
-            AnnouncementPlanner planner,
+            PlanningContext context,
+            OwnershipTable ownerships,
             ForeignHosts foreign,
-            SpeakerMacs macs,
-            ProbeRateLimiter rateLimiter,
             FrameSender sender,
             OwnershipMetrics metrics) {
-        this.prober = prober;
-        this.planner = planner;
+        this.context = context;
+        this.ownerships = ownerships;
         this.foreign = foreign;
-        this.macs = macs;
-        this.rateLimiter = rateLimiter;
         this.sender = sender;
         this.metrics = metrics;
     }
 
-    /** Sends the probes. The capture filter must already pass their replies. */
-    public void send(long now) {
-        prober.collect(now).forEach(this::send);
-        planner.standIns().collectProbes(now).forEach(this::send);
-        if (planner.rules().standsIn()) {
-            planner.standIns()
-                    .collectSpoofChecks(now)
-                    .forEach(check -> sender.sendClaim(
-                            new Target(check.ip(), check.interfaceName()), Optional.of(check.mac()), check.witness()));
+    /** Sends the probes, the most urgent first. The capture filter must already pass their replies. */
+    public void send(ClusterView cluster, long now) {
+        context.proofs().collect(budget, cluster.revision(), cluster.readUpTo(), now, proof -> {
+            sender.sendProof(proof, context.segments().ownAddress(proof.interfaceName(), LivenessProbe.TARGET));
+            metrics.probeSent(FrameBudget.Purpose.FAILOVER);
+        });
+        if (context.rules().standsIn()) {
+            context.standIns().collectSpoofChecks(ownerships::spoofCheck, budget, now, check -> {
+                sender.sendSpoofCheck(check);
+                metrics.probeSent(FrameBudget.Purpose.HAND_OVER);
+            });
         }
-        macs.takeProbes().forEach(this::send);
-        foreign.collect(rateLimiter, now).forEach(this::send);
-        for (ProbeRequest request : planner.ownerships().takeClaimRequests()) {
-            request.to().forEach(mac -> sender.sendClaim(request.target(), Optional.empty(), mac));
-        }
+        context.interfaces().collect(budget, now, this::send);
+        context.standIns().collectProbes(budget, now, this::send);
+        foreign.collect(budget, now, this::send);
     }
 
     private void send(ProbeRequest request) {
         Target target = request.target();
-        for (MacAddress mac : request.to()) {
-            sender.sendProbe(target, mac);
-            metrics.probeSent(request.purpose());
-        }
-        if (request.to().isEmpty()) {
-            sender.broadcastProbe(target);
-            metrics.probeSent(request.purpose());
-        }
+        sender.sendProbe(request, () -> context.segments().ownAddress(target.interfaceName(), target.ip()));
+        metrics.probeSent(request.purpose());
+    }
+
+    /** Returns when {@link #send} has work next, or a probe times out. */
+    public long nextDue(long now) {
+        long next = Math.min(context.proofs().nextDue(now), context.interfaces().nextDue());
+        next = Math.min(next, Math.min(context.standIns().nextDue(now), foreign.nextDue(now)));
+        return context.rules().standsIn() ? Math.min(next, context.standIns().nextSpoofCheck()) : next;
     }
 }

@@ -2,15 +2,17 @@ package dev.metallbj.speaker.layer2.standin;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.layer2.probe.FrameBudget;
+import dev.metallbj.speaker.layer2.probe.ProbeRound;
 import dev.metallbj.speaker.netlink.Link;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Runs the anti-spoofing check, which shows whether a segment's switches forward frames sent on behalf of another node.
@@ -19,16 +21,13 @@ import java.util.Set;
  * is checked again once a minute.
  */
 final class SpoofChecker {
-    /** The timeout when clients are waiting and there is no earlier result. */
-    static final long URGENT_TIMEOUT = Duration.ofMillis(300).toNanos();
+    /** For when clients are waiting and there is no earlier result. */
+    private static final ProbeRound.Pace URGENT = new ProbeRound.Pace(3, 100);
+    /** For an interface that has passed before. A speaker with a 100m CPU limit may acknowledge late. */
+    private static final ProbeRound.Pace URGENT_IF_OPEN = new ProbeRound.Pace(4, 150);
+    /** For a periodic check, for which no client waits. */
+    private static final ProbeRound.Pace PERIODIC = new ProbeRound.Pace(8, 400);
 
-    /** The timeout if the interface has passed before. A speaker with a 100m CPU limit may acknowledge late. */
-    static final long URGENT_TIMEOUT_IF_OPEN = Duration.ofMillis(600).toNanos();
-
-    /** The timeout of a periodic check, for which no client waits. */
-    static final long PERIODIC_TIMEOUT = Duration.ofSeconds(3).toNanos();
-
-    private static final long FRAME_INTERVAL = Duration.ofMillis(100).toNanos();
     private static final long CHECK_INTERVAL = Duration.ofMinutes(10).toNanos();
     private static final long BLOCKED_CHECK_INTERVAL = Duration.ofMinutes(1).toNanos();
 
@@ -50,8 +49,7 @@ final class SpoofChecker {
         final MacAddress own;
         Result result = Result.UNKNOWN;
         List<SpoofCheckFrame> frames = List.of();
-        long endsAt;
-        long nextFrame;
+        ProbeRound round = PERIODIC.startAt(0);
         long nextCheck = Long.MIN_VALUE;
         long backoff = INITIAL_BACKOFF;
 
@@ -141,10 +139,19 @@ final class SpoofChecker {
                 .map(witness -> new SpoofCheckFrame(ip, mac, interfaceName, witness))
                 .toList();
         segment.isUrgent = isUrgent;
-        long limit = segment.result == Result.OPEN ? URGENT_TIMEOUT_IF_OPEN : URGENT_TIMEOUT;
-        segment.endsAt = now + (isUrgent ? limit : PERIODIC_TIMEOUT);
-        segment.nextFrame = now;
+        segment.round = (!isUrgent ? PERIODIC : segment.result == Result.OPEN ? URGENT_IF_OPEN : URGENT).startAt(now);
         segment.nextCheck = now + CHECK_INTERVAL;
+    }
+
+    /** Restarts the periodic checks that use the IP later. A proxy would learn its old MAC address from them. */
+    void moved(IpAddress ip, long now) {
+        for (Segment segment : segments.values()) {
+            if (!segment.isUrgent
+                    && segment.frames.stream().anyMatch(frame -> frame.ip().equals(ip))) {
+                segment.frames = List.of();
+                postpone(segment.name, now);
+            }
+        }
     }
 
     /** Postpones a check for which there is no witness. */
@@ -168,7 +175,7 @@ final class SpoofChecker {
     /** Ends the checks that have timed out. */
     void conclude(long now) {
         for (Segment segment : segments.values()) {
-            if (!segment.frames.isEmpty() && now - segment.endsAt >= 0) {
+            if (!segment.frames.isEmpty() && segment.round.isOver(now)) {
                 end(segment, Result.CLOSED);
                 segment.nextCheck = now + BLOCKED_CHECK_INTERVAL;
             }
@@ -193,24 +200,22 @@ final class SpoofChecker {
         return taken;
     }
 
-    /** Returns the frames to send now. */
-    List<SpoofCheckFrame> collect(long now) {
-        List<SpoofCheckFrame> frames = new ArrayList<>();
+    /** Passes on the frames to send now. The witnesses of an interface get them in rotation. */
+    void collect(FrameBudget budget, long now, Consumer<SpoofCheckFrame> out) {
         for (Segment segment : segments.values()) {
-            if (!segment.frames.isEmpty() && now - segment.nextFrame >= 0) {
-                segment.nextFrame = now + FRAME_INTERVAL;
-                frames.addAll(segment.frames);
+            if (!segment.frames.isEmpty()
+                    && segment.round.takeProbe(
+                            now, () -> budget.take(segment.name, FrameBudget.Purpose.HAND_OVER, now))) {
+                out.accept(segment.frames.get(segment.round.probesSent() % segment.frames.size()));
             }
         }
-        return frames;
     }
 
     /** Returns when this class has work next. */
     long nextDue() {
         long next = Long.MAX_VALUE;
         for (Segment segment : segments.values()) {
-            next = Math.min(
-                    next, segment.frames.isEmpty() ? segment.nextCheck : Math.min(segment.nextFrame, segment.endsAt));
+            next = Math.min(next, segment.frames.isEmpty() ? segment.nextCheck : segment.round.nextDue());
         }
         return next;
     }

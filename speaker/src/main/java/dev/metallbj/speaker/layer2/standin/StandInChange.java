@@ -16,7 +16,7 @@ public record StandInChange(String node, Kind kind) {
         NOT_READY("nodeNotReady"),
         /** Its IPs have moved for another reason, such as a cordon. */
         MOVED("ipsMoved"),
-        /** Its kernel no longer replies. */
+        /** Its node no longer responds. */
         SILENT("nodeSilent"),
         /** Its speaker has been down for too long, or has crashed too often. */
         TOO_LONG("limitReached"),

@@ -3,30 +3,31 @@ package dev.metallbj.speaker.layer2.standin;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
-import dev.metallbj.speaker.layer2.probe.Neighbors;
+import dev.metallbj.speaker.layer2.probe.FrameBudget;
 import dev.metallbj.speaker.layer2.probe.ProbeRequest;
-import dev.metallbj.speaker.layer2.probe.Prober;
+import dev.metallbj.speaker.layer2.probe.Segments;
 import dev.metallbj.speaker.layer2.probe.Target;
-import dev.metallbj.speaker.layer2.standin.KernelProbe.State;
 import dev.metallbj.speaker.layer2.standin.SpoofChecker.Result;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import dev.metallbj.speaker.membership.meta.MemberMeta.StandInState;
-import dev.metallbj.speaker.netlink.Link;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Decides whether this speaker may reply on behalf of a node whose speaker is down (behaviour 6.9). That requires a
- * Ready Node, a kernel that currently replies on every interface in question, and a switch that forwards such replies.
+ * Ready Node, a kernel that responds to TCP connections, and a switch that forwards such replies.
  *
  * <p>Owned by the announcer's loop thread. Times are monotonic nanoseconds.
  */
@@ -34,7 +35,7 @@ public final class StandIns {
     /** Whether to stand in. */
     public enum Verdict {
         YES,
-        /** The node's kernel is being probed. */
+        /** The node's kernel is being checked. */
         PENDING,
         NO
     }
@@ -47,23 +48,37 @@ public final class StandIns {
 
     private static final long PREPARE_DURATION = Duration.ofSeconds(1).toNanos();
 
+    private static final long NEVER = Long.MAX_VALUE;
+    private static final int MAX_WITNESSES = 3;
+
     private record Downtime(long start, long end) {}
 
     /** A node whose speaker is suspect or down. */
     private static final class AbsentNode {
-        final Map<String, KernelProbe> probes = new HashMap<>();
+        Optional<NodeCheck> kernel = Optional.empty();
+        /** The checks of the interfaces on which this speaker stands in, by the node's address there. */
+        final Map<Target, NodeCheck> interfaces = new HashMap<>();
+
         final Set<String> services = new HashSet<>();
-        long downSince = Prober.NEVER;
+        long downSince = NEVER;
         long prepareUntil = Long.MIN_VALUE;
         long heardAt = Long.MIN_VALUE;
         boolean active;
         boolean returned;
         Optional<StandInChange.Kind> failure = Optional.empty();
+
+        Stream<NodeCheck> checks() {
+            return Stream.concat(kernel.stream(), interfaces.values().stream());
+        }
+
+        void checkKernel(long now) {
+            kernel = kernel.or(() -> Optional.of(NodeCheck.ofKernel(now)));
+        }
     }
 
     private final long limit;
-    private final SegmentLocator segments;
-    private final Neighbors neighbors;
+    private final Segments segments;
+    private final Predicate<String> isReady;
     private final SpoofChecker spoofChecker = new SpoofChecker();
     private final Map<String, AbsentNode> absent = new HashMap<>();
     private final Map<String, List<Downtime>> downtimes = new HashMap<>();
@@ -71,53 +86,48 @@ public final class StandIns {
     private final Set<String> changed = new HashSet<>();
     private final List<StandInChange> changes = new ArrayList<>();
 
-    /** @param limit how long to stand in for a speaker; zero turns the feature off */
-    public StandIns(Duration limit, SegmentLocator places, Neighbors neighbors) {
+    /**
+     * @param limit how long to stand in for a speaker; zero turns the feature off
+     * @param isReady whether a Node exists and Kubernetes does not report it as NotReady
+     */
+    public StandIns(Duration limit, Segments segments, Predicate<String> isReady) {
         this.limit = limit.toNanos();
-        this.segments = places;
-        this.neighbors = neighbors;
+        this.segments = segments;
+        this.isReady = isReady;
     }
 
     /**
-     * Applies a change of the group or of this node's interfaces.
+     * Applies a change of the {@link Segments}.
      *
+     * @param before the previous group
      * @param watched the nodes whose IPs this speaker would take over
      */
-    public void follow(GroupSnapshot before, GroupSnapshot group, Set<Link> links, Set<String> watched, long now) {
+    public void follow(GroupSnapshot before, Set<String> watched, long now) {
         if (limit == 0) {
             return;
         }
         Set<MacAddress> liveSpeakers = new HashSet<>();
-        group.peers().forEach((name, peer) -> {
+        segments.group().peers().forEach((name, peer) -> {
             if (peer.isLive()) {
                 peer.meta().ifPresent(meta -> meta.interfaces().forEach(each -> liveSpeakers.add(each.mac())));
             }
             boolean replaced = peer.isReplaced();
             if (peer.status() == Status.ALIVE && !replaced) {
-                returned(name);
+                Optional.ofNullable(absent.get(name)).ifPresent(node -> node.returned = true);
                 return;
             }
             AbsentNode node = absent.computeIfAbsent(name, _ -> new AbsentNode());
             if (replaced || peer.status() == Status.DEAD) {
                 node.downSince = Math.min(node.downSince, replaced ? now : peer.since());
             }
-            GroupSnapshot.Peer previous = before.peers().get(name);
-            if (watched.contains(name) && (previous == null || previous.status() != peer.status())) {
-                // Probe now, so that the result is known when the IPs have to be taken over.
+            if (watched.contains(name) && before.status(name) != peer.status()) {
+                // Check now, so that the result is known when the IPs have to be taken over.
                 node.prepareUntil = now + PREPARE_DURATION;
-                startProbes(name, node, now);
+                node.checkKernel(now);
             }
         });
-        spoofChecker.follow(links, liveSpeakers);
+        spoofChecker.follow(segments.links().values(), liveSpeakers);
         removeReturned(now);
-    }
-
-    /** Records that the node's speaker is running again. */
-    public void returned(String name) {
-        AbsentNode node = absent.get(name);
-        if (node != null) {
-            node.returned = true;
-        }
     }
 
     private void removeReturned(long now) {
@@ -126,9 +136,9 @@ public final class StandIns {
             AbsentNode node = entry.getValue();
             boolean over = node.services.isEmpty()
                     && !node.active
-                    && (node.returned && neighbors.isLive(name)
-                            || neighbors.meta(name).isEmpty());
-            if (over && node.downSince != Prober.NEVER) {
+                    && (node.returned && segments.group().isLive(name)
+                            || segments.group().meta(name).isEmpty());
+            if (over && node.downSince != NEVER) {
                 downtimes.computeIfAbsent(name, _ -> new ArrayList<>()).add(new Downtime(node.downSince, now));
             }
             return over;
@@ -139,7 +149,7 @@ public final class StandIns {
     public boolean isPossible(String name, long now) {
         AbsentNode node = absent.get(name);
         return node != null
-                && node.downSince != Prober.NEVER
+                && node.downSince != NEVER
                 && obstacle(name, node, now).isEmpty();
     }
 
@@ -147,7 +157,7 @@ public final class StandIns {
         if (now >= expiry(name, node)) {
             return Optional.of(StandInChange.Kind.TOO_LONG);
         }
-        return segments.isReady(name) ? node.failure : Optional.of(StandInChange.Kind.NOT_READY);
+        return isReady.test(name) ? node.failure : Optional.of(StandInChange.Kind.NOT_READY);
     }
 
     private long expiry(String name, AbsentNode node) {
@@ -155,128 +165,124 @@ public final class StandIns {
         for (Downtime downtime : downtimes.getOrDefault(name, List.of())) {
             used += node.downSince - downtime.end < DOWNTIME_WINDOW ? downtime.end - downtime.start : 0;
         }
-        return node.downSince == Prober.NEVER ? Prober.NEVER : node.downSince + limit - used;
+        return node.downSince == NEVER ? NEVER : node.downSince + limit - used;
     }
 
     /**
-     * Requests to stand in for one Service. The node's kernel is probed until {@link #release} is called.
+     * Returns whether to stand in for the node. A result other than {@code NO} needs a {@link #request}.
      *
-     * @param ip one of the Service's IPs, for the anti-spoofing check
-     * @param interfaces those on which the Service is announced
+     * @param interfaces those through which clients reach the Service
      */
-    public Verdict request(String service, IpAddress ip, String name, Set<String> interfaces, long now) {
+    public Verdict verdict(String name, Set<String> interfaces, long now) {
         AbsentNode node = absent.get(name);
         if (node == null || !isPossible(name, now)) {
             return Verdict.NO;
         }
-        node.services.add(service);
-        startProbes(name, node, now);
-        State evidence = evidence(name, node, interfaces);
-        if (evidence == State.PENDING) {
-            return Verdict.PENDING;
-        }
-        if (evidence == State.REPLYING && !node.active) {
-            segments.macs(name)
-                    .forEach(
-                            (each, mac) -> spoofChecker.startCheck(each, ip, mac, segments.witnesses(each), true, now));
-        }
-        if (evidence == State.SILENT || identity(name, interfaces).macs().isEmpty()) {
-            node.failure =
-                    Optional.of(evidence == State.SILENT ? StandInChange.Kind.SILENT : StandInChange.Kind.BLOCKED);
-            changed.add(name);
+        List<String> shared = interfaces.stream()
+                .filter(each -> segments.mac(name, each).isPresent())
+                .toList();
+        if (shared.isEmpty() || !shared.stream().allMatch(this::forwardsFrames)) {
             return Verdict.NO;
+        }
+        return switch (node.kernel.map(NodeCheck::state).orElse(NodeCheck.State.PENDING)) {
+            case PENDING -> Verdict.PENDING;
+            case RESPONDING -> Verdict.YES;
+            case SILENT -> Verdict.NO;
+        };
+    }
+
+    /** An interface without a result is used if the anti-spoofing check can run at the start of the stand-in. */
+    private boolean forwardsFrames(String interfaceName) {
+        return switch (spoofChecker.resultOf(interfaceName)) {
+            case OPEN -> true;
+            case CLOSED -> false;
+            case UNKNOWN -> !witnesses(interfaceName).isEmpty();
+        };
+    }
+
+    private List<MacAddress> witnesses(String interfaceName) {
+        return segments.group().live().stream()
+                .sorted()
+                .flatMap(node -> segments.mac(node, interfaceName).stream())
+                .limit(MAX_WITNESSES)
+                .toList();
+    }
+
+    /**
+     * Records that a Service needs a stand-in. The node is checked until {@link #release} is called.
+     *
+     * @param ip one of the Service's IPs, for the anti-spoofing check
+     * @param interfaces as in {@link #verdict}
+     */
+    public void request(String service, IpAddress ip, String name, Set<String> interfaces, long now) {
+        AbsentNode node = Objects.requireNonNull(absent.get(name));
+        node.services.add(service);
+        node.checkKernel(now);
+        if (verdict(name, interfaces, now) != Verdict.YES) {
+            return;
+        }
+        for (String each : interfaces) {
+            if (node.interfaces.keySet().stream()
+                    .noneMatch(target -> target.interfaceName().equals(each))) {
+                segments.address(name, each)
+                        .ifPresent(
+                                address -> node.interfaces.put(new Target(address, each), NodeCheck.ofInterface(now)));
+            }
+            if (!node.active || spoofChecker.resultOf(each) == Result.UNKNOWN) {
+                segments.mac(name, each)
+                        .ifPresent(mac -> spoofChecker.startCheck(each, ip, mac, witnesses(each), true, now));
+            }
         }
         if (!node.active) {
             node.active = true;
             changes.add(new StandInChange(name, StandInChange.Kind.BEGUN));
-            gossipUntil.put(name, Prober.NEVER);
-        }
-        return Verdict.YES;
-    }
-
-    /** Withdraws the Service's {@link #request}, except for the given node. */
-    public void release(String service, String except) {
-        absent.forEach((name, node) -> {
-            if (!name.equals(except)) {
-                node.services.remove(service);
-            }
-        });
-    }
-
-    private void startProbes(String name, AbsentNode node, long now) {
-        if (node.probes.isEmpty()) {
-            segments.macs(name)
-                    .forEach((each, mac) -> segments.address(name, each)
-                            .ifPresent(ip -> node.probes.put(each, new KernelProbe(new Target(ip, each), mac, now))));
+            gossipUntil.put(name, NEVER);
         }
     }
 
-    /** The node must reply on one of the interfaces, and on all of them on which its speaker was heard. */
-    private State evidence(String name, AbsentNode node, Set<String> interfaces) {
-        State best = State.SILENT;
-        State worstRequired = State.REPLYING;
-        for (String each : interfaces) {
-            State state = state(name, node, each);
-            best = state.compareTo(best) < 0 ? state : best;
-            if (neighbors.mac(name, each).isPresent() && state.compareTo(worstRequired) > 0) {
-                worstRequired = state;
-            }
-        }
-        return best.compareTo(worstRequired) > 0 ? best : worstRequired;
+    /** Records that another node now receives the IP's traffic. */
+    public void moved(IpAddress ip, long now) {
+        spoofChecker.moved(ip, now);
     }
 
-    private State state(String name, AbsentNode node, String interfaceName) {
-        KernelProbe probe = node.probes.get(interfaceName);
-        if (probe != null) {
-            return probe.state();
-        }
-        // An older speaker does not gossip its interface addresses. During an upgrade, any interface has to do.
-        return neighbors.repliesToLivenessProbes(name)
-                ? State.SILENT
-                : node.probes.values().stream()
-                        .map(KernelProbe::state)
-                        .min(Comparator.naturalOrder())
-                        .orElse(State.SILENT);
+    /** Withdraws the Service's {@link #request}. */
+    public void release(String service) {
+        absent.values().forEach(node -> node.services.remove(service));
     }
 
     /** Returns the MAC addresses to reply with. On interfaces that are left out, this node replies with its own. */
-    public StandIn identity(String name, Set<String> interfaces) {
-        AbsentNode node = absent.get(name);
-        Map<String, MacAddress> macs = new HashMap<>(segments.macs(name));
-        macs.keySet()
-                .removeIf(each -> node == null
-                        || !interfaces.contains(each)
-                        || state(name, node, each) != State.REPLYING
-                        || spoofChecker.resultOf(each) == Result.CLOSED
-                        || spoofChecker.resultOf(each) == Result.UNKNOWN && !spoofChecker.isChecking(each));
+    public StandIn identity(String name) {
+        Map<String, MacAddress> macs = new HashMap<>();
+        for (String each : segments.links().keySet()) {
+            if (spoofChecker.resultOf(each) != Result.CLOSED) {
+                segments.mac(name, each).ifPresent(mac -> macs.put(each, mac));
+            }
+        }
         return new StandIn(name, macs);
     }
 
-    /** Processes a claim. Returns whether it is a kernel's reply to one of this class's probes. */
-    public boolean replied(Claim claim, long now) {
-        for (Map.Entry<String, AbsentNode> entry : absent.entrySet()) {
-            KernelProbe probe = entry.getValue().probes.get(claim.interfaceName());
-            if (probe != null
-                    && probe.target().ip().equals(claim.ip())
-                    && !claim.form().isGratuitous()) {
-                entry.getValue().heardAt = probe.state() == State.SILENT ? entry.getValue().heardAt : now;
-                if (probe.replied(now)) {
-                    changed.add(entry.getKey());
-                }
-                return true;
+    /** Records that the node has accepted or refused a TCP connection. */
+    public void kernelResponded(String name, long now) {
+        AbsentNode node = absent.get(name);
+        if (node != null && node.kernel.isPresent()) {
+            node.heardAt = node.failure.isEmpty() ? now : node.heardAt;
+            if (node.kernel.get().responded(now)) {
+                changed.add(name);
             }
         }
-        return false;
+    }
+
+    /** Processes an ARP reply or a solicited advertisement. */
+    public void replied(Claim reply, long now) {
+        for (AbsentNode node : absent.values()) {
+            Optional.ofNullable(node.interfaces.get(new Target(reply.ip(), reply.interfaceName())))
+                    .ifPresent(check -> check.responded(now));
+        }
     }
 
     /** Records that another speaker has received this interface's anti-spoofing check. */
     public void spoofCheckAcknowledged(MacAddress station) {
         spoofChecker.spoofCheckAcknowledged(station);
-    }
-
-    /** Starts the current probes again, after this process was paused. */
-    public void restart(long now) {
-        absent.values().forEach(node -> node.probes.values().forEach(probe -> probe.restart(now)));
     }
 
     /** Processes timeouts. Returns the nodes whose Services have to be evaluated again. */
@@ -285,15 +291,20 @@ public final class StandIns {
         boolean passagesChanged = spoofChecker.takeChanged();
         absent.forEach((name, node) -> {
             if (node.services.isEmpty() && now >= node.prepareUntil) {
-                node.probes.clear();
+                node.kernel = Optional.empty();
+                node.interfaces.clear();
             }
-            for (KernelProbe probe : node.probes.values()) {
-                if (probe.conclude(now)) {
-                    changed.add(name);
-                }
+            // Silence before the speaker is down may be a short outage, so it does not rule out a later stand-in.
+            if (node.checks().filter(check -> check.conclude(now)).count() > 0 && node.active) {
+                node.failure = Optional.of(StandInChange.Kind.SILENT);
             }
+            if (node.interfaces.keySet().stream()
+                    .anyMatch(target -> spoofChecker.resultOf(target.interfaceName()) == Result.CLOSED)) {
+                node.failure = Optional.of(StandInChange.Kind.BLOCKED);
+            }
+            boolean isSilent = node.checks().anyMatch(check -> check.state() == NodeCheck.State.SILENT);
             Optional<StandInChange.Kind> obstacle = obstacle(name, node, now);
-            if (!node.services.isEmpty() && (passagesChanged || obstacle.isPresent())) {
+            if (!node.services.isEmpty() && (passagesChanged || isSilent || obstacle.isPresent())) {
                 changed.add(name);
             }
             if (node.active && (obstacle.isPresent() || node.services.isEmpty())) {
@@ -324,31 +335,45 @@ public final class StandIns {
         return spoofChecker.takeResults();
     }
 
-    /** Returns the kernel probes to send now. */
-    public List<ProbeRequest> collectProbes(long now) {
-        return probes().flatMap(probe -> probe.collect(now).stream()).toList();
+    /** Passes on the nodes to which a TCP connection is due now. */
+    public void collectKernelChecks(long now, Consumer<String> out) {
+        absent.forEach((name, node) ->
+                node.kernel.filter(check -> check.takeProbe(now, () -> true)).ifPresent(_ -> out.accept(name)));
     }
 
-    /** Returns the anti-spoofing checks to send now. Each interface is checked before a stand-in depends on it. */
-    public List<SpoofCheckFrame> collectSpoofChecks(long now) {
+    /** Passes on the requests to send now. */
+    public void collectProbes(FrameBudget budget, long now, Consumer<ProbeRequest> out) {
+        FrameBudget.Purpose purpose = FrameBudget.Purpose.HAND_OVER;
+        absent.forEach((name, node) -> node.interfaces.forEach((target, check) -> {
+            if (check.takeProbe(now, () -> budget.take(target.interfaceName(), purpose, now))) {
+                out.accept(new ProbeRequest(target, false, segments.mac(name, target.interfaceName()), purpose));
+            }
+        }));
+    }
+
+    /**
+     * Passes on the anti-spoofing checks to send now. Each interface is checked before a stand-in depends on it.
+     *
+     * @param samples returns a frame for an interface; empty if no other speaker announces an IP there
+     */
+    public void collectSpoofChecks(
+            Function<String, Optional<SpoofCheckFrame>> samples,
+            FrameBudget budget,
+            long now,
+            Consumer<SpoofCheckFrame> out) {
         for (String each : spoofChecker.due(now)) {
-            segments.sample(each)
+            samples.apply(each)
                     .ifPresentOrElse(
                             sample -> spoofChecker.startCheck(
                                     each, sample.ip(), sample.mac(), List.of(sample.witness()), false, now),
                             () -> spoofChecker.postpone(each, now));
         }
-        return spoofChecker.collect(now);
+        spoofChecker.collect(budget, now, out);
     }
 
     /** Returns when {@link #collectSpoofChecks} has work next. */
     public long nextSpoofCheck() {
         return spoofChecker.nextDue();
-    }
-
-    /** Adds the addresses whose replies must pass the capture filter. */
-    public void watched(Set<IpAddress> out) {
-        probes().forEach(probe -> out.add(probe.target().ip()));
     }
 
     /** Returns the value of {@link StandInState#standsInFor} for this speaker. */
@@ -358,7 +383,7 @@ public final class StandIns {
         return nodes;
     }
 
-    /** Returns when the node's kernel last replied, or {@link Long#MIN_VALUE}. */
+    /** Returns when the node's kernel last responded, or {@link Long#MIN_VALUE}. */
     public long heardAt(String name) {
         AbsentNode node = absent.get(name);
         return node == null ? Long.MIN_VALUE : node.heardAt;
@@ -366,17 +391,16 @@ public final class StandIns {
 
     /** Returns when this class has work next. */
     public long nextDue(long now) {
-        long next = changed.isEmpty() && changes.isEmpty() ? Prober.NEVER : now;
+        long next = changed.isEmpty() && changes.isEmpty() ? NEVER : now;
         for (Map.Entry<String, AbsentNode> entry : absent.entrySet()) {
             AbsentNode node = entry.getValue();
             if (node.active) {
                 next = Math.min(next, node.services.isEmpty() ? now : expiry(entry.getKey(), node));
             }
         }
-        return probes().mapToLong(KernelProbe::nextDue).reduce(next, Math::min);
-    }
-
-    private Stream<KernelProbe> probes() {
-        return absent.values().stream().flatMap(node -> node.probes.values().stream());
+        return absent.values().stream()
+                .flatMap(AbsentNode::checks)
+                .mapToLong(NodeCheck::nextDue)
+                .reduce(next, Math::min);
     }
 }

@@ -27,7 +27,7 @@ public final class AddressTable {
 
     private static final class Entry {
         final AddressCounters counters;
-        final OwnerChange ownerChange = new OwnerChange();
+
         Map<String, Holder> holders = Map.of();
         Announcement announcement;
 
@@ -68,7 +68,6 @@ public final class AddressTable {
     private final AnnounceMetrics metrics;
     private final Map<IpAddress, Entry> entries = new HashMap<>();
     private final Map<IpAddress, EntryState> before = new LinkedHashMap<>();
-    private final List<OwnerChange> takenOver = new ArrayList<>();
 
     public AddressTable(AnnounceMetrics metrics) {
         this.metrics = metrics;
@@ -89,14 +88,6 @@ public final class AddressTable {
             metrics.withdrawn(service, ip, was.nodeIfOther());
         }
         metrics.announced(service, ip, standIn.map(StandIn::node));
-    }
-
-    /** Records that a live node replies for the IP until it sees this node's claim. Call it before {@link #hold}. */
-    void expectPreviousOwner(IpAddress ip) {
-        Entry entry = entries.computeIfAbsent(ip, _ -> new Entry(ip, metrics.counters(ip)));
-        if (entry.holders.isEmpty()) {
-            takenOver.add(entry.ownerChange);
-        }
     }
 
     /** Returns the Services for which this node replies for the IP, including those that it is releasing. */
@@ -139,17 +130,6 @@ public final class AddressTable {
         return changes;
     }
 
-    /**
-     * Records the moment of publication, from which this node replies for the IPs that it took over.
-     *
-     * @param nanos monotonic nanoseconds
-     * @param millis the same moment in epoch milliseconds, the clock of captured frames
-     */
-    public void publishing(long nanos, long millis) {
-        takenOver.forEach(change -> change.takenOver(nanos, millis));
-        takenOver.clear();
-    }
-
     /** Returns the announcement of every held IP. */
     public List<Announcement> announcements() {
         return entries.values().stream().map(entry -> entry.announcement).toList();
@@ -190,6 +170,6 @@ public final class AddressTable {
             owned |= holder.owner;
             standIn = standIn.or(holder::standIn);
         }
-        entry.announcement = new Announcement(ip, union, owned, entry.counters, entry.ownerChange, standIn);
+        entry.announcement = new Announcement(ip, union, owned, entry.counters, standIn);
     }
 }

@@ -12,12 +12,15 @@ import dev.metallbj.speaker.membership.PauseDetector;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.LongSupplier;
 
 /** An immutable snapshot of the IPs that this node replies for. Lookups do not allocate. */
 public final class Announcements implements AnnouncedAddresses {
-    // Returned instead of null for an IP that is not announced. Its counters are unregistered and never scraped.
-    private static final Announcement NOT_ANNOUNCED = notAnnounced();
+    /** Counters that are unregistered and never scraped. */
+    public static final AddressCounters UNCOUNTED = unregisteredCounters();
+
+    // Returned instead of null for an IP that is not announced.
+    private static final Announcement NOT_ANNOUNCED =
+            new Announcement(IpAddress.ofV4(0), Interfaces.ALL, false, UNCOUNTED);
 
     private final IpMap<Announcement> byIp;
 
@@ -146,41 +149,12 @@ public final class Announcements implements AnnouncedAddresses {
         return find(ip).counters();
     }
 
-    /**
-     * Records another host's unsolicited claim. If the IP is being handed over, replies stop immediately, and the
-     * announcer's next iteration checks whether the claim came from the right node.
-     *
-     * @param now monotonic nanoseconds
-     */
-    public void claimed(IpAddress ip, long now) {
-        Announcement found = find(ip);
-        if (!found.equals(NOT_ANNOUNCED) && found.mayBeClaimed()) {
-            found.ownerChange().claimed(now);
-        }
-    }
-
-    /**
-     * Returns whether another live node replies to a request for the IP: either the previous owner, at the time of
-     * capture, or the next owner, which has claimed it.
-     *
-     * @param now monotonic nanoseconds
-     * @param capturedMillis when the frame was captured, in epoch milliseconds
-     */
-    public boolean isAnsweredElsewhere(long high, long low, long now, LongSupplier capturedMillis) {
-        Announcement found = byIp.getOrDefault(high, low, NOT_ANNOUNCED);
-        OwnerChange change = found.ownerChange();
-        return found.mayBeClaimed() && change.isClaimedAfter(validity.iterationNanos)
-                || change.wasAnsweredElsewhere(now, capturedMillis);
-    }
-
     private Announcement find(IpAddress ip) {
         return byIp.getOrDefault(ip.high(), ip.low(), NOT_ANNOUNCED);
     }
 
-    private static Announcement notAnnounced() {
-        Metrics unregistered = new Metrics();
-        Counter counter = unregistered.counter("unseen", "").series();
-        return new Announcement(
-                IpAddress.ofV4(0), Interfaces.ALL, false, new AddressCounters(counter, counter, counter));
+    private static AddressCounters unregisteredCounters() {
+        Counter counter = new Metrics().counter("unseen", "").series();
+        return new AddressCounters(counter, counter, counter);
     }
 }

@@ -72,7 +72,7 @@ public final class ServiceAnnouncements {
         AnnouncedService current = announced.get(service);
         AnnouncementPlan plan = switch (cluster.service(service)) {
             case Lookup.Absent(String reason) -> {
-                planner.forget(service, again);
+                planner.forget(service, now, again);
                 yield new Withdraw(reason);
             }
             case Lookup.Present(ServiceView view) ->
@@ -102,10 +102,13 @@ public final class ServiceAnnouncements {
         if (!coverage.equals(before)) {
             before.ips().stream().filter(ip -> !coverage.ips().contains(ip)).forEach(ip -> table.release(ip, service));
             for (IpAddress ip : coverage.ips()) {
-                if (plan.fromLiveNode()) {
-                    table.expectPreviousOwner(ip);
-                }
-                table.hold(ip, service, coverage.of(ip), !coverage.releasing().contains(ip), coverage.standIn());
+
+                table.hold(
+                        ip,
+                        service,
+                        coverage.interfaces(),
+                        !coverage.releasing().contains(ip),
+                        coverage.standIn());
             }
             if (before.standIn().isPresent() || Collections.disjoint(before.ips(), coverage.ips())) {
                 current.since = now;
@@ -113,7 +116,7 @@ public final class ServiceAnnouncements {
             current.coverage = coverage;
         }
 
-        boolean owns = coverage.standIn().isEmpty() && plan.reachable();
+        boolean owns = coverage.standIn().isEmpty();
         if (owns
                 && !current.logged.equals(coverage.ips())
                 && coverage.releasing().size() < coverage.ips().size()) {

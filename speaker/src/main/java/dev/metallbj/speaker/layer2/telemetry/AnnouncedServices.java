@@ -35,7 +35,7 @@ public interface AnnouncedServices {
     /** Called with all current problems whenever they change. */
     void problems(List<Problem> present);
 
-    /** Reports whether a node that is dead in gossip still replied to an ownership probe for one of its IPs. */
+    /** Reports whether a node that is dead in gossip has proven that its speaker runs. */
     default void deadPeerProbed(String peer, boolean replied) {}
 
     /** Called after every Service has been evaluated once. This node announces no Service that was not yet reported. */

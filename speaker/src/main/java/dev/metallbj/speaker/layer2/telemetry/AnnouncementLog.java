@@ -2,12 +2,14 @@ package dev.metallbj.speaker.layer2.telemetry;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.Interfaces;
+import dev.metallbj.runtime.log.LogEvent;
 import dev.metallbj.runtime.report.Move;
 import dev.metallbj.runtime.report.Move.Cause;
 import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.layer2.plan.Notice.ConflictEnded;
 import dev.metallbj.speaker.layer2.plan.Origin;
 import dev.metallbj.speaker.netlink.Link;
+import dev.metallbj.text.EventReason;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -97,14 +99,14 @@ public final class AnnouncementLog {
         String cause = origin.cause() != Origin.Cause.FAILOVER
                 ? ""
                 : ", failover " + move.silent().toMillis() + " ms after its previous node was last heard from";
-        events.normal(service, "nodeAssigned", lines.assigned() + cause, move.annotations());
+        events.normal(service, EventReason.NODE_ASSIGNED, lines.assigned() + cause, move.annotations());
     }
 
     /** Logs the rule set if it has changed. Set 0 is MetalLB's. */
     public void rules(int before, int after) {
         if (before != after) {
             pending.add(() -> LOG.atInfo()
-                    .addKeyValue("event", "electionRules")
+                    .addKeyValue("event", LogEvent.ELECTION_RULES)
                     .addKeyValue("before", before)
                     .addKeyValue("after", after)
                     .log("election rule set " + after + " is now in effect (previously " + before + ")"));
@@ -121,15 +123,15 @@ public final class AnnouncementLog {
         String message = "MetalLB speakers are members of the gossip group: "
                 + shown
                 + "; until the last one leaves, all speakers use MetalLB's election rules and take over IPs"
-                + " without an ARP or NDP ownership probe. This is normal during a migration; otherwise"
+                + " without split-brain protection. This is normal during a migration; otherwise"
                 + " remove MetalLB's DaemonSet";
         pending.add(() -> {
             LOG.atWarn()
-                    .addKeyValue("event", "originalSpeakers")
+                    .addKeyValue("event", LogEvent.ORIGINAL_SPEAKERS)
                     .addKeyValue("count", speakers.size())
                     .log(message);
             if (first) {
-                events.speaker("OriginalSpeakers", message);
+                events.speaker(EventReason.ORIGINAL_SPEAKERS, message);
             }
         });
     }
@@ -137,7 +139,7 @@ public final class AnnouncementLog {
     /** Logs that the last MetalLB speaker has left. */
     public void noMetalLbSpeakers() {
         pending.add(() -> LOG.atInfo()
-                .addKeyValue("event", "originalSpeakers")
+                .addKeyValue("event", LogEvent.ORIGINAL_SPEAKERS)
                 .addKeyValue("count", 0)
                 .log("the last MetalLB speaker has left the gossip group; MetalLB's election rules"
                         + " stop applying in 10 s"));
@@ -154,10 +156,10 @@ public final class AnnouncementLog {
                 + " it; delete this Pod so that its replacement uses the node's current address";
         pending.add(() -> {
             LOG.atWarn()
-                    .addKeyValue("event", "gossipAddressGone")
+                    .addKeyValue("event", LogEvent.GOSSIP_ADDRESS_GONE)
                     .addKeyValue("address", address.toString())
                     .log(message);
-            events.speaker("GossipAddressGone", message);
+            events.speaker(EventReason.GOSSIP_ADDRESS_GONE, message);
         });
     }
 
@@ -165,7 +167,7 @@ public final class AnnouncementLog {
     public void gossipAddressBack(IpAddress address) {
         problems.gossipAddressBack(address);
         pending.add(() -> LOG.atInfo()
-                .addKeyValue("event", "gossipAddressBack")
+                .addKeyValue("event", LogEvent.GOSSIP_ADDRESS_BACK)
                 .addKeyValue("address", address.toString())
                 .log("the node has its gossip address again"));
     }
@@ -199,7 +201,7 @@ public final class AnnouncementLog {
     /** Logs the start of a burst of claims. */
     public void burst(IpAddress ip, Link link) {
         pending.add(() -> LOG.atInfo()
-                .addKeyValue("event", "gratuitousBurst")
+                .addKeyValue("event", LogEvent.GRATUITOUS_BURST)
                 .addKeyValue("ip", ip.toString())
                 .addKeyValue("interface", link.name())
                 .addKeyValue("mac", link.mac().toString())

@@ -18,7 +18,6 @@ final class AnnouncerProblemTracker {
     private static final String NO_GOSSIP_ADDRESS = "GossipAddressGone";
 
     private static final String UNREACHABLE = "InterfaceUnreachable";
-    private static final int MAX_NODES_SHOWN = 5;
 
     static final String UNREACHABLE_FIX = "Check the cable, the switch port and the VLAN of that interface";
 
@@ -61,7 +60,7 @@ final class AnnouncerProblemTracker {
                                 + " while its speaker restarts",
                         "Allow forged source addresses (port security, ARP inspection) on the nodes'"
                                 + " switch ports, or set --stand-in=0s");
-            case Notice.PathChanged path when path.silentNodes().isEmpty() -> end(UNREACHABLE, path.interfaceName());
+            case Notice.PathChanged path when path.silentHosts().isEmpty() -> end(UNREACHABLE, path.interfaceName());
             case Notice.PathChanged path ->
                 begin(Severity.ERROR, UNREACHABLE, path.interfaceName(), describe(path), UNREACHABLE_FIX);
             default -> {}
@@ -69,11 +68,9 @@ final class AnnouncerProblemTracker {
     }
 
     static String describe(Notice.PathChanged path) {
-        List<String> nodes = path.silentNodes();
-        String names = String.join(", ", nodes.subList(0, Math.min(MAX_NODES_SHOWN, nodes.size())));
-        return "interface " + path.interfaceName() + " has carrier, but no other speaker (" + names
-                + (nodes.size() > MAX_NODES_SHOWN ? ", ..." : "")
-                + ") replies on it although gossip works, so other nodes take over its IPs if they can";
+        return "interface " + path.interfaceName() + " has carrier, but no other host ("
+                + String.join(", ", path.silentHosts())
+                + ") replies on it, so other nodes take over its IPs if they can";
     }
 
     /** Records that the node has lost its gossip address. */

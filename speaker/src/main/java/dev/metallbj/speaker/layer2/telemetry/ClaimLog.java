@@ -1,5 +1,6 @@
 package dev.metallbj.speaker.layer2.telemetry;
 
+import dev.metallbj.runtime.log.LogEvent;
 import dev.metallbj.speaker.layer2.packet.Claim;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -33,7 +34,7 @@ public final class ClaimLog {
             loggedAt.remove(loggedAt.keySet().iterator().next());
         }
         LOG.atInfo()
-                .addKeyValue("event", "addressClaimed")
+                .addKeyValue("event", LogEvent.ADDRESS_CLAIMED)
                 .addKeyValue("ip", claim.ip().toString())
                 .addKeyValue("mac", claim.mac().toString())
                 .addKeyValue("form", claim.form().name())

@@ -1,6 +1,7 @@
 package dev.metallbj.speaker.layer2.telemetry;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.runtime.log.LogEvent;
 import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.layer2.plan.Notice.AddressConflict;
@@ -12,6 +13,7 @@ import dev.metallbj.speaker.layer2.plan.Notice.SplitBrainAvoided;
 import dev.metallbj.speaker.layer2.plan.Notice.Unannounced;
 import dev.metallbj.speaker.layer2.probe.Target;
 import dev.metallbj.speaker.layer2.standin.StandInChange;
+import dev.metallbj.text.EventReason;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -19,7 +21,6 @@ import org.slf4j.Logger;
 /** Writes the log line and the Events for each {@link Notice}. Users rely on the log keys and their order. */
 record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedServices listener) {
     private static final int MAX_NODES_SHOWN = 20;
-    private static final String ANNOUNCE_FAILED = "announceFailed";
 
     void write(Notice notice) {
         switch (notice) {
@@ -27,6 +28,7 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
             case Failover failover -> write(failover);
             case Notice.Transition transition -> write(transition);
             case Notice.PathChanged path -> write(path);
+            case Notice.FalseFailover falseFailover -> write(falseFailover);
             case Unannounced(String service, IpAddress ip, String message) -> announceFailed(service, ip, message);
             case SplitBrainAvoided avoided -> write(avoided);
             case Notice.StandIn(StandInChange change) -> write(change);
@@ -36,7 +38,7 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
             case AddressConflict conflict -> write(conflict);
             case ConflictEnded over ->
                 log.atInfo()
-                        .addKeyValue("event", "addressConflictOver")
+                        .addKeyValue("event", LogEvent.ADDRESS_CONFLICT_OVER)
                         .addKeyValue("ip", over.ip().toString())
                         .log("address conflict resolved: no other host claims the IP");
         }
@@ -44,7 +46,7 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
 
     private void write(Notice.Transition transition) {
         log.atDebug()
-                .addKeyValue("event", "ownership")
+                .addKeyValue("event", LogEvent.OWNERSHIP)
                 .addKeyValue("service", transition.service())
                 .addKeyValue("ip", transition.target().ip().toString())
                 .addKeyValue("interface", transition.target().interfaceName())
@@ -57,33 +59,48 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
     }
 
     private void write(Notice.PathChanged path) {
-        if (path.silentNodes().isEmpty()) {
+        if (path.silentHosts().isEmpty()) {
             log.atInfo()
-                    .addKeyValue("event", "interfaceReachable")
+                    .addKeyValue("event", LogEvent.INTERFACE_REACHABLE)
                     .addKeyValue("interface", path.interfaceName())
-                    .log("other speakers reply on interface " + path.interfaceName() + " again");
+                    .log("other hosts reply on interface " + path.interfaceName() + " again");
             return;
         }
         String message = "node \"" + node + "\": " + AnnouncerProblemTracker.describe(path) + ". "
                 + AnnouncerProblemTracker.UNREACHABLE_FIX;
         log.atWarn()
-                .addKeyValue("event", "interfaceUnreachable")
+                .addKeyValue("event", LogEvent.INTERFACE_UNREACHABLE)
                 .addKeyValue("interface", path.interfaceName())
                 .addKeyValue("node", node)
                 .log(message);
-        events.node("InterfaceUnreachable", message);
+        events.node(EventReason.INTERFACE_UNREACHABLE, message);
+    }
+
+    private void write(Notice.FalseFailover notice) {
+        String message =
+                "node \"" + node + "\" did not respond for " + notice.pause().toMillis()
+                        + "ms, so other nodes took over its IPs. Until its speaker restarts, they wait "
+                        + notice.failoverTime().toMillis()
+                        + "ms. If such pauses are normal, as during snapshots of virtual machines, raise speaker.failoverTime (--failover-time)";
+        log.atWarn()
+                .addKeyValue("event", LogEvent.FALSE_FAILOVER)
+                .addKeyValue("pauseMillis", notice.pause().toMillis())
+                .addKeyValue("failoverMillis", notice.failoverTime().toMillis())
+                .addKeyValue("node", node)
+                .log(message);
+        events.node(EventReason.FALSE_FAILOVER, message);
     }
 
     private void write(StandInChange change) {
         if (change.kind() == StandInChange.Kind.BEGUN) {
             log.atInfo()
-                    .addKeyValue("event", "standIn")
+                    .addKeyValue("event", LogEvent.STAND_IN)
                     .addKeyValue("for", change.node())
                     .addKeyValue("node", node)
                     .log("standing in for node " + change.node() + ", which keeps its IPs while its speaker is down");
         } else {
             log.atInfo()
-                    .addKeyValue("event", "standInOver")
+                    .addKeyValue("event", LogEvent.STAND_IN_OVER)
                     .addKeyValue("for", change.node())
                     .addKeyValue("reason", change.kind().toString())
                     .addKeyValue("node", node)
@@ -93,7 +110,7 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
 
     private void write(LeaderChanged changed) {
         log.atInfo()
-                .addKeyValue("event", "leaderChanged")
+                .addKeyValue("event", LogEvent.LEADER_CHANGED)
                 .addKeyValue("service", changed.service())
                 .addKeyValue("ip", changed.ip().toString())
                 .addKeyValue("from", changed.from())
@@ -105,14 +122,17 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
         listener.deadPeerProbed(failover.from(), false);
         long millis = TimeUnit.NANOSECONDS.toMillis(failover.silentNanos());
         log.atWarn()
-                .addKeyValue("event", "failover")
+                .addKeyValue("event", LogEvent.FAILOVER)
                 .addKeyValue("service", failover.service())
                 .addKeyValue("ip", failover.ip().toString())
                 .addKeyValue("from", failover.from())
                 .addKeyValue("to", node)
                 .addKeyValue("silentMillis", millis)
-                .log("failover from dead node " + failover.from() + " to " + node + ", " + millis
-                        + " ms after it was last heard from");
+                .log(
+                        failover.isDead()
+                                ? "failover from dead node " + failover.from() + " to " + node + ", " + millis
+                                        + " ms after it was last heard from"
+                                : "failover from node " + failover.from() + ", whose interface has failed, to " + node);
     }
 
     private void write(AddressConflict conflict) {
@@ -129,7 +149,7 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
                 + (conflict.refused() ? "does not announce it until the conflict ends" : "announces it anyway")
                 + " (--on-conflict); give that host a different address, or remove this IP from the pool";
         log.atWarn()
-                .addKeyValue("event", "addressConflict")
+                .addKeyValue("event", LogEvent.ADDRESS_CONFLICT)
                 .addKeyValue("ip", claim.ip().toString())
                 .addKeyValue("mac", claim.mac().toString())
                 .addKeyValue("interface", claim.interfaceName())
@@ -139,7 +159,7 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
                 .addKeyValue("node", node)
                 .log(message);
         for (String service : conflict.services()) {
-            events.warning(service, "AddressConflict", message);
+            events.warning(service, EventReason.ADDRESS_CONFLICT, message);
         }
     }
 
@@ -157,14 +177,14 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
                 + " causes: kube-proxy runs in IPVS mode without strictARP, or the IP is configured on an"
                 + " interface of that node";
         log.atWarn()
-                .addKeyValue("event", "duplicateAnswer")
+                .addKeyValue("event", LogEvent.DUPLICATE_ANSWER)
                 .addKeyValue("service", duplicate.service())
                 .addKeyValue("ip", claim.ip().toString())
                 .addKeyValue("mac", claim.mac().toString())
                 .addKeyValue("other", duplicate.other())
                 .addKeyValue("node", node)
                 .log(message);
-        events.warning(duplicate.service(), "DuplicateAnswer", message);
+        events.warning(duplicate.service(), EventReason.DUPLICATE_ANSWER, message);
     }
 
     private void write(SplitBrainAvoided avoided) {
@@ -172,7 +192,7 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
         Target target = avoided.target();
         String message = "gossip cannot reach the speaker on node \""
                 + avoided.other()
-                + "\", but that node still replies for "
+                + "\", but that speaker still runs and can announce "
                 + target.ip()
                 + " on interface "
                 + target.interfaceName()
@@ -180,23 +200,23 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
                 + node
                 + "\" does not take over its IPs; allow gossip (TCP and UDP) between the nodes";
         log.atWarn()
-                .addKeyValue("event", "splitBrainAvoided")
+                .addKeyValue("event", LogEvent.SPLIT_BRAIN_AVOIDED)
                 .addKeyValue("service", avoided.service())
                 .addKeyValue("ip", target.ip().toString())
                 .addKeyValue("interface", target.interfaceName())
                 .addKeyValue("other", avoided.other())
                 .addKeyValue("node", node)
                 .log(message);
-        events.warning(avoided.service(), "SplitBrainAvoided", message);
+        events.warning(avoided.service(), EventReason.SPLIT_BRAIN_AVOIDED, message);
     }
 
     void announceFailed(String service, IpAddress ip, String message) {
         log.atWarn()
-                .addKeyValue("event", ANNOUNCE_FAILED)
+                .addKeyValue("event", LogEvent.ANNOUNCE_FAILED)
                 .addKeyValue("ip", ip.toString())
                 .addKeyValue("service", service)
                 .addKeyValue("node", node)
                 .log(message);
-        events.warning(service, ANNOUNCE_FAILED, message);
+        events.warning(service, EventReason.ANNOUNCE_FAILED, message);
     }
 }

@@ -6,7 +6,7 @@ import dev.metallbj.runtime.metrics.GaugeFamily;
 import dev.metallbj.runtime.metrics.Histogram;
 import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.speaker.layer2.plan.Notice;
-import dev.metallbj.speaker.layer2.probe.ProbeRateLimiter.Purpose;
+import dev.metallbj.speaker.layer2.probe.FrameBudget.Purpose;
 import dev.metallbj.speaker.layer2.standin.StandInChange;
 import java.time.Duration;
 import java.util.List;
@@ -34,6 +34,7 @@ public final class OwnershipMetrics {
     private final GaugeFamily conflicts;
     private final GaugeFamily standIns;
     private final Histogram failovers;
+    private volatile long failoverNanos;
 
     /** Registers the metric families. */
     public OwnershipMetrics(Metrics metrics) {
@@ -41,7 +42,7 @@ public final class OwnershipMetrics {
                 "metallb_layer2_questions_sent",
                 "Number of ARP and NDP ownership probes sent to check whether another host uses an IP, by" + " purpose",
                 "purpose");
-        for (Purpose purpose : List.of(Purpose.FAILOVER, Purpose.HAND_OVER, Purpose.BACKGROUND)) {
+        for (Purpose purpose : Purpose.values()) {
             probes.series(label(purpose));
         }
         avoided = metrics.counter(
@@ -60,6 +61,10 @@ public final class OwnershipMetrics {
                 "ip");
         standIns = metrics.gauge(
                 "metallb_layer2_stand_in", "1 while this node stands in for another node whose speaker is down", "for");
+        metrics.durationGauge(
+                "metallb_speaker_failover_time_seconds",
+                "How long this node may currently be silent before other nodes take over its IPs; 0 without gossip",
+                () -> failoverNanos);
         failovers = metrics.histogram(
                         "metallb_layer2_failover_duration_seconds",
                         "Time from the last contact with a failed node until this node took over,"
@@ -68,7 +73,12 @@ public final class OwnershipMetrics {
                 .series();
     }
 
-    /** Counts a probe. All probes to speakers that gossip has lost use {@link Purpose#FAILOVER}. */
+    /** Sets this node's current failover time. */
+    public void failoverTime(long nanos) {
+        failoverNanos = nanos;
+    }
+
+    /** Counts a probe. */
     public void probeSent(Purpose purpose) {
         probes.series(label(purpose)).increment();
     }
@@ -90,6 +100,7 @@ public final class OwnershipMetrics {
                     Notice.DuplicateEnded _,
                     Notice.SpoofCheckResult _,
                     Notice.Transition _,
+                    Notice.FalseFailover _,
                     Notice.PathChanged _ -> {}
         }
     }

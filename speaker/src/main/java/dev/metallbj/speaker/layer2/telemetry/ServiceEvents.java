@@ -1,5 +1,6 @@
 package dev.metallbj.speaker.layer2.telemetry;
 
+import dev.metallbj.text.EventReason;
 import java.util.Map;
 
 /** Emits Kubernetes Events. An implementation must not block, and may drop Events. */
@@ -12,14 +13,14 @@ public interface ServiceEvents {
      * @param message the human-readable text
      * @param annotations the machine-readable details
      */
-    void normal(String service, String reason, String message, Map<String, String> annotations);
+    void normal(String service, EventReason reason, String message, Map<String, String> annotations);
 
     /** Emits a Warning Event on a Service. The parameters are those of {@link #normal}. */
-    void warning(String service, String reason, String message);
+    void warning(String service, EventReason reason, String message);
 
     /** Emits a Warning Event on this speaker's Pod. The default does nothing. */
-    default void speaker(String reason, String message) {}
+    default void speaker(EventReason reason, String message) {}
 
     /** Emits a Warning Event on this speaker's Node. */
-    default void node(String reason, String message) {}
+    default void node(EventReason reason, String message) {}
 }

@@ -1,6 +1,7 @@
 package dev.metallbj.speaker.layer2.telemetry;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.runtime.log.LogEvent;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.spi.LoggingEventBuilder;
@@ -12,7 +13,7 @@ import org.slf4j.spi.LoggingEventBuilder;
  */
 public record ServiceLogFormatter(Logger log, String protocol, String node) {
     public void announced(String service, String pool, List<IpAddress> ips) {
-        addresses(log.atInfo().addKeyValue("event", "serviceAnnounced"), ips)
+        addresses(log.atInfo().addKeyValue("event", LogEvent.SERVICE_ANNOUNCED), ips)
                 .addKeyValue("pool", pool)
                 .addKeyValue("service", service)
                 .addKeyValue("node", node)
@@ -20,7 +21,7 @@ public record ServiceLogFormatter(Logger log, String protocol, String node) {
     }
 
     public void withdrawn(String service, List<IpAddress> ips, String reason) {
-        addresses(log.atInfo().addKeyValue("event", "serviceWithdrawn"), ips)
+        addresses(log.atInfo().addKeyValue("event", LogEvent.SERVICE_WITHDRAWN), ips)
                 .addKeyValue("reason", reason)
                 .addKeyValue("service", service)
                 .addKeyValue("node", node)

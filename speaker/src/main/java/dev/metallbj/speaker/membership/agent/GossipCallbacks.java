@@ -1,10 +1,9 @@
 package dev.metallbj.speaker.membership.agent;
 
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.membership.GossipInbox;
 import dev.metallbj.speaker.membership.SpeakerPod;
 import java.util.Collection;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -16,7 +15,7 @@ import java.util.function.Supplier;
  * @param isNodeUp whether the node reports to Kubernetes, in which case its speaker should be running
  * @param onChange called after a new group snapshot is published
  * @param heartbeat called in each loop iteration, at least every few seconds
- * @param spoofCheckAcks receives the MAC address of each interface whose anti-spoofing check was acknowledged
+ * @param inbox receives direct messages and the results of kernel checks
  */
 public record GossipCallbacks(
         Supplier<? extends Collection<SpeakerPod>> pods,
@@ -24,7 +23,7 @@ public record GossipCallbacks(
         Predicate<String> isNodeUp,
         Runnable onChange,
         Runnable heartbeat,
-        Consumer<MacAddress> spoofCheckAcks,
+        GossipInbox inbox,
         MemberlistMetrics metrics,
         GossipProblemListener problems) {
     /** Creates the callbacks for a group outside a cluster, in which every member counts. */
@@ -34,6 +33,6 @@ public record GossipCallbacks(
             Runnable turned,
             MemberlistMetrics metrics,
             GossipProblemListener problems) {
-        this(pods, List::of, _ -> false, onChange, turned, _ -> {}, metrics, problems);
+        this(pods, List::of, _ -> false, onChange, turned, GossipInbox.NONE, metrics, problems);
     }
 }

@@ -3,29 +3,34 @@ package dev.metallbj.speaker.membership.agent;
 import dev.metallbj.memberlist.Problem;
 import dev.metallbj.runtime.report.NodeReport;
 import dev.metallbj.runtime.report.NodeReport.Severity;
+import dev.metallbj.text.EventReason;
 
 /** The gossip problems that a user can fix, each with its Event reason and suggested fix. */
 public enum GossipProblem {
     /** The gossip configuration file has an invalid value. */
-    BAD_CONFIG("GossipBadConfig", Severity.WARNING, "Fix the file given by --ml-config-file, and restart the speakers"),
+    BAD_CONFIG(
+            EventReason.GOSSIP_BAD_CONFIG,
+            Severity.WARNING,
+            "Fix the file given by --ml-config-file, and restart the speakers"),
     /** This and the following constants correspond to those of {@link Problem}. */
-    WRONG_KEY("GossipWrongKey", Severity.ERROR, Remedies.KEY),
-    NOT_ENCRYPTED("GossipNotEncrypted", Severity.ERROR, Remedies.KEY),
-    NO_KEY("GossipNoKey", Severity.ERROR, Remedies.KEY),
-    NAME_CONFLICT("GossipNameConflict", Severity.ERROR, "Give each speaker a unique --node-name"),
-    BIND_FAILED("GossipBindFailed", Severity.ERROR, "Check --ml-bindaddr and --ml-bindport"),
+    WRONG_KEY(EventReason.GOSSIP_WRONG_KEY, Severity.ERROR, Remedies.KEY),
+    NOT_ENCRYPTED(EventReason.GOSSIP_NOT_ENCRYPTED, Severity.ERROR, Remedies.KEY),
+    NO_KEY(EventReason.GOSSIP_NO_KEY, Severity.ERROR, Remedies.KEY),
+    NAME_CONFLICT(EventReason.GOSSIP_NAME_CONFLICT, Severity.ERROR, "Give each speaker a unique --node-name"),
+    BIND_FAILED(EventReason.GOSSIP_BIND_FAILED, Severity.ERROR, "Check --ml-bindaddr and --ml-bindport"),
     PEER_SILENT(
-            "GossipPeerSilent",
+            EventReason.GOSSIP_PEER_SILENT,
             Severity.ERROR,
-            "Check that all speakers use the same --ml-bindport and the same memberlist Secret"),
-    UDP_BLOCKED("GossipUdpBlocked", Severity.WARNING, Remedies.PORT),
-    TCP_BLOCKED("GossipTcpBlocked", Severity.WARNING, Remedies.PORT),
+            "Allow TCP and UDP traffic to the gossip port between all nodes, and check that all speakers use the same"
+                    + " --ml-bindport and the same memberlist Secret"),
+    UDP_BLOCKED(EventReason.GOSSIP_UDP_BLOCKED, Severity.WARNING, Remedies.PORT),
+    TCP_BLOCKED(EventReason.GOSSIP_TCP_BLOCKED, Severity.WARNING, Remedies.PORT),
     EXCHANGE_REFUSED(
-            "GossipExchangeRefused",
+            EventReason.GOSSIP_EXCHANGE_REFUSED,
             Severity.ERROR,
             "Run the same version on all speakers, and check that no other process uses the gossip port"),
     STRANGERS(
-            "GossipStrangers",
+            EventReason.GOSSIP_STRANGERS,
             Severity.WARNING,
             "Give each cluster its own memberlist Secret, and use that Secret for all speakers in the cluster");
 
@@ -35,11 +40,11 @@ public enum GossipProblem {
         static final String PORT = "Allow UDP and TCP traffic to the gossip port (--ml-bindport) between all nodes";
     }
 
-    private final String reason;
+    private final EventReason reason;
     private final Severity severity;
     private final String remedy;
 
-    GossipProblem(String reason, Severity severity, String remedy) {
+    GossipProblem(EventReason reason, Severity severity, String remedy) {
         this.reason = reason;
         this.severity = severity;
         this.remedy = remedy;
@@ -50,7 +55,7 @@ public enum GossipProblem {
     }
 
     /** Returns the Event reason. */
-    public String reason() {
+    public EventReason reason() {
         return reason;
     }
 
@@ -68,6 +73,6 @@ public enum GossipProblem {
      * @param subject see {@link NodeReport.Problem}
      */
     public NodeReport.Problem toReportEntry(String subject, String text) {
-        return new NodeReport.Problem(severity, reason, subject, text, remedy);
+        return new NodeReport.Problem(severity, reason.toString(), subject, text, remedy);
     }
 }

@@ -10,9 +10,10 @@ import dev.metallbj.memberlist.Problem;
 import dev.metallbj.memberlist.View;
 import dev.metallbj.memberlist.state.Member;
 import dev.metallbj.memberlist.wire.Bytes;
+import dev.metallbj.memberlist.wire.Encryption;
 import dev.metallbj.memberlist.wire.MemberStatus;
 import dev.metallbj.runtime.report.NodeReport;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.membership.Gossip;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
@@ -21,10 +22,11 @@ import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import dev.metallbj.speaker.membership.PauseDetector;
 import dev.metallbj.speaker.membership.SpeakerPod;
 import dev.metallbj.speaker.membership.config.GossipSettings;
+import dev.metallbj.speaker.membership.meta.DirectMessage;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
 import dev.metallbj.speaker.membership.meta.MemberMetaCodec;
-import dev.metallbj.speaker.membership.meta.SpoofCheckAck;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,6 +45,7 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
 
     private final IpAddress bindAddress;
     private final GossipCallbacks callbacks;
+    private final Encryption encryption;
     private final LongSupplier nanoTime;
     private final PauseDetector pauseDetector;
     private final MemberlistAgent agent;
@@ -82,6 +85,7 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
         this.pauseDetector = new PauseDetector(nanoTime.getAsLong());
         this.bindAddress = bindAddress;
         this.callbacks = callbacks;
+        this.encryption = settings.encryption();
         this.agent = agentFactory.apply(
                 new AgentSettings(
                         node,
@@ -192,8 +196,18 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
     }
 
     @Override
-    public void acknowledgeSpoofCheck(String node, MacAddress station) {
-        agent.sendMessage(node, new SpoofCheckAck(station).encode());
+    public void send(String node, DirectMessage message) {
+        agent.sendMessage(node, message.encode());
+    }
+
+    @Override
+    public void checkKernel(String node) {
+        agent.checkKernel(node);
+    }
+
+    @Override
+    public byte[] proofKey() {
+        return encryption.key().map(key -> key.derive("layer2 proof")).orElseGet(Gossip.super::proofKey);
     }
 
     @Override
@@ -255,6 +269,11 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
         }
 
         @Override
+        public Duration allowedSilence(Bytes meta) {
+            return MemberMetaCodec.decode(meta).map(FailoverTime::of).orElse(Duration.ZERO);
+        }
+
+        @Override
         public void changed() {
             GroupSnapshot group = group();
             pauseDetector.setThreshold(group.hasLive() ? group.fenceNanos() : PauseDetector.NO_THRESHOLD);
@@ -274,8 +293,12 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
 
         @Override
         public void messageReceived(Bytes content) {
-            SpoofCheckAck.decode(content)
-                    .ifPresent(ack -> callbacks.spoofCheckAcks().accept(ack.station()));
+            DirectMessage.decode(content).ifPresent(callbacks.inbox()::received);
+        }
+
+        @Override
+        public void kernelResponded(String node) {
+            callbacks.inbox().kernelResponded(node);
         }
 
         @Override

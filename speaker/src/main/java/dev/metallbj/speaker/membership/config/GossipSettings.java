@@ -4,6 +4,7 @@ import dev.metallbj.memberlist.state.Parameters;
 import dev.metallbj.memberlist.wire.Encryption;
 import dev.metallbj.memberlist.wire.GossipKey;
 import dev.metallbj.runtime.cli.StartupException;
+import dev.metallbj.speaker.membership.FailoverTime;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -53,6 +54,17 @@ public record GossipSettings(
      */
     public static GossipSettings read(Path file, boolean wan, byte[] secret, Consumer<String> problems) {
         return ParameterFile.read(file, wan ? Profile.WAN : Profile.FAST, GossipKeyDerivation.of(secret), problems);
+    }
+
+    /** Returns a message if these settings cannot detect a failure within a {@code --failover-time} that a user has set. */
+    public Optional<String> contradiction(Duration failoverTime) {
+        Duration detection = Duration.ofNanos(parameters.shortestDetection(1));
+        return failoverTime.equals(FailoverTime.DEFAULT) || detection.compareTo(failoverTime) <= 0
+                ? Optional.empty()
+                : Optional.of("--failover-time is " + failoverTime.toMillis() + "ms, but the gossip settings (profile "
+                        + profile + ") need " + detection.toMillis()
+                        + "ms to detect a failure, and take precedence. Remove --failover-time, or"
+                        + " --ml-wan-config and the timers in the memberlist configuration file");
     }
 
     public boolean isEncrypted() {

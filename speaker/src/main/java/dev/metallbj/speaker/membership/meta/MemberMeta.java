@@ -24,7 +24,7 @@ import java.util.zip.CRC32;
  * @param servicesFirst the Node addresses that a Service had first, as digests from {@link NetworkDigest#of}
  * @param homes what it knows about home nodes
  * @param absence whether it is being replaced, and the nodes for which it stands in
- * @param takeovers what it reports about the IPs that it has taken over
+ * @param takeovers what other speakers need to take over its IPs
  */
 public record MemberMeta(
         int newestRules,
@@ -37,17 +37,24 @@ public record MemberMeta(
         Homes homes,
         StandInState absence,
         Takeovers takeovers) {
+    /** The first rule set whose speakers report their holdings. */
+    public static final int FIRST_RULE_SET_WITH_HOLDINGS = 5;
+
     /**
-     * What a speaker of rule set 4 reports about the IPs that it has taken over (behaviour 5.9 and 7.3).
+     * What a speaker reports so that other speakers can take over its IPs.
      *
-     * @param holdsIps whether it announces IPs that it took over from a failed node, and whose home it is not yet
-     * @param viewRevision the newest resourceVersion that it had read when it last disputed an IP, withdrew one without
-     *     a successor's claim, or saw a higher {@code releaseRevision}
-     * @param releaseRevision the newest resourceVersion that it had read when it last released an IP on interfaces
-     *     where it hears no speaker
+     * @param isLeaving whether it is exiting, and stays a member only to learn when its IPs have been taken over
+     * @param viewRevision confirms that it has read the API up to the {@code releaseRevision} of another speaker
+     * @param releaseRevision set only by speakers of rule set 4, which wait for that confirmation on isolated ports
+     * @param failoverMillis how long it may be silent before it is declared dead; 0 for the default
      */
-    public record Takeovers(boolean holdsIps, long viewRevision, long releaseRevision) {
+    public record Takeovers(boolean isLeaving, long viewRevision, long releaseRevision, long failoverMillis) {
         public static final Takeovers NONE = new Takeovers(false, 0, 0);
+
+        /** Creates the value for a speaker with the default failover time. */
+        public Takeovers(boolean isLeaving, long viewRevision, long releaseRevision) {
+            this(isLeaving, viewRevision, releaseRevision, 0);
+        }
     }
 
     /**
@@ -99,12 +106,14 @@ public record MemberMeta(
      *
      * @param name at most 15 bytes of UTF-8, as in Linux
      * @param reach which IPs it can announce; empty if that is not reported
-     * @param address one of its own addresses, which a stand-in probes; empty if it is not reported
+     * @param address one of its own addresses, which other speakers probe; empty if it is not reported
+     * @param hasFailed whether it has carrier, but no host replies on it any more (behaviour 7.6)
      */
-    public record Interface(String name, MacAddress mac, Optional<Reach> reach, Optional<IpAddress> address) {
+    public record Interface(
+            String name, MacAddress mac, Optional<Reach> reach, Optional<IpAddress> address, boolean hasFailed) {
         /** Creates one as a speaker of rule set 2 or 3 reports it. */
         public Interface(String name, MacAddress mac, Optional<Reach> reach) {
-            this(name, mac, reach, Optional.empty());
+            this(name, mac, reach, Optional.empty(), false);
         }
 
         /** Creates one as a speaker of rule set 1 reports it. */
@@ -143,6 +152,16 @@ public record MemberMeta(
         }
         interfaces = List.copyOf(interfaces);
         servicesFirst = Set.copyOf(servicesFirst);
+    }
+
+    /** Returns whether the speaker sends and accepts {@link HoldingReport}s, which it does from rule set 5 on. */
+    public boolean reportsHoldings() {
+        return newestRules >= FIRST_RULE_SET_WITH_HOLDINGS;
+    }
+
+    /** Returns whether the speaker reports any failed interface. */
+    public boolean hasFailedInterface() {
+        return interfaces.stream().anyMatch(Interface::hasFailed);
     }
 
     /** Creates the metadata of a speaker of rule set 2. */

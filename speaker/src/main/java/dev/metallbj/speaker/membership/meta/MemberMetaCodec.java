@@ -50,13 +50,16 @@ public final class MemberMetaCodec {
     private static final int TAG_VIEW_REVISION = 7;
     private static final int TAG_ADDRESS = 8;
     private static final int TAG_RELEASE_REVISION = 9;
+    private static final int TAG_FAILED = 10;
+    private static final int TAG_FAILOVER_TIME = 11;
 
     private static final int FLAG_ANNOUNCED_ALONE = 1;
     private static final int FLAG_TRUNCATED = 2;
     private static final int FLAG_STARTING = 4;
     private static final int FLAG_REPLACED = 8;
     private static final int FLAG_OPEN = 16;
-    private static final int FLAG_HOLDS_IPS = 32;
+    // Speakers of rule set 4 use the flag 32.
+    private static final int FLAG_LEAVING = 64;
 
     private static final int HOMES_LENGTH = 2 * Long.BYTES;
     private static final int DIGEST_LENGTH = 4;
@@ -91,8 +94,9 @@ public final class MemberMetaCodec {
         // The flags are known only at the end, but are placed first, where truncation cannot remove them.
         int end = writeHomes(buffer, HEADER_LENGTH + FLAGS_FIELD_LENGTH, meta.homes());
         end = writeStandsIn(buffer, end, meta.absence().standsInFor());
-        end = writeRevision(buffer, end, TAG_VIEW_REVISION, meta.takeovers().viewRevision());
-        end = writeRevision(buffer, end, TAG_RELEASE_REVISION, meta.takeovers().releaseRevision());
+        end = writeNumber(buffer, end, TAG_VIEW_REVISION, meta.takeovers().viewRevision());
+        end = writeNumber(buffer, end, TAG_RELEASE_REVISION, meta.takeovers().releaseRevision());
+        end = writeNumber(buffer, end, TAG_FAILOVER_TIME, meta.takeovers().failoverMillis());
         boolean truncated = meta.truncated();
         List<Interface> listed = new ArrayList<>(meta.interfaces().size());
         for (Interface entry : meta.interfaces()) {
@@ -104,6 +108,7 @@ public final class MemberMetaCodec {
                 truncated = true;
             }
         }
+        end = writeFailed(buffer, end, listed);
         end = writeServicesFirst(buffer, end, meta.servicesFirst());
         end = writeReach(buffer, end, listed);
         end = writeAddresses(buffer, end, listed);
@@ -114,7 +119,7 @@ public final class MemberMetaCodec {
                 | (meta.starting() ? FLAG_STARTING : 0)
                 | (meta.absence().isReplaced() ? FLAG_REPLACED : 0)
                 | (meta.homes().isOpen() ? FLAG_OPEN : 0)
-                | (meta.takeovers().holdsIps() ? FLAG_HOLDS_IPS : 0));
+                | (meta.takeovers().isLeaving() ? FLAG_LEAVING : 0));
         return Bytes.of(buffer, 0, end);
     }
 
@@ -158,15 +163,25 @@ public final class MemberMetaCodec {
         return at + FIELD_HEADER_LENGTH + HOMES_LENGTH;
     }
 
-    private static int writeRevision(byte[] target, int at, int tag, long revision) {
-        return revision == 0
+    private static int writeNumber(byte[] target, int at, int tag, long number) {
+        return number == 0
                 ? at
                 : ByteBuffer.wrap(target)
                         .position(at)
                         .put((byte) tag)
                         .put((byte) Long.BYTES)
-                        .putLong(revision)
+                        .putLong(number)
                         .position();
+    }
+
+    private static int writeFailed(byte[] target, int from, List<Interface> interfaces) {
+        ByteBuffer buffer = ByteBuffer.wrap(target).position(from);
+        for (int i = 0; i < interfaces.size(); i++) {
+            if (interfaces.get(i).hasFailed() && buffer.remaining() > FIELD_HEADER_LENGTH) {
+                buffer.put((byte) TAG_FAILED).put((byte) 1).put((byte) i);
+            }
+        }
+        return buffer.position();
     }
 
     private static int writeAddresses(byte[] target, int from, List<Interface> interfaces) {
@@ -271,10 +286,12 @@ public final class MemberMetaCodec {
         private boolean starting;
         private boolean replaced;
         private boolean open;
-        private boolean holdsIps;
+        private boolean isLeaving;
         private long viewRevision;
         private long releaseRevision;
+        private long failoverMillis;
         private final Map<Integer, IpAddress> addresses = new HashMap<>();
+        private final Set<Integer> failed = new HashSet<>();
         private long homesSince;
         private long homesSeen;
         private final Map<Integer, Integer> standsInFor = new HashMap<>();
@@ -296,7 +313,13 @@ public final class MemberMetaCodec {
                 Interface entry = interfaces.get(i);
                 Optional<Reach> reach = i < reaches.size() ? reaches.get(i) : Optional.empty();
                 interfaces.set(
-                        i, new Interface(entry.name(), entry.mac(), reach, Optional.ofNullable(addresses.get(i))));
+                        i,
+                        new Interface(
+                                entry.name(),
+                                entry.mac(),
+                                reach,
+                                Optional.ofNullable(addresses.get(i)),
+                                failed.contains(i)));
             }
             return new MemberMeta(
                     newest,
@@ -308,7 +331,7 @@ public final class MemberMetaCodec {
                     servicesFirst,
                     new Homes(homesSince, open, homesSeen),
                     new StandInState(replaced, standsInFor),
-                    new MemberMeta.Takeovers(holdsIps, viewRevision, releaseRevision));
+                    new MemberMeta.Takeovers(isLeaving, viewRevision, releaseRevision, failoverMillis));
         }
 
         private int length(int at) {
@@ -323,11 +346,15 @@ public final class MemberMetaCodec {
                 starting |= (bytes[at] & FLAG_STARTING) != 0;
                 replaced |= (bytes[at] & FLAG_REPLACED) != 0;
                 open |= (bytes[at] & FLAG_OPEN) != 0;
-                holdsIps |= (bytes[at] & FLAG_HOLDS_IPS) != 0;
+                isLeaving |= (bytes[at] & FLAG_LEAVING) != 0;
             } else if (tag == TAG_VIEW_REVISION && length >= Long.BYTES) {
                 viewRevision = ByteBuffer.wrap(bytes).getLong(at);
             } else if (tag == TAG_RELEASE_REVISION && length >= Long.BYTES) {
                 releaseRevision = ByteBuffer.wrap(bytes).getLong(at);
+            } else if (tag == TAG_FAILOVER_TIME && length >= Long.BYTES) {
+                failoverMillis = ByteBuffer.wrap(bytes).getLong(at);
+            } else if (tag == TAG_FAILED && length > 0) {
+                failed.add(Byte.toUnsignedInt(bytes[at]));
             } else if (tag == TAG_ADDRESS) {
                 readAddress(at, length);
             } else if (tag == TAG_REACH) {

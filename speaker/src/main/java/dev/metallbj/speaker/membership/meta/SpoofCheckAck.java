@@ -11,10 +11,10 @@ import java.util.Optional;
  *
  * @param station the MAC address of the interface that sent the check
  */
-public record SpoofCheckAck(MacAddress station) {
+public record SpoofCheckAck(MacAddress station) implements DirectMessage {
     private static final byte[] HEADER = {'m', 'l', 'j', 1};
 
-    /** Returns the gossip message. */
+    @Override
     public Bytes encode() {
         byte[] bytes = new byte[HEADER.length + MacAddress.LENGTH];
         System.arraycopy(HEADER, 0, bytes, 0, HEADER.length);

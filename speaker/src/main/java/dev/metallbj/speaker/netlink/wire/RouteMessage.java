@@ -80,6 +80,14 @@ public sealed interface RouteMessage {
     /** A neighbor table entry that has a MAC address (RTM_NEWNEIGH). */
     record NeighborEntry(int index, IpAddress ip, MacAddress mac) implements RouteMessage {}
 
+    /**
+     * The route that the kernel selected for a destination (RTM_NEWROUTE).
+     *
+     * @param index the index of the outgoing interface
+     * @param gateway empty if packets are sent directly to the destination
+     */
+    record Route(int index, Optional<IpAddress> gateway) implements RouteMessage {}
+
     /** The dump for request {@code sequence} is complete (NLMSG_DONE). */
     record EndOfDump(int sequence) implements RouteMessage {}
 

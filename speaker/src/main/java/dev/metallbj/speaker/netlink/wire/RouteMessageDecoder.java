@@ -18,6 +18,7 @@ public final class RouteMessageDecoder {
     static final int LINK_LENGTH = 16;
     static final int ADDRESS_LENGTH = 8;
     static final int NEIGHBOR_LENGTH = 12;
+    static final int ROUTE_LENGTH = 12;
 
     static final int NLMSG_ERROR = 2;
     static final int NLMSG_DONE = 3;
@@ -25,12 +26,13 @@ public final class RouteMessageDecoder {
     static final int RTM_DELLINK = 17;
     static final int RTM_NEWADDR = 20;
     static final int RTM_DELADDR = 21;
+    static final int RTM_NEWROUTE = 24;
     static final int RTM_NEWNEIGH = 28;
 
     private static final int NLM_F_DUMP_INTR = 0x10;
     static final int AF_UNSPEC = 0;
-    private static final int AF_INET = 2;
-    private static final int AF_INET6 = 10;
+    static final int AF_INET = 2;
+    static final int AF_INET6 = 10;
 
     private static final int IFLA_ADDRESS = 1;
     static final int IFLA_IFNAME = 3;
@@ -43,6 +45,10 @@ public final class RouteMessageDecoder {
     private static final int IFA_ADDRESS = 1;
     private static final int IFA_LOCAL = 2;
     private static final int IFA_FLAGS = 8;
+
+    static final int RTA_OIF = 4;
+    private static final int RTA_GATEWAY = 5;
+    private static final int RTA_VIA = 18;
 
     private static final int NDA_DST = 1;
     private static final int NDA_LLADDR = 2;
@@ -87,6 +93,7 @@ public final class RouteMessageDecoder {
             case NLMSG_ERROR -> readAcknowledgement(bytes, body, end, sequence, sink);
             case RTM_NEWLINK, RTM_DELLINK -> readLink(bytes, body, end, type == RTM_DELLINK, sink);
             case RTM_NEWADDR, RTM_DELADDR -> readAddress(bytes, body, end, type == RTM_DELADDR, sink);
+            case RTM_NEWROUTE -> readRoute(bytes, body, end, sink);
             case RTM_NEWNEIGH -> readNeighbor(bytes, body, end, sink);
             default -> true;
         };
@@ -190,6 +197,38 @@ public final class RouteMessageDecoder {
                         ? new RouteMessage.AddressRemoved(index, own.get(), prefixLength)
                         : new RouteMessage.AddressState(index, own.get(), prefixLength, flags));
         return true;
+    }
+
+    private static boolean readRoute(ByteBuffer bytes, int body, int end, Consumer<RouteMessage> sink) {
+        if (end - body < ROUTE_LENGTH) {
+            return false;
+        }
+        int index = 0;
+        Optional<IpAddress> gateway = Optional.empty();
+        AttributeReader attributes = new AttributeReader(bytes, body + ROUTE_LENGTH, end);
+        while (attributes.next()) {
+            switch (attributes.type()) {
+                case RTA_OIF -> index = attributes.u32();
+                case RTA_GATEWAY -> gateway = gateway(attributes, 0);
+                // A gateway of the other IP family follows the number of that family.
+                case RTA_VIA -> gateway = gateway(attributes, Short.BYTES);
+                default -> {
+                    // Ignore the table, the metrics and the cache information.
+                }
+            }
+        }
+        if (attributes.isMalformed()) {
+            return false;
+        }
+        sink.accept(new RouteMessage.Route(index, gateway));
+        return true;
+    }
+
+    private static Optional<IpAddress> gateway(AttributeReader attribute, int offset) {
+        int length = attribute.length() - offset;
+        return length == IpFamily.IPV4.byteLength() || length == IpFamily.IPV6.byteLength()
+                ? Optional.of(IpAddress.ofBytes(attribute.bytes(), offset, length))
+                : Optional.empty();
     }
 
     private static boolean readNeighbor(ByteBuffer bytes, int body, int end, Consumer<RouteMessage> sink) {

@@ -1,5 +1,6 @@
 package dev.metallbj.speaker.netlink.wire;
 
+import dev.metallbj.config.IpAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -9,11 +10,15 @@ public final class RouteRequest {
     private static final int NLMSG_NOOP = 1;
     private static final int RTM_GETLINK = 18;
     private static final int RTM_GETADDR = 22;
+    private static final int RTM_GETROUTE = 26;
     private static final int RTM_GETNEIGH = 30;
 
     private static final int NLM_F_REQUEST = 0x1;
     private static final int NLM_F_ACK = 0x4;
     private static final int NLM_F_DUMP = 0x300;
+
+    private static final int RTA_DST = 1;
+    private static final int RTA_SRC = 2;
 
     private static final int IFLA_EXT_MASK = 29;
     private static final int RTEXT_FILTER_SKIP_STATS = 1 << 3;
@@ -56,6 +61,28 @@ public final class RouteRequest {
     /** Requests all addresses of both families. */
     public static byte[] addresses(int sequence) {
         return begin(RTM_GETADDR, NLM_F_REQUEST | NLM_F_DUMP, sequence, RouteMessageDecoder.ADDRESS_LENGTH);
+    }
+
+    /**
+     * Requests the route that a packet would take, as {@code ip route get} does.
+     *
+     * @param source an address of this node, in the destination's family
+     * @param device the index of the interface or VRF that the socket is bound to, or 0 for none
+     */
+    public static byte[] route(int sequence, IpAddress source, IpAddress destination, int device) {
+        int bytes = destination.family().byteLength();
+        short address = (short) (AttributeReader.HEADER_LENGTH + bytes);
+        short index = AttributeReader.HEADER_LENGTH + Integer.BYTES;
+        byte[] request =
+                begin(RTM_GETROUTE, NLM_F_REQUEST, sequence, RouteMessageDecoder.ROUTE_LENGTH + 2 * address + index);
+        ByteBuffer body = order(request).position(RouteMessageDecoder.HEADER_LENGTH);
+        body.put((byte) (destination.isV4() ? RouteMessageDecoder.AF_INET : RouteMessageDecoder.AF_INET6));
+        body.put((byte) (8 * bytes)).put((byte) (8 * bytes)); // the prefix lengths of both addresses
+        body.position(RouteMessageDecoder.HEADER_LENGTH + RouteMessageDecoder.ROUTE_LENGTH);
+        body.putShort(address).putShort((short) RTA_DST).put(destination.toBytes());
+        body.putShort(address).putShort((short) RTA_SRC).put(source.toBytes());
+        body.putShort(index).putShort((short) RouteMessageDecoder.RTA_OIF).putInt(device);
+        return request;
     }
 
     /** Requests the neighbor tables of both families. */

@@ -25,7 +25,7 @@ import dev.metallbj.election.EndpointView.Condition;
 import dev.metallbj.election.Endpoints;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.election.ServiceView;
-import dev.metallbj.speaker.VectorCases;
+import dev.metallbj.vectors.Vectors;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -55,13 +55,12 @@ class BgpAnnounceVectorsTest {
     /** Surefire does not report a test factory that is aborted, but it does report a skipped class. */
     @BeforeAll
     static void skipWithoutVectors() {
-        VectorCases.text("bgp-announce.json");
+        Vectors.text("bgp-announce.json");
     }
 
     @TestFactory
     Stream<DynamicTest> routesMatchMetalLb() {
-        return VectorCases.of("bgp-announce.json")
-                .valueStream()
+        return Vectors.cases("bgp-announce.json").stream()
                 .map(one -> dynamicTest(
                         one.path("id").asText(), () -> one.path("nodes").forEach(node -> check(one, node))));
     }

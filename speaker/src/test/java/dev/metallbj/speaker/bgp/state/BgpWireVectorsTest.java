@@ -8,13 +8,13 @@ import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.bgp.CommunityValue;
-import dev.metallbj.speaker.VectorCases;
 import dev.metallbj.speaker.bgp.wire.BadMessageException;
 import dev.metallbj.speaker.bgp.wire.Capability;
 import dev.metallbj.speaker.bgp.wire.Message;
 import dev.metallbj.speaker.bgp.wire.MessageReader;
 import dev.metallbj.speaker.bgp.wire.Open;
 import dev.metallbj.speaker.bgp.wire.UpdateWriter;
+import dev.metallbj.vectors.Vectors;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
@@ -29,13 +29,12 @@ class BgpWireVectorsTest {
     /** Surefire does not report a test factory that is aborted, but it does report a skipped class. */
     @BeforeAll
     static void skipWithoutVectors() {
-        VectorCases.text("bgp-wire.json");
+        Vectors.text("bgp-wire.json");
     }
 
     @TestFactory
     Stream<DynamicTest> messagesMatchMetalLbAndRealRouters() {
-        return VectorCases.of("bgp-wire.json")
-                .valueStream()
+        return Vectors.cases("bgp-wire.json").stream()
                 .map(one -> dynamicTest(one.path("id").asText(), () -> {
                     switch (one.path("kind").asText()) {
                         case "open" -> open(one.path("input"), one);

@@ -57,9 +57,7 @@ class ArpFilterIT {
     void passesRepliesToProbes() throws Exception {
         try (Compiled filter = compile(List.of(new Cidr(IpAddress.parse("198.51.100.0"), 24)))) {
             assertTrue(filter.passes(arp(ArpView.REPLY, CLIENT_IP, 0)));
-            assertFalse(
-                    filter.passes(arp(ArpView.REPLY, CLIENT_IP, ip("192.0.2.2"))),
-                    "a reply to the kernel's own request");
+            assertTrue(filter.passes(arp(ArpView.REPLY, CLIENT_IP, ip("192.0.2.2"))), "an interface check");
             assertFalse(filter.passes(arp(ArpView.REQUEST, CLIENT_IP, 0)));
         }
     }
@@ -97,7 +95,7 @@ class ArpFilterIT {
             assertTrue(filter.passes(arp(ArpView.REPLY, ip("10.1.254.1"), CLIENT_IP)));
             assertFalse(filter.passes(arp(ArpView.REQUEST, CLIENT_IP, ip("10.1.255.1"))));
         }
-        assertEquals(2 + 2 * KernelFilter.MAX_PREFIXES, expression.split(" = ").length - 1);
+        assertEquals(1 + 2 * KernelFilter.MAX_PREFIXES, expression.split(" = ").length - 1);
     }
 
     private record Compiled(BpfProgram program) implements AutoCloseable {

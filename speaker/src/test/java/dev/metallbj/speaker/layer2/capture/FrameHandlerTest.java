@@ -1,6 +1,7 @@
 package dev.metallbj.speaker.layer2.capture;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
@@ -12,10 +13,12 @@ import dev.metallbj.speaker.layer2.packet.ArpView;
 import dev.metallbj.speaker.layer2.packet.ArpWriter;
 import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.packet.EthernetFrame;
+import dev.metallbj.speaker.layer2.packet.LivenessProbe;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.NdpPacket;
 import dev.metallbj.speaker.layer2.packet.NdpResponder;
 import dev.metallbj.speaker.layer2.packet.NdpWriter;
+import dev.metallbj.speaker.layer2.packet.ReceivedFrame;
 import dev.metallbj.speaker.layer2.packet.Responder;
 import dev.metallbj.speaker.layer2.table.Announcements;
 import dev.metallbj.speaker.layer2.table.AnnouncementsFactory;
@@ -41,7 +44,7 @@ class FrameHandlerTest {
 
     private final Metrics metrics = new Metrics();
     private Announcements announced = AnnouncementsFactory.addresses(metrics, ANNOUNCED, ANNOUNCED_IPV6);
-    private final List<Claim> claims = new ArrayList<>();
+    private final List<ReceivedFrame> claims = new ArrayList<>();
     private final List<ArpPacket> replies = new ArrayList<>();
     private long now;
     private long sendTakes;
@@ -61,6 +64,20 @@ class FrameHandlerTest {
         assertEquals(OURS, replies.getFirst().senderMac());
         assertEquals(IpAddress.parse(ANNOUNCED), replies.getFirst().senderIp());
         assertEquals(CLIENT, replies.getFirst().destination());
+        assertCounted("metallb_layer2_requests_received{ip=\"" + ANNOUNCED + "\"} 1");
+        assertCounted("metallb_layer2_responses_sent{ip=\"" + ANNOUNCED + "\"} 1");
+    }
+
+    @Test
+    void repliesToTheProbesOfOlderSpeakersWithoutCountingThem() throws IOException {
+        handler.accept(probe(OURS, ip(ANNOUNCED)), () -> captured);
+        handler.accept(probe(OURS, LivenessProbe.TARGET.v4Bits()), () -> captured);
+        assertEquals(2, replies.size());
+        assertFalse(scrape().contains("metallb_layer2_requests_received{"), scrape());
+        assertFalse(scrape().contains("metallb_layer2_responses_sent{"), scrape());
+
+        // Any host may broadcast a probe before it uses an address.
+        handler.accept(probe(MacAddress.BROADCAST, ip(ANNOUNCED)), () -> captured);
         assertCounted("metallb_layer2_requests_received{ip=\"" + ANNOUNCED + "\"} 1");
         assertCounted("metallb_layer2_responses_sent{ip=\"" + ANNOUNCED + "\"} 1");
     }
@@ -290,7 +307,7 @@ class FrameHandlerTest {
         return linkWorks;
     }
 
-    private boolean claim(Claim claim) {
+    private boolean claim(ReceivedFrame claim) {
         if (claimsFit) {
             claims.add(claim);
         }
@@ -310,6 +327,12 @@ class FrameHandlerTest {
     private static byte[] request(String target) {
         byte[] frame = new byte[EthernetFrame.MIN_LENGTH];
         ArpWriter.write(frame, MacAddress.BROADCAST.bits(), CLIENT.bits(), ArpView.REQUEST, CLIENT_IP, 0, ip(target));
+        return frame;
+    }
+
+    private static byte[] probe(MacAddress to, int target) {
+        byte[] frame = new byte[EthernetFrame.MIN_LENGTH];
+        ArpWriter.write(frame, to.bits(), CLIENT.bits(), ArpView.REQUEST, 0, 0, target);
         return frame;
     }
 

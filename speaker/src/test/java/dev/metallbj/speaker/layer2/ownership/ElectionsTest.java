@@ -40,9 +40,9 @@ class ElectionsTest {
         elections.prepare(known, view);
 
         String first = order.get(DEAD);
-        assertEquals(first, ((Announce) elections.decide(known, view, Ownership.NO_NODE)).winner());
+        assertEquals(first, ((Announce) elections.decide(known, view, Set.of())).winner());
         for (String dead : List.of(order.getFirst(), order.get(DEAD - 1))) {
-            Announce wider = (Announce) elections.decide(known, view, dead);
+            Announce wider = (Announce) elections.decide(known, view, Set.of(dead));
             assertEquals(List.of(dead, first), wider.ranking().subList(0, 2));
         }
     }

@@ -82,6 +82,14 @@ final class ArpResponderTest {
     }
 
     @Test
+    void aKernelsReplyToAGratuitousRequestIsNotAnAnnouncement() {
+        IpAddress ours = IpAddress.parse(OURS);
+        assertClaim(Form.REPLY, new ArpPacket(NODE, HOST, ArpView.REPLY, HOST, ours, NODE, ours).encode());
+        // A speaker's unicast claim differs only in the target MAC address.
+        assertClaim(Form.GRATUITOUS_REPLY, new ArpPacket(NODE, HOST, ArpView.REPLY, HOST, ours, HOST, ours).encode());
+    }
+
+    @Test
     void aRequestFromAnAnnouncedIpGetsAReplyAndIsAClaim() {
         FakeAnnouncedAddresses announced = FakeAnnouncedAddresses.on(OURS).and("192.0.2.11");
         byte[] frame = request(MacAddress.BROADCAST, IpAddress.parse(OURS), "192.0.2.11");
@@ -112,26 +120,26 @@ final class ArpResponderTest {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         handle(frames, announced, 1000);
         long before = threads.getCurrentThreadAllocatedBytes();
-        int replies = handle(frames, announced, 20_000);
+        int handled = handle(frames, announced, 20_000);
         long allocated = threads.getCurrentThreadAllocatedBytes() - before;
-        assertEquals(20_000, replies);
+        assertEquals(40_000, handled, "one request gets a reply, and the ARP reply is a claim");
         // One object for each of the 100,000 frames would be 1.6 MB. The limit allows for the measurement itself.
         assertTrue(allocated < 4096, allocated + " bytes");
     }
 
     private int handle(byte[][] frames, FakeAnnouncedAddresses announced, int times) {
-        int replies = 0;
+        int handled = 0;
         for (int i = 0; i < times; i++) {
             for (byte[] frame : frames) {
                 if (responder.respond(frame, frame.length, announced, reply) == FrameVerdict.REPLY) {
-                    replies++;
+                    handled++;
                 }
                 if (responder.isForeignClaim(frame, frame.length, announced)) {
-                    replies--;
+                    handled++;
                 }
             }
         }
-        return replies;
+        return handled;
     }
 
     private void assertSilent(FrameVerdict expected, byte[] frame, FakeAnnouncedAddresses announced) {

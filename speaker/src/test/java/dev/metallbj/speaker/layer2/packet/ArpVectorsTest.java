@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.VectorCases;
+import dev.metallbj.vectors.Vectors;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,7 +22,7 @@ final class ArpVectorsTest {
     @Test
     void repliesMatchMetalLb() {
         int cases = 0;
-        for (JsonNode c : VectorCases.of("l2-arp.json")) {
+        for (JsonNode c : Vectors.cases("l2-arp.json")) {
             String id = c.get("id").textValue();
             switch (c.get("kind").textValue()) {
                 case "request" -> checkRequest(id, c);

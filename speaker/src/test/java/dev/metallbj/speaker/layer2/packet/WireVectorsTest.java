@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.VectorCases;
+import dev.metallbj.vectors.Vectors;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 final class WireVectorsTest {
     private final Map<String, Integer> casesByKind = new TreeMap<>();
     private final Map<String, Integer> casesByRule = new TreeMap<>();
-    private final JsonNode file = VectorCases.file("l2-wire.json");
+    private final JsonNode file = Vectors.json("l2-wire.json");
     private final JsonNode announcing = file.get("announcing");
     private final String name = announcing.get("interface").textValue();
     private final MacAddress mac = MacAddress.parse(announcing.get("mac").textValue());

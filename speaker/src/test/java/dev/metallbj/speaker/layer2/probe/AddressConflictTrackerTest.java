@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -17,16 +19,16 @@ class AddressConflictTrackerTest {
     private static final MacAddress MAC = MacAddress.parse("02:00:5e:99:99:99");
 
     private final AddressConflictTracker conflicts = new AddressConflictTracker();
-    private final ProbeRateLimiter rateLimiter = new ProbeRateLimiter();
+    private final FrameBudget budget = new FrameBudget();
 
     @Test
     void manyConflictsLastWhileTheirHostReplies() {
         for (int i = 0; i < 200; i++) {
             conflicts.claimed(new Target(IpAddress.ofV4(0xc0000200 + i), "eth0"), MAC, 0);
         }
-        for (long now = 0; now < 4 * AddressConflictTracker.EXPIRY_TIMEOUT; now = conflicts.nextDue(now)) {
+        for (long now = 0; now < Duration.ofMinutes(5).toNanos(); now = conflicts.nextDue(now)) {
             assertEquals(Set.of(), conflicts.conclude(now));
-            for (ProbeRequest probe : conflicts.collect(rateLimiter, now)) {
+            for (ProbeRequest probe : collect(now)) {
                 conflicts.claimed(probe.target(), MAC, now);
             }
         }
@@ -36,25 +38,29 @@ class AddressConflictTrackerTest {
     void doesNotProbeAnIpWithdrawnWithinTwoSeconds() {
         conflicts.announced(TARGET, 0);
         conflicts.withdrawn(TARGET);
-        assertEquals(List.of(), conflicts.collect(rateLimiter, AddressConflictTracker.FIRST_PROBE_DELAY));
-        assertEquals(Prober.NEVER, conflicts.nextDue(0));
+        assertEquals(List.of(), collect(AddressConflictTracker.FIRST_PROBE_DELAY));
+        assertEquals(Long.MAX_VALUE, conflicts.nextDue(0));
     }
 
     @Test
-    void conflictLastsWhileClaimsArrive() {
+    void conflictLastsUntilTwoProbesGetNoReply() {
         assertTrue(conflicts.claimed(TARGET, MAC, 0));
         long now = 0;
         for (int i = 0; i < 10; i++) {
             now += AddressConflictTracker.PROBE_INTERVAL;
-            assertEquals(
-                    List.of(new ProbeRequest(TARGET, List.of(), ProbeRateLimiter.Purpose.BACKGROUND)),
-                    conflicts.collect(rateLimiter, now));
+            assertEquals(List.of(ProbeRequest.forConflicts(TARGET)), collect(now));
             assertFalse(conflicts.claimed(TARGET, MAC, now), "already reported");
             assertEquals(Set.of(), conflicts.conclude(now));
         }
-        assertEquals(Set.of(), conflicts.conclude(now + AddressConflictTracker.EXPIRY_TIMEOUT - 1));
-        assertEquals(Set.of(IP), conflicts.conclude(now + AddressConflictTracker.EXPIRY_TIMEOUT));
-        assertTrue(conflicts.claimed(TARGET, MAC, now + AddressConflictTracker.EXPIRY_TIMEOUT), "another conflict");
+        for (int unanswered = 0; unanswered < 2; unanswered++) {
+            now += AddressConflictTracker.PROBE_INTERVAL;
+            assertEquals(Set.of(), conflicts.conclude(now));
+            assertEquals(1, collect(now).size());
+        }
+        now += AddressConflictTracker.PROBE_INTERVAL;
+        assertEquals(Set.of(), conflicts.conclude(now - 1));
+        assertEquals(Set.of(IP), conflicts.conclude(now));
+        assertTrue(conflicts.claimed(TARGET, MAC, now), "another conflict");
     }
 
     @Test
@@ -75,5 +81,11 @@ class AddressConflictTrackerTest {
             newConflicts += conflicts.claimed(TARGET, new MacAddress(0x0200_5e00_0000L + i), 0) ? 1 : 0;
         }
         assertTrue(newConflicts <= 1_010, "remembered: " + newConflicts);
+    }
+
+    private List<ProbeRequest> collect(long now) {
+        List<ProbeRequest> probes = new ArrayList<>();
+        conflicts.collect(budget, now, probes::add);
+        return probes;
     }
 }

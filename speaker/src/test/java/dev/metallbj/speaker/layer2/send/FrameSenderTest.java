@@ -10,6 +10,8 @@ import dev.metallbj.speaker.layer2.packet.ArpPacket;
 import dev.metallbj.speaker.layer2.packet.ArpView;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.NdpPacket;
+import dev.metallbj.speaker.layer2.probe.FrameBudget.Purpose;
+import dev.metallbj.speaker.layer2.probe.ProbeRequest;
 import dev.metallbj.speaker.layer2.probe.Target;
 import dev.metallbj.speaker.layer2.table.Announcement;
 import dev.metallbj.speaker.netlink.Link;
@@ -27,6 +29,7 @@ class FrameSenderTest implements OpenLinks {
     private static final Link ETH1 = AnnouncerFixture.link(3, "eth1", "02:00:5e:10:00:03");
     private static final MacAddress OTHER = MacAddress.parse("02:00:5e:10:00:07");
     private static final IpAddress V4 = IpAddress.parse("198.51.100.1");
+    private static final IpAddress OWN = IpAddress.parse("198.51.100.2");
     private static final IpAddress V6 = IpAddress.parse("2001:db8::ab:cd01");
     private static final IpAddress UNSPECIFIED = IpAddress.parse("0.0.0.0");
 
@@ -36,13 +39,13 @@ class FrameSenderTest implements OpenLinks {
     private final FrameSender sender = new FrameSender(this);
 
     @Test
-    void aUnicastProbeGoesToOneMacAddress() {
-        sender.sendProbe(new Target(V4, "eth0"), OTHER);
-        sender.sendProbe(new Target(V4, "eth1"), OTHER);
-        assertEquals(List.of(new Sent(2, arp(ETH0, OTHER)), new Sent(3, arp(ETH1, OTHER))), sent);
+    void aUnicastRequestGoesFromTheOwnAddressToOneMacAddress() {
+        unicast(new Target(V4, "eth0"));
+        unicast(new Target(V4, "eth1"));
+        assertEquals(List.of(new Sent(2, arp(ETH0, OWN, OTHER)), new Sent(3, arp(ETH1, OWN, OTHER))), sent);
         sent.clear();
-        sender.sendProbe(new Target(V6, "eth0"), OTHER);
-        sender.sendProbe(new Target(V6, "eth1"), OTHER);
+        unicast(new Target(V6, "eth0"));
+        unicast(new Target(V6, "eth1"));
         NdpPacket solicitation = new NdpPacket(
                 OTHER,
                 ETH0.mac(),
@@ -54,18 +57,18 @@ class FrameSenderTest implements OpenLinks {
                 Optional.empty());
         assertEquals(List.of(new Sent(2, solicitation)), sent, "eth1 has no link-local address");
         sent.clear();
-        sender.sendProbe(new Target(V6, "eth1"), OTHER);
+        unicast(new Target(V6, "eth1"));
         assertEquals(List.of(), sent);
     }
 
     @Test
     void aBroadcastProbeHasTheUnspecifiedSenderAddress() {
-        sender.broadcastProbe(new Target(V4, "eth1"));
-        assertEquals(List.of(new Sent(3, arp(ETH1, MacAddress.BROADCAST))), sent);
+        probeForConflicts(new Target(V4, "eth1"));
+        assertEquals(List.of(new Sent(3, arp(ETH1, UNSPECIFIED, MacAddress.BROADCAST))), sent);
         sent.clear();
-        sender.broadcastProbe(new Target(V6, "eth1"));
+        probeForConflicts(new Target(V6, "eth1"));
         assertEquals(List.of(), sent);
-        sender.broadcastProbe(new Target(V6, "eth0"));
+        probeForConflicts(new Target(V6, "eth0"));
         NdpPacket detection = new NdpPacket(
                 MacAddress.parse("33:33:ff:ab:cd:01"),
                 ETH0.mac(),
@@ -78,8 +81,16 @@ class FrameSenderTest implements OpenLinks {
         assertEquals(List.of(new Sent(2, detection)), sent);
     }
 
-    private static ArpPacket arp(Link from, MacAddress to) {
-        return new ArpPacket(to, from.mac(), ArpView.REQUEST, from.mac(), UNSPECIFIED, MacAddress.ZERO, V4);
+    private void unicast(Target target) {
+        sender.sendProbe(new ProbeRequest(target, false, Optional.of(OTHER), Purpose.FAILOVER), () -> Optional.of(OWN));
+    }
+
+    private void probeForConflicts(Target target) {
+        sender.sendProbe(new ProbeRequest(target, true, Optional.empty(), Purpose.BACKGROUND), () -> Optional.of(OWN));
+    }
+
+    private static ArpPacket arp(Link from, IpAddress senderIp, MacAddress to) {
+        return new ArpPacket(to, from.mac(), ArpView.REQUEST, from.mac(), senderIp, MacAddress.ZERO, V4);
     }
 
     @Override

@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.layer2.probe.FrameBudget;
 import dev.metallbj.speaker.netlink.Link;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,10 +29,13 @@ class SpoofCheckerTest {
 
         checker.startCheck("eth0", IP, LEAVING, List.of(LEAVING, THIRD), true, 1);
 
-        assertEquals(
-                List.of(LEAVING, THIRD),
-                checker.collect(1).stream().map(SpoofCheckFrame::witness).toList());
-        checker.conclude(1 + SpoofChecker.URGENT_TIMEOUT);
+        Set<MacAddress> witnesses = new HashSet<>();
+        FrameBudget budget = new FrameBudget();
+        for (long now = 1; now <= 1 + Duration.ofMillis(300).toNanos(); now = checker.nextDue()) {
+            checker.conclude(now);
+            checker.collect(budget, now, frame -> witnesses.add(frame.witness()));
+        }
+        assertEquals(Set.of(LEAVING, THIRD), witnesses);
         assertEquals(SpoofChecker.Result.CLOSED, checker.resultOf("eth0"));
     }
 }

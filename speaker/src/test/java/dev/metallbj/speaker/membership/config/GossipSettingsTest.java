@@ -13,6 +13,7 @@ import dev.metallbj.memberlist.wire.Encryption;
 import dev.metallbj.memberlist.wire.Message;
 import dev.metallbj.memberlist.wire.MessageEncoder;
 import dev.metallbj.runtime.cli.StartupException;
+import dev.metallbj.speaker.membership.FailoverTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,6 +55,16 @@ final class GossipSettingsTest {
                 GossipSettings.read(directory.resolve("none.json"), true, "", problems::add)
                         .parameters());
         assertEquals(List.of(), problems);
+    }
+
+    @Test
+    void aFailoverTimeThatTheProfileCannotMeetIsReported() throws StartupException {
+        GossipSettings wan = GossipSettings.read(directory.resolve("none.json"), true, "", problems::add);
+        assertEquals(Optional.empty(), wan.contradiction(FailoverTime.DEFAULT));
+        assertEquals(Optional.empty(), FAST.contradiction(Duration.ofSeconds(2)));
+        assertTrue(wan.contradiction(Duration.ofSeconds(2))
+                .orElseThrow()
+                .startsWith("--failover-time is 2000ms, but the gossip settings (profile wan) need 35000ms"));
     }
 
     @Test

@@ -3,7 +3,7 @@ package dev.metallbj.speaker.membership.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.metallbj.speaker.VectorCases;
+import dev.metallbj.vectors.Vectors;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 final class MemberlistKeysVectorsTest {
     @Test
     void derivesMetalLbsKey() {
-        for (JsonNode c : VectorCases.of("memberlist-keys.json")) {
+        for (JsonNode c : Vectors.cases("memberlist-keys.json")) {
             byte[] secret = c.has("secretHex")
                     ? HexFormat.of().parseHex(c.get("secretHex").asText())
                     : c.get("secret").asText().getBytes(StandardCharsets.UTF_8);

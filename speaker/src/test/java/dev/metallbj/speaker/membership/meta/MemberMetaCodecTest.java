@@ -67,20 +67,37 @@ final class MemberMetaCodecTest {
                                 new StandInState(true, Map.of(StandInState.digest("node-1"), 120)),
                                 MemberMeta.Takeovers.NONE)),
                 Arguments.of(
-                        "6d6c6a 01 04 04  01 01 20  07 08 0000000000000506  09 08 0000000000000708"
+                        "6d6c6a 01 04 04  01 01 00  07 08 0000000000000506  09 08 0000000000000708"
                                 + "  02 0a 02005e005301 65746830  08 05 00 c6336407",
                         new MemberMeta(
                                 4,
                                 4,
                                 false,
                                 List.of(new Interface(
-                                        "eth0", MAC, Optional.empty(), Optional.of(IpAddress.parse("198.51.100.7")))),
+                                        "eth0",
+                                        MAC,
+                                        Optional.empty(),
+                                        Optional.of(IpAddress.parse("198.51.100.7")),
+                                        false)),
                                 false,
                                 false,
                                 Set.of(),
                                 Homes.NONE,
                                 StandInState.NONE,
-                                new MemberMeta.Takeovers(true, 0x506, 0x708))),
+                                new MemberMeta.Takeovers(false, 0x506, 0x708))),
+                Arguments.of(
+                        "6d6c6a 01 05 05  01 01 40  02 0a 02005e005301 65746830  02 0a 02005e005301 65746831  0a 01 01",
+                        new MemberMeta(
+                                5,
+                                5,
+                                false,
+                                List.of(ETH0, new Interface("eth1", MAC, Optional.empty(), Optional.empty(), true)),
+                                false,
+                                false,
+                                Set.of(),
+                                Homes.NONE,
+                                StandInState.NONE,
+                                new MemberMeta.Takeovers(true, 0, 0))),
                 Arguments.of(
                         "6d6c6a 01 02 02  01 01 00  04 08 01020304 c6336407",
                         new MemberMeta(2, 2, false, List.of(), false, false, Set.of(0x0102_0304, 0xc633_6407))),
@@ -106,7 +123,9 @@ final class MemberMetaCodecTest {
                 Arguments.of("only the header", "6d6c6a 01 03 02", plain),
                 Arguments.of("a newer format", "6d6c6a 09 03 02  01 01 00", plain),
                 Arguments.of("an unknown tag", "6d6c6a 01 03 02  7f 03 010203  01 01 00", plain),
-                Arguments.of("unknown flags", "6d6c6a 01 03 02  01 01 c0", plain),
+                Arguments.of("unknown flags", "6d6c6a 01 03 02  01 01 80", plain),
+                Arguments.of("the flag that only rule set 4 sets", "6d6c6a 01 03 02  01 01 20", plain),
+                Arguments.of("a failure without an interface", "6d6c6a 01 03 02  0a 01 07  0a 00", plain),
                 Arguments.of("longer flags", "6d6c6a 01 03 02  01 03 00ffff", plain),
                 Arguments.of("empty flags", "6d6c6a 01 03 02  01 00", plain),
                 Arguments.of("flags twice", "6d6c6a 01 03 02  01 01 02  01 01 00", cut),

@@ -13,7 +13,6 @@ import dev.metallbj.speaker.membership.meta.MemberMeta.Interface;
 import dev.metallbj.speaker.membership.meta.MemberMeta.Reach;
 import dev.metallbj.speaker.membership.meta.MemberMeta.StandInState;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -49,6 +48,7 @@ final class MemberMetaFuzzTest {
                         .anyMatch(sent -> sent.mac().equals(one.mac())
                                 && sent.name().equals(one.name())
                                 && (one.reach().isEmpty() || one.reach().equals(sent.reach()))
+                                && (!one.hasFailed() || sent.hasFailed())
                                 && (one.address().isEmpty() || one.address().equals(sent.address()))));
             }
             assertTrue(meta.servicesFirst().containsAll(back.servicesFirst()));
@@ -66,7 +66,8 @@ final class MemberMetaFuzzTest {
     void mutatedMetadataNeverThrowsAndEncodesAgain() {
         int ours = 0;
         for (int i = 0; i < INPUTS; i++) {
-            Bytes bytes = Bytes.of(mutated(MemberMetaCodec.encode(meta()).toArray()));
+            Bytes bytes =
+                    Bytes.of(Mutations.apply(MemberMetaCodec.encode(meta()).toArray(), random));
             Optional<MemberMeta> read = MemberMetaCodec.decode(bytes);
             assertEquals(MemberMetaCodec.isOurs(bytes), read.isPresent());
             if (read.isPresent()) {
@@ -98,26 +99,16 @@ final class MemberMetaFuzzTest {
                 meta.takeovers());
     }
 
-    private byte[] mutated(byte[] bytes) {
-        byte[] result = bytes;
-        for (int i = 1 + random.nextInt(4); i > 0 && result.length > 0; i--) {
-            int at = random.nextInt(random.nextBoolean() ? Math.min(result.length, 12) : result.length);
-            switch (random.nextInt(4)) {
-                case 0 -> result[at] ^= (byte) (1 << random.nextInt(8));
-                case 1 -> result[at] = (byte) random.nextInt(256);
-                case 2 -> result = Arrays.copyOf(result, at);
-                default -> result = Arrays.copyOf(result, result.length + random.nextInt(9));
-            }
-        }
-        return result;
-    }
-
     private MemberMeta meta() {
         List<Interface> interfaces = new ArrayList<>();
         for (int i = random.nextInt(random.nextBoolean() ? 4 : 40); i > 0; i--) {
             MacAddress mac = new MacAddress(random.nextLong() >>> 16);
             interfaces.add(new Interface(
-                    name(), mac, random.nextBoolean() ? Optional.empty() : Optional.of(reach()), address()));
+                    name(),
+                    mac,
+                    random.nextBoolean() ? Optional.empty() : Optional.of(reach()),
+                    address(),
+                    random.nextInt(4) == 0));
         }
         int newest = 1 + random.nextInt(255);
         Set<Integer> servicesFirst = new HashSet<>();

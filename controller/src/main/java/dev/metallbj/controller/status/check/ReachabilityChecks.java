@@ -1,0 +1,139 @@
+package dev.metallbj.controller.status.check;
+
+import dev.metallbj.config.Cidr;
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.config.NetworkDigest;
+import dev.metallbj.controller.status.problem.Cause;
+import dev.metallbj.controller.status.problem.ObjectName;
+import dev.metallbj.controller.status.problem.Phrases;
+import dev.metallbj.controller.status.problem.ProblemCode;
+import dev.metallbj.controller.status.problem.ShellCommand;
+import dev.metallbj.controller.status.snapshot.BgpState.Route;
+import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
+import dev.metallbj.controller.status.snapshot.EndpointInfo;
+import dev.metallbj.controller.status.snapshot.ServiceInfo;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds the reasons why clients may not reach an announced Service, now or after a node fails. Not thread-safe. */
+final class ReachabilityChecks {
+    /** A longer IPv4 prefix has no broadcast address (RFC 3021). */
+    private static final int MAX_BROADCAST_PREFIX = 30;
+
+    private final CheckContext context;
+    private final ClusterSnapshot snapshot;
+    private final Layer2Causes layer2;
+    private final Set<NetworkDigest> subnets = new HashSet<>();
+    private final Map<IpFamily, Set<Integer>> prefixLengths = new EnumMap<>(IpFamily.class);
+    private final Map<String, Cause> notOnLinkByPool = new HashMap<>();
+    private final boolean knowsAllSubnets;
+
+    ReachabilityChecks(CheckContext context, Layer2Causes layer2) {
+        this.context = context;
+        this.layer2 = layer2;
+        snapshot = context.snapshot;
+        var reports = snapshot.speakers().keySet().stream()
+                .map(node -> snapshot.report(node).usableInterfaces())
+                .toList();
+        reports.forEach(report -> report.orElse(List.of()).forEach(link -> subnets.addAll(link.networks())));
+        subnets.forEach(subnet -> prefixLengths
+                .computeIfAbsent(subnet.family(), _ -> new HashSet<>())
+                .add(subnet.prefixLength()));
+        knowsAllSubnets = reports.stream().allMatch(Optional::isPresent) && !subnets.isEmpty();
+    }
+
+    /** Returns the warnings and notes about a Service that has an IP. */
+    List<Cause> find(ServiceInfo service, boolean usesLayer2, List<Route> routes) {
+        List<Cause> causes = new ArrayList<>();
+        for (IpAddress ip : service.ips()) {
+            boolean isOnLink = false;
+            for (int length : prefixLengths.getOrDefault(ip.family(), Set.of())) {
+                if (subnets.contains(NetworkDigest.containing(ip, length))) {
+                    isOnLink = true;
+                    Cidr subnet = Cidr.containing(ip, length);
+                    if (ip.isV4()
+                            && length <= MAX_BROADCAST_PREFIX
+                            && subnet.last().equals(ip)) {
+                        causes.add(broadcastAddress(service, ip, subnet));
+                    }
+                }
+            }
+            if (!isOnLink && usesLayer2 && routes.isEmpty() && knowsAllSubnets) {
+                causes.add(notOnLinkByPool.computeIfAbsent(service.pool(), ReachabilityChecks::notOnLink));
+            }
+        }
+        if (usesLayer2 || !routes.isEmpty()) {
+            missingPort(service).ifPresent(causes::add);
+            singleNode(service, usesLayer2, routes).ifPresent(causes::add);
+        }
+        return causes;
+    }
+
+    private Cause broadcastAddress(ServiceInfo service, IpAddress ip, Cidr subnet) {
+        ObjectName pool = ObjectName.pool(service.pool());
+        String text =
+                ip + " is the broadcast address of the nodes' subnet " + subnet + ", so clients cannot connect to it";
+        String fix = ip.confusesBuggyDevices()
+                ? "set avoidBuggyIPs, which gives the Service another IP: "
+                        + context.kubectl(ShellCommand.patch(pool, "avoidBuggyIPs", "true"))
+                : "remove it from spec.addresses of pool \"" + pool.name() + "\", which gives the Service another IP";
+        return Cause.warning(ProblemCode.BROADCAST_ADDRESS, pool, text)
+                .fix(fix)
+                .withValue(ip.toString())
+                .groupedBy(ip.toString());
+    }
+
+    private static Cause notOnLink(String pool) {
+        String text = "IPs of pool \"" + pool + "\" are in no node's subnet, so clients need a route to them";
+        return Cause.note(ProblemCode.NOT_ON_LINK, ObjectName.pool(pool), text)
+                .fix(
+                        "unless the router has an on-link route for the pool, use addresses from the nodes' subnet, or BGP");
+    }
+
+    /** Kubernetes omits a port from the EndpointSlices if no container has the port that its targetPort names. */
+    private Optional<Cause> missingPort(ServiceInfo service) {
+        EndpointInfo endpoints = snapshot.endpointInfo(service.key());
+        int ports = service.ports().size();
+        if (endpoints == null
+                || !endpoints.serving().anyServing()
+                || endpoints.ports().size() >= ports
+                || !context.hasPersisted(List.of(ProblemCode.MISSING_PORT, service.key()))) {
+            return Optional.empty();
+        }
+        String text = "The ready endpoints of " + service.name() + " serve "
+                + endpoints.ports().size() + " of its " + Phrases.count(ports, "port");
+        return Optional.of(Cause.warning(ProblemCode.MISSING_PORT, ObjectName.CLUSTER, text)
+                .fix("make each named targetPort of the Service match the name of a container port"));
+    }
+
+    private Optional<Cause> singleNode(ServiceInfo service, boolean usesLayer2, List<Route> routes) {
+        // Nothing can be done about it in a cluster of one node.
+        if (snapshot.nodes().size() == 1 || routes.size() > 1) {
+            return Optional.empty();
+        }
+        List<String> eligible = usesLayer2 ? layer2.eligibleNodes(service) : List.of();
+        if (eligible.size() > 1) {
+            return Optional.empty();
+        }
+        Set<String> nodes = new HashSet<>(eligible);
+        routes.forEach(route -> nodes.add(route.node()));
+        if (nodes.size() != 1) {
+            return Optional.empty();
+        }
+        String text = "Only node " + nodes.iterator().next() + " can announce the IP, so it has no failover";
+        Cause note = Cause.note(ProblemCode.SINGLE_NODE, ObjectName.CLUSTER, text);
+        return Optional.of(
+                service.isLocal()
+                        ? note.fix("run Pods on at least two eligible nodes, or set externalTrafficPolicy: Cluster")
+                                .groupedBy("local")
+                        : note.fix(
+                                "make a second node eligible. `kubectl metallb why` lists the reason for each node"));
+    }
+}

@@ -1,0 +1,33 @@
+package dev.metallbj.controller.status.snapshot;
+
+import dev.metallbj.election.Endpoints;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * A summary of a Service's EndpointSlices.
+ *
+ * @param serving the endpoints that can serve traffic
+ * @param hasPods whether any endpoint is not terminating, ready or not
+ * @param ports the names of the ports that the serving endpoints have
+ */
+public record EndpointInfo(Endpoints serving, boolean hasPods, Set<String> ports) {
+    public static final EndpointInfo NONE = new EndpointInfo(Endpoints.NONE, false, Set.of());
+
+    /** Returns the summary of both sets of endpoints. */
+    public EndpointInfo merge(EndpointInfo other) {
+        return new EndpointInfo(
+                new Endpoints(
+                        serving.anyServing() || other.serving.anyServing(),
+                        union(serving.servingNodes(), other.serving.servingNodes()),
+                        union(serving.readyNodes(), other.serving.readyNodes())),
+                hasPods || other.hasPods,
+                union(ports, other.ports));
+    }
+
+    private static Set<String> union(Set<String> first, Set<String> second) {
+        Set<String> all = new HashSet<>(first);
+        all.addAll(second);
+        return Set.copyOf(all);
+    }
+}

@@ -1,0 +1,263 @@
+package dev.metallbj.lab.plugin;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.component.ComponentProcess;
+import dev.metallbj.lab.linux.Commands;
+import dev.metallbj.lab.network.AddressPlan;
+import dev.metallbj.lab.network.Host;
+import dev.metallbj.lab.network.Namespace;
+import dev.metallbj.lab.network.Relay;
+import dev.metallbj.lab.node.LabNode;
+import dev.metallbj.lab.run.Await;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the plugin on hosts of a lab's segment. Each test that causes a fault has a client of its own. */
+@NeedsLab
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class PluginNetworkIT {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final String V4 = "192.0.2.1";
+    private static final String V6 = "2001:db8:100::1";
+    private static final String DNS_IP = "192.0.2.2";
+
+    private static final String OBJECTS = """
+            apiVersion: metallb.io/v1beta1
+            kind: IPAddressPool
+            metadata: {name: lan}
+            spec: {addresses: [192.0.2.0/24, "2001:db8:100::/64"]}
+            ---
+            apiVersion: metallb.io/v1beta1
+            kind: L2Advertisement
+            metadata: {name: lan}
+            ---
+            apiVersion: v1
+            kind: Service
+            metadata:
+              name: web
+              namespace: default
+              labels: {app: web}
+              annotations: {metallb.io/loadBalancerIPs: "192.0.2.1,2001:db8:100::1"}
+            spec:
+              type: LoadBalancer
+              ipFamilyPolicy: RequireDualStack
+              ports: [{name: quic, port: 443, protocol: UDP}, {name: http, port: 80}, {name: admin, port: 8080}]
+            ---
+            apiVersion: v1
+            kind: Service
+            metadata: {name: dns, namespace: default, annotations: {metallb.io/loadBalancerIPs: 192.0.2.2}}
+            spec: {type: LoadBalancer, ports: [{port: 53, protocol: UDP}]}
+            ---
+            apiVersion: v1
+            kind: Service
+            metadata: {name: idle, namespace: default, annotations: {metallb.io/loadBalancerIPs: 192.0.2.3}}
+            spec: {type: LoadBalancer, ports: [{port: 80}]}
+            ---
+            apiVersion: v1
+            kind: Service
+            metadata: {name: pending, namespace: default, annotations: {metallb.io/address-pool: missing}}
+            spec: {type: LoadBalancer, ports: [{port: 80}]}
+            """;
+
+    @AutoClose
+    private Lab lab;
+
+    @AutoClose
+    private Relay statusPage;
+
+    private LabNode node;
+    private int clients;
+
+    @BeforeAll
+    void start() throws IOException {
+        lab = Lab.withSharedApiServer().nodes(1).start();
+        node = lab.nodes().getFirst();
+        lab.apiServer().manifests().applyText(OBJECTS, lab.namespace(), Map.of());
+        lab.endpoints().setReady("default", "web", lab.nodes());
+        lab.endpoints().setReady("default", "dns", lab.nodes());
+        ComponentProcess controller = lab.startController();
+        lab.startSpeaker(node).awaitReady(TIMEOUT);
+        controller.awaitReady(TIMEOUT);
+        statusPage = Relay.start(
+                lab.segment().namespace(),
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), ComponentProcess.STATUS_PAGE_PORT));
+        try (Plugin plugin = Plugin.forwardingTo(statusPage.port())) {
+            for (String ip : List.of(V4, V6, DNS_IP)) {
+                assertTrue(Await.until(TIMEOUT, () -> plugin.run("who " + ip).exit() == 0), ip + " is announced");
+            }
+        }
+    }
+
+    private Host newClient() {
+        clients++;
+        return lab.segment().addClient("client-" + clients, clients);
+    }
+
+    private Plugin.Result run(Host host, String arguments) throws IOException {
+        return run(host.namespace(), arguments, "bash", "ip");
+    }
+
+    private Plugin.Result run(Namespace namespace, String arguments, String... tools) throws IOException {
+        try (Relay relay = Relay.startInside(namespace, statusPage.port());
+                Plugin plugin =
+                        Plugin.forwardingTo(relay.port(), lab.apiServer().kubeconfig("controller"))) {
+            for (String tool : tools) {
+                plugin.install(tool);
+            }
+            return plugin.finish(namespace.call(() -> plugin.start(arguments)));
+        }
+    }
+
+    @Test
+    void testsEachIpAndPort() throws IOException {
+        String text = run(lab.client().host(), "test default/web").expect(0).out();
+        String checks =
+                """
+                IP Announcement passed announced by NODE
+                IP PROTOCOL passed MAC belongs to NODE
+                IP 443/UDP skipped UDP cannot be tested without the application's protocol
+                IP 80/TCP passed connected
+                IP 8080/TCP passed connected
+                """.replace("NODE", node.name()).replace("MAC", node.addresses().mac());
+        assertEquals(
+                "IP CHECK RESULT DETAILS\n"
+                        + checks.replace("IP", V4).replace("PROTOCOL", "ARP")
+                        + checks.replace("IP", V6).replace("PROTOCOL", "NDP")
+                        + "\nNo check failed, but 2 could not run.\n",
+                text.replaceAll(" +", " "));
+    }
+
+    @Test
+    void printsTheSameDataAsJsonAndYaml() throws IOException {
+        Host client = lab.client().host();
+        JsonNode json = new ObjectMapper()
+                .readTree(run(client, "test " + DNS_IP + " -o json").expect(0).out());
+        assertEquals(List.of("passed", "passed", "passed", "skipped"), json.findValuesAsText("result"));
+        assertEquals(
+                json,
+                new YAMLMapper()
+                        .readTree(run(client, "test default/dns -o yaml").out()));
+    }
+
+    @Test
+    void reportsAMissingArpReply() throws IOException {
+        Host client = newClient();
+        client.port().dropFrames();
+        client.namespace().sysctl("ipv4/neigh/eth0/retrans_time_ms", "100");
+        run(client, "test " + V4).expect(1, "breaks at ARP: no ARP reply.", "VLAN");
+    }
+
+    @Test
+    void reportsAnotherHostAndARefusedConnection() throws IOException {
+        Host client = newClient();
+        Host other = newClient();
+        other.namespace().ip("addr", "add", V4 + "/32", "dev", "lo");
+        // Which of two replies the client's kernel keeps is a race, so the test decides it.
+        client.namespace().ip("neigh", "add", V4, "lladdr", other.addresses().mac(), "dev", "eth0", "nud", "reachable");
+        run(client, "test " + V4)
+                .expect(
+                        1,
+                        "breaks at ARP: another host replies: "
+                                + other.addresses().mac(),
+                        "connection refused");
+    }
+
+    @Test
+    void anOutdatedNeighborEntryIsNotAFault() throws IOException {
+        Host client = newClient();
+        client.namespace().sysctl("ipv4/neigh/eth0/ucast_solicit", "1");
+        client.namespace().ip("neigh", "add", V4, "lladdr", "02:00:c6:33:65:f1", "dev", "eth0", "nud", "stale");
+        run(client, "test " + V4).expect(0, node.addresses().mac() + " belongs to", "connected");
+    }
+
+    @Test
+    void reportsATimeout() throws IOException {
+        Host client = newClient();
+        node.host()
+                .namespace()
+                .ip("route", "add", "blackhole", client.addresses().v4());
+        client.namespace().ip("neigh", "add", V4, "lladdr", node.addresses().mac(), "dev", "eth0", "nud", "reachable");
+        run(client, "test " + V4).expect(1, "breaks at 80/TCP: timed out.", "firewalls");
+    }
+
+    @Test
+    void skipsArpBehindARouterAndReportsAMissingRoute() throws IOException {
+        Host client = newClient();
+        String prefix = AddressPlan.POOL_PREFIXES.getFirst();
+        client.namespace()
+                .ip("route", "replace", prefix, "via", node.addresses().v4());
+        run(client, "test " + V4).expect(0, "not on-link", "connected");
+        run(client, "test " + DNS_IP).expect(1, "The path to default/dns could not be checked.");
+        client.namespace().ip("route", "del", prefix);
+        run(client, "test " + V4).expect(1, "breaks at 80/TCP: network is unreachable.");
+    }
+
+    @Test
+    void reportsAServiceThatIsPendingOrNotAnnounced() throws IOException {
+        Host client = newClient();
+        client.namespace().sysctl("ipv4/neigh/eth0/retrans_time_ms", "100");
+        run(client, "test default/idle").expect(1, "breaks at Announcement", "kubectl metallb why default/idle");
+        run(client, "test default/pending").expectError(1, "no IP to test", "is pending", "\"missing\"");
+        run(client, "test default/absent").expectError(1, "not found");
+    }
+
+    @Test
+    void reportsWhatItCannotCheck() throws IOException {
+        run(node.host(), "test " + V4).expect(0, "this machine is node " + node.name(), "outside the cluster");
+        Namespace client = lab.client().host().namespace();
+        run(client, "test " + V4, "ip").expect(1, "bash is not installed", "could not be checked");
+        run(client, "test " + V4, "bash").expect(0, "cannot read the neighbor table", "connected");
+    }
+
+    @Test
+    void listsFollowTheConventionsOfKubectl() throws IOException {
+        Host client = lab.client().host();
+        assertEquals(
+                "service/web\n",
+                run(client, "svc -A -l app=web,!a.example/b -o name").expect(0).out());
+        run(client, "svc -A -l app=a&format=json").expectError(2, "app=a&format=json");
+        assertTrue(run(client, "pools --no-headers").out().startsWith("lan "));
+        run(client, "peers").expect(0, "No BGP peers");
+    }
+
+    @Test
+    void uiPassesTheContextToThePage() throws IOException {
+        try (Plugin plugin =
+                Plugin.forwardingTo(statusPage.port(), lab.apiServer().kubeconfig())) {
+            Process ui = plugin.start("ui");
+            Await.until(TIMEOUT, () -> plugin.output().contains("Ctrl-C"));
+            ui.destroy();
+            plugin.finish(ui).expect(130, "/?context=lab\n");
+        }
+    }
+
+    @Test
+    void theReportContainsTheDiagnosis(@TempDir Path directory) throws IOException {
+        Path archive = directory.resolve("report.tar.gz");
+        String out =
+                run(lab.client().host(), "report --file " + archive).expect(0).out();
+        assertFalse(out.contains("diagnosis"), out);
+        String content = Commands.run("tar", "-xOzf", archive.toString());
+        for (String part : List.of("Controller:", "IP allocation", "name: \"default/pending\"", "nodeAssigned")) {
+            assertTrue(content.contains(part), () -> part + " is not in " + content);
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package dev.metallbj.lab.simulation.check;
+
+import dev.metallbj.lab.simulation.cluster.Cluster;
+import dev.metallbj.lab.simulation.cluster.Node;
+import dev.metallbj.lab.simulation.cluster.SimulatedSpeaker;
+import dev.metallbj.lab.simulation.network.Client;
+import dev.metallbj.lab.simulation.network.Gateway;
+import dev.metallbj.lab.simulation.network.Port;
+import dev.metallbj.lab.simulation.network.Traffic;
+import dev.metallbj.lab.simulation.time.Scheduler;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Which hosts can exchange frames now, and what a speaker can know about that. It considers what the network offers
+ * rather than what a speaker has tried, so that a speaker that never asks is not excused.
+ */
+final class Connectivity {
+    /** How long a speaker may take to get its first reply from a witness. */
+    private static final int DISCOVERY_SECONDS = 5;
+
+    private final Cluster cluster;
+    private final Map<SimulatedSpeaker, Integer> witnessedSeconds = new HashMap<>();
+
+    Connectivity(Cluster cluster) {
+        this.cluster = cluster;
+        cluster.scheduler().every(Scheduler.SECOND, () -> {
+            for (Node node : cluster.nodes()) {
+                if (node.hasActiveSpeaker() && hearsNode(node)) {
+                    witnessedSeconds.merge(node.speaker().orElseThrow(), 1, Integer::sum);
+                }
+            }
+        });
+    }
+
+    static boolean connects(Port one, Port other) {
+        return one.segment().connects(one, other, Traffic.CLIENT);
+    }
+
+    static boolean reaches(Node node, Client client) {
+        return reaches(node, client.port());
+    }
+
+    private static boolean reaches(Node node, Port other) {
+        for (Port port : node.servicePorts()) {
+            if (connects(port, other)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether frames pass between the nodes on the clients' segment. */
+    static boolean canHear(Node one, Node other) {
+        return other.servicePorts().stream().anyMatch(port -> reaches(one, port));
+    }
+
+    /** Whether the nodes hear each other, and no rule interferes with the frames that prove a speaker to be alive. */
+    static boolean canProve(Node one, Node other) {
+        return canHear(one, other) && !hasRules(one) && !hasRules(other);
+    }
+
+    private static boolean hasRules(Node node) {
+        return node.servicePorts().stream().anyMatch(Port::hasRules);
+    }
+
+    /** Whether gossip passes between the nodes, directly or through a third speaker. */
+    boolean canGossip(Node one, Node other) {
+        return canGossipDirectly(one, other)
+                || cluster.nodes().stream()
+                        .anyMatch(third -> third.hasActiveSpeaker()
+                                && canGossipDirectly(one, third)
+                                && canGossipDirectly(third, other));
+    }
+
+    /** Whether another speaker can show the node that it is not isolated. With two nodes, the gateway can. */
+    boolean hasGossipWitness(Node node) {
+        return (cluster.nodes().size() == 2 && hearsWitness(node))
+                || cluster.nodes().stream()
+                        .anyMatch(other -> !other.equals(node)
+                                && other.hasActiveSpeaker()
+                                && (canGossipDirectly(node, other) || canProve(node, other)));
+    }
+
+    private static boolean canGossipDirectly(Node one, Node other) {
+        return one.managementPort().segment().connects(one.managementPort(), other.managementPort(), Traffic.GOSSIP);
+    }
+
+    /** Whether the gateway or another node would reply to this node on the clients' segment. */
+    private boolean hearsWitness(Node node) {
+        return node.servicePorts().stream().anyMatch(port -> hearsWitness(cluster, port));
+    }
+
+    /** Only nodes with a speaker are known to be there. */
+    static boolean hearsWitness(Cluster cluster, Port port) {
+        Stream<Port> nodes = cluster.nodes().stream()
+                .filter(peer -> !peer.name().equals(port.host()) && peer.hasActiveSpeaker())
+                .map(peer -> peer.port(port.segment().network()));
+        return Stream.concat(cluster.gateway().map(Gateway::port).stream(), nodes)
+                .anyMatch(other -> other.segment().equals(port.segment()) && connects(port, other));
+    }
+
+    /** Whether a node with a speaker would reply to this node on the clients' segment. */
+    boolean hearsNode(Node node) {
+        return cluster.nodes().stream()
+                .anyMatch(peer -> !peer.equals(node) && peer.hasActiveSpeaker() && canHear(node, peer));
+    }
+
+    /**
+     * Whether the node has lost all witnesses on the clients' segment. Its speaker must have had time to find another
+     * node, because the gateway alone may simply be down.
+     */
+    boolean hasLostWitnesses(Node node) {
+        return node.speaker().map(witnessedSeconds::get).orElse(0) >= DISCOVERY_SECONDS && !hearsWitness(node);
+    }
+}

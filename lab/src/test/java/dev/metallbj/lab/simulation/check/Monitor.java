@@ -1,0 +1,244 @@
+package dev.metallbj.lab.simulation.check;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.lab.simulation.check.Observation.Reply;
+import dev.metallbj.lab.simulation.cluster.Cluster;
+import dev.metallbj.lab.simulation.cluster.Node;
+import dev.metallbj.lab.simulation.fault.FaultInjector;
+import dev.metallbj.lab.simulation.fault.FaultKind;
+import dev.metallbj.lab.simulation.network.Client;
+import dev.metallbj.lab.simulation.time.Scheduler;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Watches every IP from its creation: it samples the announcements, follows the clients' caches, keeps an
+ * {@link IpRecord}, and runs the checks. In a run of MetalLB, it only keeps the records.
+ */
+public final class Monitor {
+    private static final class Watched {
+        final IpRecord record;
+        final Map<Client, Node> destinations = new HashMap<>();
+
+        /** The nodes that the IP has left because of a fault or an API change. It may return to each once. */
+        final Set<List<Object>> vacated = new HashSet<>();
+
+        /** The nodes that lost the IP through their own fault or an API change. A client may learn of that much later. */
+        final Set<Node> formerOwners = new HashSet<>();
+
+        List<Reply> replies = List.of();
+        Optional<Node> owner = Optional.empty();
+        Optional<Node> originalOwner = Optional.empty();
+        boolean wasServed;
+
+        /** Whether the last announcer stood in for a node that had stopped forwarding. */
+        boolean hidFailure;
+
+        Watched(IpRecord record) {
+            this.record = record;
+        }
+    }
+
+    private final Cluster cluster;
+    private final FaultInjector faults;
+    private final Consumer<Violation> onViolation;
+    private final InvariantChecker checker;
+    private final MoveJudge judge;
+    private final Map<IpAddress, Watched> ips = new LinkedHashMap<>();
+    private long lastSeenChange = -1;
+    private int moves;
+
+    public Monitor(Cluster cluster, FaultInjector faults, Limits limits, Consumer<Violation> onViolation) {
+        this.cluster = cluster;
+        this.faults = faults;
+        this.onViolation = cluster.isReference() ? _ -> {} : onViolation;
+        this.checker = new InvariantChecker(cluster, faults, new Connectivity(cluster), limits, this.onViolation);
+        this.judge = new MoveJudge(cluster, faults);
+        if (!cluster.isReference()) {
+            cluster.onWarning(new WarningChecker(cluster, faults, onViolation));
+            cluster.nodes().stream()
+                    .flatMap(node -> node.ports().stream())
+                    .forEach(port -> port.onSend(new FrameBudget(cluster, port, onViolation)));
+        }
+    }
+
+    /** Begins to watch the Services that exist now. */
+    public void start() {
+        cluster.api()
+                .state()
+                .services()
+                .forEach((key, service) ->
+                        service.view().ips().forEach(ip -> ips.put(ip, new Watched(new IpRecord(key, ip)))));
+        cluster.clients().forEach(client -> client.onRedirect((ip, mac) -> redirected(client, ip, mac)));
+        cluster.scheduler().every(IpRecord.SAMPLE_INTERVAL, this::sample);
+    }
+
+    /** Checks that the cluster has settled before the first fault, and records the owners. */
+    public void endWarmUp() {
+        ips.forEach((ip, watched) -> {
+            checker.checkSettled(observe(ip));
+            watched.originalOwner = watched.owner;
+            watched.owner.ifPresent(owner -> watched.record.placeOn(owner.name(), 0));
+        });
+    }
+
+    /** Checks the state after all faults have ended and the cluster has had time to settle. */
+    public void finish() {
+        ips.forEach((ip, watched) -> {
+            checker.checkSettled(observe(ip));
+            watched.originalOwner
+                    .filter(original -> !watched.owner.equals(watched.originalOwner)
+                            && !judge.mayHaveLost(watched.record.service(), original)
+                            && !isExempt())
+                    .ifPresent(original -> onViolation.accept(new Violation(
+                            Invariant.STABLE,
+                            ip + " has left " + original + ", which had no fault, and stays on " + observe(ip))));
+        });
+    }
+
+    public List<IpRecord> records() {
+        return ips.values().stream().map(watched -> watched.record).toList();
+    }
+
+    public IpRecord record(IpAddress ip) {
+        return watched(ip).record;
+    }
+
+    /** How often a speaker has directed a client to another node so far, for any reason. */
+    public int moves() {
+        return moves;
+    }
+
+    /** The IPs that do not lead only to the node that had them before the first fault. */
+    public List<IpAddress> movedIps() {
+        return ips.keySet().stream()
+                .filter(ip -> !observe(ip).soleReceiver().equals(watched(ip).originalOwner))
+                .toList();
+    }
+
+    /** The IPs that the node announced before the first fault. */
+    public List<IpAddress> originalIps(Node node) {
+        return ips.keySet().stream()
+                .filter(ip -> watched(ip).originalOwner.equals(Optional.of(node)))
+                .toList();
+    }
+
+    private Observation observe(IpAddress ip) {
+        return new Observation(cluster, watched(ip).record.service(), ip);
+    }
+
+    private Watched watched(IpAddress ip) {
+        return Objects.requireNonNull(ips.get(ip));
+    }
+
+    /** A group with older speakers only has to do as well as the older version. */
+    public boolean isExempt() {
+        return cluster.layout().olderSpeakers() > 0 && faults.exceedsOlderSpeakers();
+    }
+
+    private void sample() {
+        int sample = (int) (cluster.scheduler().elapsed() / IpRecord.SAMPLE_INTERVAL);
+        boolean faultsChanged = lastSeenChange != faults.lastChange();
+        lastSeenChange = faults.lastChange();
+        checker.beginSample(faultsChanged);
+        Map<String, List<IpAddress>> changes = new TreeMap<>();
+        ips.forEach((ip, watched) -> {
+            if (faultsChanged && watched.wasServed && watched.originalOwner.isPresent()) {
+                watched.owner.ifPresent(owner -> watched.record.placeOn(owner.name(), sample));
+            }
+            Observation seen = new Observation(cluster, watched.record.service(), ip);
+            boolean repliesChanged = !seen.replies().equals(watched.replies);
+            if (repliesChanged || faultsChanged) {
+                cluster.nodes().stream()
+                        .filter(node -> seen.mustClaimAgain(node, watched.replies))
+                        .forEach(node -> node.servicePorts().forEach(port -> port.forgetClaim(ip)));
+            }
+            if (repliesChanged) {
+                changes.computeIfAbsent(seen.toString(), _ -> new ArrayList<>()).add(ip);
+                if (!watched.replies.containsAll(seen.replies())) {
+                    watched.record.handedOver();
+                }
+                watched.replies = seen.replies();
+                watched.owner
+                        .filter(owner -> judge.isDisabled(owner)
+                                || seen.soleReceiver()
+                                        .filter(next -> judge.isRequested(seen.service(), owner, next))
+                                        .isPresent())
+                        .ifPresent(watched.formerOwners::add);
+                seen.soleReceiver().ifPresent(watched.formerOwners::remove);
+                watched.owner = seen.soleReceiver().or(() -> watched.owner);
+            }
+            measure(watched, seen, sample);
+            if (!cluster.isReference() && !isExempt()) {
+                checker.check(seen);
+            }
+        });
+        if (!changes.isEmpty()) {
+            cluster.timeline().add("  announced by " + changes);
+        }
+    }
+
+    private void measure(Watched watched, Observation seen, int sample) {
+        boolean isOurs = !cluster.isReference();
+        watched.wasServed = false;
+        if (!seen.replies().isEmpty()) {
+            watched.hidFailure =
+                    seen.replies().stream().noneMatch(reply -> reply.receiver().isForwarding());
+        }
+        boolean followsStandIn = watched.hidFailure && seen.replies().isEmpty();
+        for (int number = 0; number < cluster.clients().size(); number++) {
+            Client client = cluster.clients().get(number);
+            if (dependsOnLuck(client, seen.ip()) ? seen.isAvailableTo(client) : seen.isReachableFrom(client)) {
+                watched.wasServed = true;
+            } else if (!followsStandIn) {
+                watched.record.unreachable(number, sample);
+            }
+            if (seen.isAmbiguousTo(client)
+                    && !(isOurs
+                            && watched.owner
+                                    .filter(judge::isDeadOnlyByFasterTimers)
+                                    .isPresent())) {
+                watched.record.duplicated(sample);
+            }
+        }
+    }
+
+    /** No speaker controls whether a kernel or a proxy replies first, or whether a client's requests are lost. */
+    private boolean dependsOnLuck(Client client, IpAddress ip) {
+        return client.wasMisled(ip)
+                || (client.cached(ip).isEmpty()
+                        && faults.anyWithin(Scheduler.SECOND, fault -> fault.kind() == FaultKind.LOSS));
+    }
+
+    private void redirected(Client client, IpAddress ip, MacAddress mac) {
+        Watched watched = watched(ip);
+        Node to = cluster.nodeOf(mac).orElse(null);
+        Node from = to == null ? null : watched.destinations.put(client, to);
+        if (to == null || from == null || from.equals(to)) {
+            return;
+        }
+        moves++;
+        MoveJudge.Verdict verdict = judge.judge(watched.record.service(), client, from, to);
+        boolean returns = watched.vacated.remove(List.of(client, to));
+        if (verdict == MoveJudge.Verdict.JUSTIFIED || watched.formerOwners.contains(from)) {
+            watched.vacated.add(List.of(client, from));
+        } else if (!returns) {
+            watched.record.movedFromHealthyNode(cluster.clients().indexOf(client));
+            String move = client.port().host() + " is directed from healthy " + from + " to " + to + " for " + ip;
+            cluster.timeline().add("  " + move);
+            if (verdict == MoveJudge.Verdict.FORBIDDEN && !isExempt()) {
+                onViolation.accept(new Violation(Invariant.STABLE, move));
+            }
+        }
+    }
+}

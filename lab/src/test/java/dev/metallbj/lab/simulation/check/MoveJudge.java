@@ -1,0 +1,147 @@
+package dev.metallbj.lab.simulation.check;
+
+import dev.metallbj.lab.simulation.cluster.Cluster;
+import dev.metallbj.lab.simulation.cluster.Layout;
+import dev.metallbj.lab.simulation.cluster.Node;
+import dev.metallbj.lab.simulation.fault.Fault;
+import dev.metallbj.lab.simulation.fault.FaultInjector;
+import dev.metallbj.lab.simulation.fault.FaultKind;
+import dev.metallbj.lab.simulation.network.Client;
+import dev.metallbj.lab.simulation.network.Network;
+import dev.metallbj.lab.simulation.time.Scheduler;
+import java.util.function.Predicate;
+
+/** Decides from the injected faults whether an IP may move from one node to another now. */
+final class MoveJudge {
+    /** How long after its end a fault can still cause a move. */
+    private static final long AFTEREFFECT = 6 * Scheduler.SECOND;
+
+    /** The longest time that MetalLB needs to declare a silent node dead in a small cluster. */
+    private static final long METALLB_DETECTION_TIME = 10 * Scheduler.SECOND;
+
+    /** The classes of moves. */
+    enum Verdict {
+        /** The old node had a fault, or the API asked for the move. */
+        JUSTIFIED,
+        /** The old node is healthy, but the new one may be unable to know that. MetalLB sets the limit. */
+        COUNTED,
+        FORBIDDEN
+    }
+
+    private final Cluster cluster;
+    private final FaultInjector faults;
+    private final Network serviceNetwork;
+
+    MoveJudge(Cluster cluster, FaultInjector faults) {
+        this.cluster = cluster;
+        this.faults = faults;
+        this.serviceNetwork = cluster.layout().serviceNetwork();
+    }
+
+    Verdict judge(String service, Client client, Node from, Node to) {
+        boolean lacksProof = lacksProof(from, to);
+        if (isRequested(service, from, to)
+                || !Connectivity.reaches(from, client)
+                || (lacksProof && recently(to, MoveJudge::cutsOffGroup))
+                || isDisabled(from)
+                || (lacksProof && isSilenced(from, _ -> true))) {
+            return Verdict.JUSTIFIED;
+        }
+        Predicate<Fault> misleads = fault -> fault.impairsGossip() && fault.kind() != FaultKind.SWITCH_OFF;
+        boolean isUncertain = isDisabled(to)
+                || (lacksProof && (recently(from, misleads) || recently(to, misleads)))
+                || (lacksProof && serviceNetwork != Network.ETH0 && recently(to, Fault::impairsGossip));
+        return isUncertain ? Verdict.COUNTED : Verdict.FORBIDDEN;
+    }
+
+    /** Whether a fault has recently stopped the node's speaker, or cut the node off from clients. */
+    boolean isDisabled(Node node) {
+        return recently(node, this::disables);
+    }
+
+    /** Whether the node had any fault that allows its IPs to stay elsewhere. */
+    boolean mayHaveLost(String service, Node node) {
+        return cluster.controlPlane().wasEverNotReady(node.name())
+                || faults.any(fault -> fault.kind() == FaultKind.MOVE_HOME
+                        ? faults.service(fault).equals(service)
+                        : faults.hits(fault, node)
+                                && (disables(fault)
+                                        || silences(fault)
+                                        || fault.kind().isApiChange()));
+    }
+
+    /**
+     * Whether the node has fallen silent in gossip so recently that only our faster timers have declared it dead. To
+     * the other nodes, that is a pause longer than the failover time.
+     */
+    boolean isDeadOnlyByFasterTimers(Node node) {
+        long now = cluster.scheduler().elapsed();
+        return isSilenced(node, fault -> now - fault.start() < METALLB_DETECTION_TIME);
+    }
+
+    /** With two nodes, a fault that affects only gossip silences both. */
+    private boolean isSilenced(Node node, Predicate<Fault> condition) {
+        return faults.anyWithin(
+                AFTEREFFECT,
+                fault -> silences(fault)
+                        && condition.test(fault)
+                        && (faults.hits(fault, node)
+                                || (!disables(fault) && cluster.nodes().size() == 2)));
+    }
+
+    /** A speaker with an outdated view acts on API changes late. */
+    boolean isRequested(String service, Node from, Node to) {
+        boolean lags = faults.anyWithin(
+                AFTEREFFECT,
+                fault -> fault.kind() == FaultKind.API_LAG
+                        || fault.kind() == FaultKind.API_BLOCKED
+                        || fault.impairs(Network.ETH0));
+        Predicate<Fault> requests = fault -> fault.kind() == FaultKind.MOVE_HOME
+                ? faults.service(fault).equals(service)
+                : fault.kind().isApiChange() && (faults.hits(fault, from) || faults.hits(fault, to));
+        return (lags ? faults.any(requests) : faults.anyWithin(AFTEREFFECT, requests))
+                || cluster.controlPlane().wasEverNotReady(from.name());
+    }
+
+    /** Whether the fault stops the speaker of a node that it hits, or cuts that node off from clients. */
+    private boolean disables(Fault fault) {
+        return switch (fault.kind()) {
+            case KILL, PAUSE, REPLACE, KILL_ALL, POWER_CUT -> true;
+            default -> isLocal(fault) && fault.impairs(serviceNetwork);
+        };
+    }
+
+    /** Whether the fault makes gossip lose a node that it hits, but not all nodes. */
+    private boolean silences(Fault fault) {
+        return isLocal(fault) && fault.impairsGossip();
+    }
+
+    /** To nodes that are cut off together and still hear each other, all other nodes have paused. */
+    private static boolean cutsOffGroup(Fault fault) {
+        return fault.kind() == FaultKind.PARTITION && fault.value() > 1 && fault.impairsGossip();
+    }
+
+    private boolean isLocal(Fault fault) {
+        return switch (fault.kind()) {
+            case PAIR_BLOCKED -> cluster.nodes().size() == 2;
+            case LOSS, SWITCH_STALL, SWITCH_OFF -> false;
+            default -> true;
+        };
+    }
+
+    /** Whether frames between the nodes may have failed to prove that the old owner is alive. */
+    private boolean lacksProof(Node from, Node to) {
+        Predicate<Fault> interferes = fault -> fault.impairs(serviceNetwork)
+                || switch (fault.kind()) {
+                    case DROP, HIDE, PROXY, REWRITE -> fault.network() == serviceNetwork;
+                    default -> false;
+                };
+        return cluster.layout().has(Layout.Option.ISOLATED_PORTS)
+                || recently(from, interferes)
+                || recently(to, interferes);
+    }
+
+    private boolean recently(Node node, Predicate<Fault> condition) {
+        return faults.anyWithin(AFTEREFFECT, fault -> faults.hits(fault, node) && condition.test(fault));
+    }
+}

@@ -1,0 +1,166 @@
+package dev.metallbj.speaker.layer2.ownership;
+
+import dev.metallbj.speaker.layer2.probe.InterfaceMonitor;
+import dev.metallbj.speaker.layer2.probe.OpenInterfaces;
+import dev.metallbj.speaker.layer2.probe.ProofTracker;
+import dev.metallbj.speaker.layer2.sync.HoldingSync;
+import dev.metallbj.speaker.layer2.sync.Knowledge;
+import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
+import dev.metallbj.speaker.netlink.Links;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Keeps a speaker that has lost all contact from taking the IPs of healthy nodes (behaviour 7.5).
+ *
+ * <p>When a speaker falls silent, another one has to respond before this one takes over. If there is no other, the
+ * gateway has to. Owned by the announcer's loop thread. Times are monotonic nanoseconds.
+ */
+final class IsolationCheck {
+    /** All other nodes may really have failed. MetalLB concludes that this late with two, three, and more nodes. */
+    private static final List<Duration> TIMEOUTS =
+            List.of(Duration.ofMillis(5_500), Duration.ofSeconds(7), Duration.ofSeconds(27));
+
+    /** MetalLB counts a dead member for this long. */
+    private static final long DEAD_MEMBER_LIFETIME = Duration.ofSeconds(30).toNanos();
+
+    /** After an outage, the other nodes' interfaces come up and gossip finds them within this time. */
+    private static final long RECONNECT_PERIOD = Duration.ofSeconds(2).toNanos();
+
+    /** A late response shows an outage that has just ended. The other speakers then get this multiple of the delay. */
+    private static final int GRACE_FACTOR = 3;
+
+    private static final long POLL_INTERVAL = Duration.ofMillis(40).toNanos();
+    private static final long NO_DOUBT = Long.MIN_VALUE / 2;
+
+    private final HoldingSync sync;
+    private final InterfaceMonitor interfaces;
+    private final ProofTracker proofs;
+    private final Set<String> closedInterfaces = new HashSet<>();
+
+    private List<String> witnesses = List.of();
+    private boolean asksGateway;
+
+    private GroupSnapshot group = GroupSnapshot.OFF;
+    private long doubtSince = NO_DOUBT;
+    private long graceUntil = NO_DOUBT;
+    private long reconnectedAt = NO_DOUBT;
+    private long timeout;
+    private long nextPoll;
+    private int position;
+
+    IsolationCheck(HoldingSync sync, InterfaceMonitor interfaces, ProofTracker proofs) {
+        this.sync = sync;
+        this.interfaces = interfaces;
+        this.proofs = proofs;
+    }
+
+    /**
+     * Starts a check if a speaker has fallen silent.
+     *
+     * @param isCutOff whether this node has lost carrier on every interface that leads to another node
+     */
+    void follow(GroupSnapshot before, GroupSnapshot after, boolean isCutOff, long now) {
+        group = after;
+        List<String> alive = before.live().stream()
+                .filter(node -> before.status(node) == Status.ALIVE)
+                .sorted()
+                .toList();
+        Optional<String> silent = alive.stream()
+                .filter(node -> after.status(node) == Status.SUSPECT || after.status(node) == Status.DEAD)
+                .findFirst();
+        if (doubtSince == NO_DOUBT && silent.isPresent()) {
+            witnesses =
+                    alive.stream().filter(node -> !node.equals(silent.get())).toList();
+            asksGateway = witnesses.isEmpty() && !isCutOff;
+            if (!asksGateway || interfaces.checkGateways(now)) {
+                doubtSince = now;
+                nextPoll = now;
+                timeout = timeout(before, now);
+            }
+        }
+    }
+
+    /** Applies a change of the open interfaces. */
+    void followInterfaces(OpenInterfaces before, OpenInterfaces after, Links links, long now) {
+        if (closedInterfaces.removeAll(after.names())) {
+            reconnectedAt = now;
+        }
+        closedInterfaces.addAll(before.names());
+        if (before.equals(OpenInterfaces.NONE)) {
+            links.all().forEach(link -> closedInterfaces.add(link.name()));
+        }
+        closedInterfaces.removeAll(after.names());
+        closedInterfaces.removeIf(name -> links.byName(name).isEmpty());
+    }
+
+    /** Returns until when other nodes may still be recovering from the same loss of carrier as this one. */
+    long reconnectsUntil() {
+        return reconnectedAt + RECONNECT_PERIOD;
+    }
+
+    /** Gives the dead speakers time to return, because this node's own outage has just ended. */
+    void outageEnded(long now) {
+        graceUntil = now + RECONNECT_PERIOD;
+    }
+
+    /** Returns whether speakers that gossip considers dead may be about to return. */
+    boolean expectsReturns() {
+        return graceUntil != NO_DOUBT && group.live().size() < group.peers().size();
+    }
+
+    /** Polls a witness if that is due. Returns whether the doubt has just ended. */
+    boolean conclude(long now) {
+        graceUntil = now < graceUntil ? graceUntil : NO_DOUBT;
+        if (doubtSince == NO_DOUBT) {
+            return false;
+        }
+        long gateway = asksGateway ? interfaces.gatewayRepliedAt() : NO_DOUBT;
+        long respondedAt = Math.max(Math.max(sync.heardAt(), proofs.respondedAt()), gateway);
+        if (respondedAt > doubtSince || hasOlderWitness() && now - doubtSince >= RECONNECT_PERIOD) {
+            long delay = Math.max(0, respondedAt - doubtSince);
+            graceUntil = Math.max(graceUntil, now + Math.min(RECONNECT_PERIOD, GRACE_FACTOR * delay));
+            doubtSince = NO_DOUBT;
+            return true;
+        }
+        if (now >= nextPoll()) {
+            nextPoll = now + POLL_INTERVAL;
+            sync.poll(witnesses.get(Math.floorMod(position++, witnesses.size())));
+        }
+        return false;
+    }
+
+    /** Returns until when this speaker takes over from no dead one, unless a witness responds. */
+    long doubtsUntil() {
+        if (doubtSince == NO_DOUBT || hasOlderWitness()) {
+            return graceUntil;
+        }
+        return Math.max(graceUntil, doubtSince + timeout);
+    }
+
+    private static long timeout(GroupSnapshot group, long now) {
+        long others = group.peers().values().stream()
+                .filter(peer ->
+                        peer.isLive() || peer.status() == Status.DEAD && now - peer.since() < DEAD_MEMBER_LIFETIME)
+                .count();
+        return TIMEOUTS.get((int) Math.min(others, TIMEOUTS.size()) - 1).toNanos();
+    }
+
+    /** A speaker that cannot be polled counts as a witness for as long as gossip reaches it. */
+    private boolean hasOlderWitness() {
+        return group.live().stream()
+                .anyMatch(node -> sync.knowledge(node) == Knowledge.NONE && group.status(node) == Status.ALIVE);
+    }
+
+    private long nextPoll() {
+        return doubtSince != NO_DOUBT && witnesses.stream().anyMatch(group::isLive) ? nextPoll : Long.MAX_VALUE;
+    }
+
+    long nextDue() {
+        return Math.min(nextPoll(), graceUntil == NO_DOUBT ? Long.MAX_VALUE : graceUntil);
+    }
+}

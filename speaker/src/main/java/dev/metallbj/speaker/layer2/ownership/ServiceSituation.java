@@ -1,0 +1,234 @@
+package dev.metallbj.speaker.layer2.ownership;
+
+import dev.metallbj.config.HomeNode;
+import dev.metallbj.election.Decision;
+import dev.metallbj.election.ServiceView;
+import dev.metallbj.speaker.layer2.standin.StandIns;
+import dev.metallbj.speaker.layer2.sync.Holder;
+import dev.metallbj.speaker.layer2.sync.Knowledge;
+import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
+import dev.metallbj.speaker.membership.meta.Holding.Tenure;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Derives the {@link Situation} of one Service from the planner's state. An instance is used for one evaluation. */
+final class ServiceSituation implements Situation {
+    private final PlanningContext context;
+    private final ServiceState service;
+    private final ServiceView view;
+    private final long now;
+    private final Set<String> proven;
+    /** The proven speakers that take part in the election. */
+    private final Set<String> provenMembers;
+
+    private final Decision decision;
+
+    ServiceSituation(PlanningContext context, ServiceState service, ServiceView view, long now) {
+        this.context = context;
+        this.service = service;
+        this.view = view;
+        this.now = now;
+        this.proven = context.proofs.proven(this::clientInterfaces);
+        this.provenMembers = proven.isEmpty()
+                ? proven
+                : proven.stream().filter(context.proofs::hasSameView).collect(Collectors.toSet());
+        Decision elected = context.elections.decide(service, view, provenMembers);
+        // A stand-in needs no local endpoint.
+        this.decision = elected instanceof Decision.Unannounced && needsStandIn()
+                ? context.elections.decide(service, view.withClusterPolicy(), provenMembers)
+                : elected;
+    }
+
+    private boolean needsStandIn() {
+        return context.exit == Exit.REPLACED && service.isHeld()
+                || holder().map(Ownership.Owner::of)
+                        .or(() -> service.ownership.owner(self()))
+                        .filter(owner -> mayHaveStandIn(owner.node()) && keeps(owner.node(), owner.tenure()))
+                        .isPresent();
+    }
+
+    Decision decision() {
+        return decision;
+    }
+
+    /** Returns the interfaces through which clients presumably reach the Service. */
+    Set<String> clientInterfaces() {
+        return context.segments.towardsClients(view.ips(), service.allowed);
+    }
+
+    /** Returns whether this node would rank first if gossip alone decided. */
+    boolean winsWithoutProofs() {
+        return context.elections
+                .decide(service, view, Set.of())
+                .winnerIfAny()
+                .filter(self()::equals)
+                .isPresent();
+    }
+
+    @Override
+    public long now() {
+        return now;
+    }
+
+    @Override
+    public String self() {
+        return context.node;
+    }
+
+    @Override
+    public Exit exit() {
+        return context.exit;
+    }
+
+    @Override
+    public List<String> ranking() {
+        return decision instanceof Decision.Announce announce ? announce.ranking() : List.of();
+    }
+
+    @Override
+    public Optional<HomeNode> home() {
+        return view.home();
+    }
+
+    @Override
+    public long revision() {
+        return context.cluster.revision();
+    }
+
+    @Override
+    public long readUpTo() {
+        return context.cluster.readUpTo();
+    }
+
+    @Override
+    public boolean canAnnounce() {
+        return service.decidedIps.stream().anyMatch(ip -> context.open.hasAny(ip.family(), service.allowed));
+    }
+
+    @Override
+    public boolean canServe() {
+        return view.canServeFrom(self());
+    }
+
+    @Override
+    public Optional<Holder> holder() {
+        return service.decidedIps.stream()
+                .flatMap(ip -> context.sync.holders(ip).stream())
+                .max(Holder.STRENGTH);
+    }
+
+    @Override
+    public Knowledge knowledge(String speaker) {
+        return context.sync.knowledge(speaker);
+    }
+
+    @Override
+    public boolean isReportPending() {
+        return context.sync.isPending();
+    }
+
+    @Override
+    public boolean isConfirmedByAll(long since) {
+        return provenMembers.isEmpty() && context.sync.isConfirmedByAll(since);
+    }
+
+    @Override
+    public boolean usesGossip() {
+        return context.group.phase() != Phase.OFF;
+    }
+
+    @Override
+    public boolean isMember(String node) {
+        return context.elections.isLive(node) || provenMembers.contains(node);
+    }
+
+    /** Returns whether gossip has lost the node's speaker, but that has proven that it runs. */
+    boolean isProven(String node) {
+        return proven.contains(node);
+    }
+
+    @Override
+    public boolean hasProvenToRead(String node, long revision) {
+        return isProven(node) && context.proofs.hasRead(node, revision);
+    }
+
+    @Override
+    public boolean hasFailed(String node) {
+        return !isMember(node) || hasFailedInterface(node);
+    }
+
+    private boolean hasFailedInterface(String node) {
+        return context.group.meta(node).filter(MemberMeta::hasFailedInterface).isPresent();
+    }
+
+    @Override
+    public boolean keeps(String node, Tenure tenure) {
+        Set<String> members = new HashSet<>(provenMembers);
+        members.add(node);
+        return keeps(node, tenure, counted -> context.elections.decide(service, counted, members));
+    }
+
+    private boolean keeps(String node, Tenure tenure, Function<ServiceView, Decision> election) {
+        Optional<String> winner = election.apply(view).winnerIfAny();
+        if (winner.equals(Optional.of(node))) {
+            return true;
+        }
+        boolean mayStay = switch (tenure) {
+            case INITIAL -> false;
+            case MOVED -> !winner.equals(view.home().map(HomeNode::name));
+            case FAILED_OVER -> true;
+        };
+        return mayStay
+                && context.elections.rules().reportsHoldings()
+                && election.apply(view.withHome(Optional.of(new HomeNode(node, 0))))
+                        .winnerIfAny()
+                        .equals(Optional.of(node));
+    }
+
+    @Override
+    public boolean mayShareFailure(Ownership.Owner owner) {
+        return hasFailedInterface(owner.node())
+                && isMember(owner.node())
+                && clientInterfaces().stream().noneMatch(context.interfaces::isSound)
+                && keeps(
+                        owner.node(),
+                        owner.tenure(),
+                        counted -> context.elections.decideWithoutFailures(service, counted));
+    }
+
+    @Override
+    public long doubtsFailureUntil(Optional<String> owner) {
+        boolean isOfAnotherNode = home().map(HomeNode::name)
+                .or(() -> owner)
+                .filter(node -> !node.equals(self()))
+                .isPresent();
+        if (now < context.isolation.reconnectsUntil()
+                && isOfAnotherNode
+                && holder().filter(holder -> holder.holding().isReleasing()).isEmpty()) {
+            return context.isolation.reconnectsUntil();
+        }
+        if (owner.filter(node -> context.group.status(node) != Status.DEAD).isPresent()) {
+            return Long.MIN_VALUE;
+        }
+        long proofs = context.proofs.pendingUntil(node -> owner.orElse(node).equals(node) && !proven.contains(node));
+        return owner.isPresent() ? Math.max(proofs, context.isolation.doubtsUntil()) : proofs;
+    }
+
+    @Override
+    public boolean mayHaveStandIn(String node) {
+        return context.elections.rules().standsIn() && !isMember(node) && context.standIns.isPossible(node, now);
+    }
+
+    @Override
+    public StandIns.Verdict standIn(String node, Tenure tenure) {
+        return mayHaveStandIn(node) && keeps(node, tenure)
+                ? context.standIns.verdict(node, clientInterfaces(), now)
+                : StandIns.Verdict.NO;
+    }
+}

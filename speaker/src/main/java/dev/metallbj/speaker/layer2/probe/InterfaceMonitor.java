@@ -1,0 +1,280 @@
+package dev.metallbj.speaker.layer2.probe;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.layer2.packet.Claim;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Detects that one of this node's interfaces passes nothing although it has carrier (behaviour 7.6).
+ *
+ * <p>It sends ordinary requests from the interface's own address to the gateway and a few other nodes, in rotation. The
+ * interface has failed if none of the hosts that replied before still does. That needs at least one other node.
+ *
+ * <p>Owned by the announcer's loop thread. Times are monotonic nanoseconds.
+ */
+public final class InterfaceMonitor {
+    /** How long an interface has typically been silent when its failure is detected. */
+    public static final long DETECTION_TIME = Duration.ofSeconds(2).toNanos();
+
+    private static final long LONG_AGO = Long.MIN_VALUE / 2;
+    private static final long CHECK_INTERVAL = Duration.ofMillis(600).toNanos();
+    /** With 20% loss, about five rounds in a million are silent. */
+    private static final ProbeRound.Pace PACE = new ProbeRound.Pace(12, 150);
+
+    private static final ProbeRound.Pace PACE_AFTER_FAILURE = new ProbeRound.Pace(Integer.MAX_VALUE, 300);
+    /** After a switch outage, all nodes notice the recovery within this time. */
+    private static final long RECOVERY_PERIOD = Duration.ofSeconds(3).toNanos();
+
+    private static final int UNICAST_PERIOD = 3;
+    private static final int MAX_NODES = 3;
+    private static final String GATEWAY = "the gateway";
+
+    /** @param name a node's name, or {@link #GATEWAY} */
+    private record Host(String name, IpAddress address, Optional<MacAddress> mac) {}
+
+    private static final class Check {
+        List<Host> hosts = List.of();
+        /** The hosts that have replied, with their MAC addresses. */
+        final Map<IpAddress, MacAddress> known = new HashMap<>();
+
+        ProbeRound round;
+        int position;
+        boolean hasFailed;
+        boolean isSound;
+        long repliedAt = LONG_AGO;
+        long recoveredAt = LONG_AGO;
+
+        Check(ProbeRound round) {
+            this.round = round;
+        }
+
+        /** The gateway alone may simply be down. */
+        boolean isConclusive() {
+            return knownHosts().stream().anyMatch(host -> !host.name.equals(GATEWAY));
+        }
+
+        List<Host> knownHosts() {
+            return hosts.stream()
+                    .filter(host -> known.containsKey(host.address))
+                    .toList();
+        }
+    }
+
+    private final String self;
+    private final Segments segments;
+    private final BiConsumer<String, List<String>> listener;
+    private final Map<String, Check> checks = new TreeMap<>();
+    private Set<String> failedNodes = Set.of();
+    private long failureSeenAt = LONG_AGO;
+    private long gatewayRepliedAt = LONG_AGO;
+    private boolean recovered;
+    private ProbeRound.Pace pace = PACE;
+
+    /** @param listener receives a failed interface with the silent hosts, and the same with no hosts when it recovers */
+    public InterfaceMonitor(String self, Segments segments, BiConsumer<String, List<String>> listener) {
+        this.self = self;
+        this.segments = segments;
+        this.listener = listener;
+    }
+
+    /**
+     * Applies a change of the {@link Segments} or the gateways.
+     *
+     * @param interfaces those to check
+     * @param gateways the gateway of each interface that has one
+     */
+    public void follow(Set<String> interfaces, Map<String, IpAddress> gateways, long now) {
+        for (String name : List.copyOf(checks.keySet())) {
+            if (!interfaces.contains(name)) {
+                recover(name, Objects.requireNonNull(checks.remove(name)), now);
+            }
+        }
+        GroupSnapshot group = segments.group();
+        // Each node checks those that follow it by name, which spreads the replies evenly.
+        List<String> nodes = group.live().stream()
+                .filter(node -> group.status(node) == Status.ALIVE)
+                .sorted(Comparator.comparing((String node) -> node.compareTo(self) < 0)
+                        .thenComparing(Comparator.naturalOrder()))
+                .toList();
+        for (String name : interfaces) {
+            Check check = checks.computeIfAbsent(name, _ -> new Check(pace.startAt(now)));
+            Stream<Host> gateway = Optional.ofNullable(gateways.get(name)).stream()
+                    .filter(address -> segments.canProbe(address, name))
+                    .map(address -> new Host(GATEWAY, address, Optional.empty()));
+            Stream<Host> others = nodes.stream()
+                    .flatMap(node -> segments.address(node, name).stream()
+                            .map(address -> new Host(node, address, segments.mac(node, name))))
+                    .limit(MAX_NODES);
+            check.hosts = Stream.concat(gateway, others).toList();
+            if (!check.isConclusive()) {
+                recover(name, check, now);
+                check.round = pace.startAt(Math.max(now, check.round.nextDue()));
+            }
+        }
+        Set<String> failed = nodes.stream()
+                .filter(node ->
+                        group.meta(node).filter(MemberMeta::hasFailedInterface).isPresent())
+                .collect(Collectors.toSet());
+        if (!failedNodes.containsAll(failed)) {
+            failureSeenAt = now;
+            checks.values().forEach(check -> expedite(check, now));
+        }
+        failedNodes = failed;
+    }
+
+    private void expedite(Check check, long now) {
+        if (check.round.probesSent() == 0 && !check.hasFailed) {
+            check.round = pace.startAt(now);
+        }
+    }
+
+    /** Makes the next rounds last at least this long, so that a pause of that length is no failure. */
+    public void tolerate(Duration silence) {
+        pace = new ProbeRound.Pace(
+                Math.max(PACE.probes(), (int) (silence.toMillis() / PACE.intervalMillis())), PACE.intervalMillis());
+    }
+
+    /** Checks the gateways now. Returns whether any of them has replied before, so that its silence has a meaning. */
+    public boolean checkGateways(long now) {
+        List<Check> withGateway = checks.values().stream()
+                .filter(check -> check.knownHosts().stream().anyMatch(host -> host.name.equals(GATEWAY)))
+                .toList();
+        for (Check check : withGateway) {
+            check.position = 0;
+            expedite(check, now);
+        }
+        return !withGateway.isEmpty();
+    }
+
+    /** Returns when a gateway last replied. */
+    public long gatewayRepliedAt() {
+        return gatewayRepliedAt;
+    }
+
+    /** Processes a reply. */
+    public void replied(Claim reply, long now) {
+        Check check = checks.get(reply.interfaceName());
+        if (check == null) {
+            return;
+        }
+        for (Host host : check.hosts) {
+            if (host.address.equals(reply.ip())) {
+                check.known.put(host.address, reply.mac());
+                check.repliedAt = now;
+                recover(reply.interfaceName(), check, now);
+                check.round = pace.startAt(now + CHECK_INTERVAL);
+                if (host.name.equals(GATEWAY)) {
+                    gatewayRepliedAt = now;
+                } else {
+                    segments.heardNode(reply.interfaceName());
+                }
+            }
+        }
+    }
+
+    private void recover(String name, Check check, long now) {
+        if (check.hasFailed) {
+            check.hasFailed = false;
+            check.recoveredAt = now;
+            recovered = true;
+            check.round = pace.startAt(now);
+            listener.accept(name, List.of());
+        }
+    }
+
+    /** Processes timeouts. Returns whether the result of {@link #isSound} has changed while another node has failed. */
+    public boolean conclude(long now) {
+        boolean changed = false;
+        for (Map.Entry<String, Check> entry : checks.entrySet()) {
+            Check check = entry.getValue();
+            if (check.round.isOver(now) && check.isConclusive()) {
+                check.hasFailed = true;
+                check.round = PACE_AFTER_FAILURE.startAt(now);
+                listener.accept(
+                        entry.getKey(),
+                        check.knownHosts().stream().map(Host::name).toList());
+            }
+            boolean isSound =
+                    !check.hasFailed && check.repliedAt > failureSeenAt && now - check.recoveredAt >= RECOVERY_PERIOD;
+            changed |= isSound != check.isSound;
+            check.isSound = isSound;
+        }
+        return changed && !failedNodes.isEmpty();
+    }
+
+    /** Returns whether an interface has recovered since the last call. Clients may have missed claims meanwhile. */
+    public boolean takeRecovered() {
+        boolean taken = recovered;
+        recovered = false;
+        return taken;
+    }
+
+    /** Returns the interfaces that have failed. */
+    public Set<String> failed() {
+        return checks.entrySet().stream()
+                .filter(entry -> entry.getValue().hasFailed)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Returns whether the interface has worked since another node reported a failure, and was not affected itself. A
+     * takeover would otherwise help no client.
+     */
+    public boolean isSound(String interfaceName) {
+        Check check = checks.get(interfaceName);
+        return check != null && check.isSound;
+    }
+
+    /** Passes on the requests to send now. */
+    public void collect(FrameBudget budget, long now, Consumer<ProbeRequest> out) {
+        checks.forEach((name, check) -> {
+            boolean isRetry = check.round.probesSent() > 0;
+            if (check.hosts.isEmpty()
+                    || !check.round.takeProbe(now, () -> budget.take(name, FrameBudget.Purpose.FAILOVER, now))) {
+                return;
+            }
+            List<Host> known = check.knownHosts();
+            List<Host> hosts = isRetry && !known.isEmpty() ? known : check.hosts;
+            int pass = check.position / hosts.size();
+            Host host = hosts.get(Math.floorMod(check.position++, hosts.size()));
+            // The network may drop either form. A host that has never replied gets broadcasts ever more rarely.
+            boolean isBroadcast =
+                    known.contains(host) ? check.round.probesSent() % UNICAST_PERIOD != 1 : Integer.bitCount(pass) <= 1;
+            Optional<MacAddress> mac = host.mac.or(() -> Optional.ofNullable(check.known.get(host.address)));
+            out.accept(new ProbeRequest(
+                    new Target(host.address, name),
+                    false,
+                    mac.filter(_ -> !isBroadcast),
+                    FrameBudget.Purpose.FAILOVER));
+            if (!check.isConclusive()) {
+                check.round = pace.startAt(now + CHECK_INTERVAL);
+            }
+        });
+    }
+
+    /** Returns when this class has work next. */
+    public long nextDue() {
+        return checks.values().stream()
+                .filter(check -> !check.hosts.isEmpty())
+                .mapToLong(check -> check.round.nextDue())
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+}

@@ -1,0 +1,116 @@
+package dev.metallbj.speaker.layer2.probe;
+
+import dev.metallbj.speaker.layer2.packet.ProofFrame;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** What the proof frames of a speaker that gossip has lost have shown. Times are monotonic nanoseconds. */
+final class LostSpeaker {
+    static final long LONG_AGO = Long.MIN_VALUE / 2;
+
+    /** A speaker may respond while it is suspect and fail right afterwards, which must not delay the failover. */
+    private static final long VALIDITY_WHILE_SUSPECT = Duration.ofMillis(400).toNanos();
+    /** Covers six frames. */
+    private static final long VALIDITY = Duration.ofMillis(1_500).toNanos();
+    /** A working watch lags by less than this. */
+    private static final long MAX_VIEW_LAG = Duration.ofSeconds(2).toNanos();
+
+    /** A speaker that returns from an outage is proven before gossip has found it, but not for this long. */
+    private static final long MIN_LASTING = Duration.ofSeconds(2).toNanos();
+
+    /** The revisions that each speaker has to reach, because the other one had read them at the given time. */
+    private record Lag(int own, int other, long since) {}
+
+    /** When the proof on each interface expires. */
+    private final Map<String, Long> validUntil = new HashMap<>();
+
+    private final Map<String, Integer> counters = new HashMap<>();
+    private Optional<Lag> lag = Optional.empty();
+    private boolean hasSameView = true;
+    private int readUpTo;
+    private long provenSince;
+    private boolean isLasting;
+
+    /** When this speaker began to ask for its proof; {@link #LONG_AGO} if it has not. */
+    long askedAt = LONG_AGO;
+    /** When any of its frames last arrived. */
+    long heardAt = LONG_AGO;
+
+    /** Returns whether the frame is new, rather than a copy of the previous one on that interface. */
+    boolean isNew(ProofFrame.Received frame) {
+        return !Objects.equals(
+                counters.put(frame.interfaceName(), frame.content().counter()),
+                frame.content().counter());
+    }
+
+    /** Records a response. Returns whether the speaker was not proven on that interface before. */
+    boolean responded(String interfaceName, boolean isSuspect, long now) {
+        provenSince = isSuspect || validUntil.isEmpty() ? now : provenSince;
+        return validUntil.put(interfaceName, now + (isSuspect ? VALIDITY_WHILE_SUSPECT : VALIDITY)) == null;
+    }
+
+    /** Returns whether {@link #isLasting} has just become true. */
+    boolean becomesLasting(long now) {
+        boolean before = isLasting;
+        isLasting = isProvenAnywhere() && now - provenSince >= MIN_LASTING;
+        return isLasting && !before;
+    }
+
+    /** Returns whether it has been proven for so long that gossip is evidently blocked. */
+    boolean isLasting() {
+        return isLasting;
+    }
+
+    /** Returns whether it has read the API up to the resourceVersion. Frames carry only its lower half. */
+    boolean hasRead(long revision) {
+        return revision == 0 || readUpTo - (int) revision >= 0;
+    }
+
+    /** Compares the two views of the API. Returns whether {@link #hasSameView} has changed. */
+    boolean compareViews(ProofFrame frame, int revision, int readUpTo, long now) {
+        this.readUpTo = frame.readUpTo();
+        Predicate<Lag> isOpen = each -> frame.readUpTo() - each.own < 0 || readUpTo - each.other < 0;
+        lag = lag.filter(isOpen)
+                .or(() -> Optional.of(new Lag(revision, frame.revision(), now)).filter(isOpen));
+        boolean before = hasSameView;
+        hasSameView = lag.filter(open -> now - open.since >= MAX_VIEW_LAG).isEmpty();
+        return hasSameView != before;
+    }
+
+    /** Returns whether both speakers have read the same objects, so that their elections agree. */
+    boolean hasSameView() {
+        return hasSameView;
+    }
+
+    boolean isProvenAnywhere() {
+        return !validUntil.isEmpty();
+    }
+
+    boolean isProven(Set<String> interfaces) {
+        return !interfaces.isEmpty() && validUntil.keySet().containsAll(interfaces);
+    }
+
+    /** Returns whether any of its frames is recent. */
+    boolean isAudible(long now) {
+        return now - heardAt < VALIDITY;
+    }
+
+    /** Discards the proofs that have expired. Returns whether there were any. */
+    boolean expire(long now) {
+        return validUntil.values().removeIf(until -> now >= until);
+    }
+
+    /** Renews the proofs after this process was paused, because it could not ask for new ones. */
+    void renew(long now) {
+        validUntil.replaceAll((_, until) -> Math.max(until, now + VALIDITY_WHILE_SUSPECT));
+    }
+
+    long nextExpiry() {
+        return validUntil.values().stream().mapToLong(Long::longValue).min().orElse(Long.MAX_VALUE);
+    }
+}

@@ -1,0 +1,323 @@
+package dev.metallbj.speaker.layer2.probe;
+
+import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.layer2.packet.ProofFrame;
+import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
+import dev.metallbj.speaker.netlink.Link;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * Finds the speakers that run although gossip has lost them, by exchanging {@link ProofFrame}s (behaviour 7.2).
+ *
+ * <p>One broadcast frame both asks all lost speakers and responds to all of them, so the rate does not depend on their
+ * number. Nothing is sent while gossip reaches every speaker.
+ *
+ * <p>Owned by the announcer's loop thread. Times are monotonic nanoseconds.
+ */
+public final class ProofTracker {
+    /** How long a takeover waits for a proof. It begins with the suspicion, so it does not delay a failover. */
+    private static final long RESPONSE_TIMEOUT = Duration.ofMillis(140).toNanos();
+
+    private static final long URGENT_INTERVAL = Duration.ofMillis(60).toNanos();
+    private static final long INTERVAL = Duration.ofMillis(250).toNanos();
+    private static final long MIN_RESPONSE_INTERVAL = Duration.ofMillis(200).toNanos();
+    /** While no lost speaker is heard, the group as a whole sends one frame in each {@link #INTERVAL}, or fewer. */
+    private static final long MIN_SEARCH_INTERVAL = Duration.ofSeconds(1).toNanos();
+    /** A frame responds to the requests of this period. */
+    private static final long REQUEST_VALIDITY = Duration.ofMillis(600).toNanos();
+
+    private static final int MAX_MACS = 1_024;
+
+    /** A frame to broadcast on an interface. */
+    public record Outgoing(String interfaceName, ProofFrame content, long tag) {}
+
+    private static final class Channel {
+        final long openedAt;
+        long sentAt = LostSpeaker.LONG_AGO;
+        long respondedAt = LostSpeaker.LONG_AGO;
+        long requestedAt = LostSpeaker.LONG_AGO;
+        boolean owesResponse;
+        /** The interface as the lost speakers know it from gossip. */
+        Optional<Link> gossiped = Optional.empty();
+
+        boolean mayRespond;
+
+        Channel(long openedAt) {
+            this.openedAt = openedAt;
+        }
+    }
+
+    private final String self;
+    private final Segments segments;
+    private final Mac key;
+    private final Map<String, LostSpeaker> lost = new TreeMap<>();
+
+    /** The members that were heard recently. One that is lost next will not repeat its response at once. */
+    private final Map<String, LostSpeaker> overheard = new HashMap<>();
+
+    private final Map<String, Channel> channels = new TreeMap<>();
+    private final Map<MacAddress, String> senders = new HashMap<>();
+    private boolean changed;
+    private boolean reconnected;
+
+    private int counter;
+    private long respondedAt = LostSpeaker.LONG_AGO;
+    private long urgentUntil = LostSpeaker.LONG_AGO;
+    private int urgentAddressee = ProofFrame.LOST;
+
+    /** @param secret the key material that all speakers share */
+    public ProofTracker(String self, Segments segments, byte[] secret) {
+        this.self = self;
+        this.segments = segments;
+        try {
+            this.key = Mac.getInstance("HmacSHA256");
+            key.init(new SecretKeySpec(secret, key.getAlgorithm()));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java platform has HmacSHA256", e);
+        }
+    }
+
+    /**
+     * Applies a change of the {@link Segments} or the speakers.
+     *
+     * @param interfaces those on which to send and accept frames
+     * @param speakerNodes the other nodes that have a speaker Pod
+     * @param watched the nodes from which this one would take over; they are asked as soon as they are suspect
+     * @param announces whether this speaker announces the IPs that it wins, which is what its responses state
+     */
+    public void follow(
+            Set<String> interfaces, Set<String> speakerNodes, Set<String> watched, boolean announces, long now) {
+
+        channels.keySet().retainAll(interfaces);
+        interfaces.forEach(name -> channels.computeIfAbsent(name, _ -> new Channel(now)));
+        GroupSnapshot group = segments.group();
+        Set<String> missing = new HashSet<>(speakerNodes);
+        missing.addAll(group.peers().keySet());
+        missing.removeIf(node -> group.status(node) == Status.ALIVE
+                || group.status(node) == Status.LEFT && !speakerNodes.contains(node)
+                || group.peers().containsKey(node)
+                        && group.meta(node).filter(MemberMeta::reportsHoldings).isEmpty());
+        changed |= lost.entrySet().stream()
+                .anyMatch(entry -> !missing.contains(entry.getKey())
+                        && !group.isLive(entry.getKey())
+                        && entry.getValue().isProvenAnywhere());
+        lost.keySet().retainAll(missing);
+        boolean isOutdated = missing.stream().anyMatch(node -> group.meta(node).isPresent());
+        channels.forEach((name, channel) -> {
+            // They would leave IPs to this node for which it no longer ranks itself first.
+            Link link = Objects.requireNonNull(segments.links().get(name));
+            channel.gossiped = channel.gossiped.filter(_ -> isOutdated).or(() -> Optional.of(link));
+            Link before = channel.gossiped.orElseThrow();
+            channel.mayRespond = announces
+                    && link.networks().containsAll(before.networks())
+                    && (link.carriesNdp() || !before.carriesNdp());
+        });
+        for (String node : missing) {
+            LostSpeaker speaker = lost.computeIfAbsent(
+                    node, _ -> Objects.requireNonNullElseGet(overheard.remove(node), LostSpeaker::new));
+            boolean isNeeded = group.status(node) == Status.DEAD || group.isLive(node) && watched.contains(node);
+            if (isNeeded && speaker.askedAt == LostSpeaker.LONG_AGO) {
+                speaker.askedAt = now;
+                boolean isOnly = now >= urgentUntil || urgentAddressee == ProofFrame.addressee(node);
+                urgentAddressee = isOnly ? ProofFrame.addressee(node) : ProofFrame.ALL;
+                urgentUntil = now + RESPONSE_TIMEOUT;
+            }
+        }
+    }
+
+    /**
+     * Processes a frame. One with a wrong tag is ignored.
+     *
+     * @param revision and {@code readUpTo} describe this speaker's view of the API, as in {@link ProofFrame}
+     */
+    public void received(ProofFrame.Received frame, long revision, long readUpTo, long now) {
+        ProofFrame content = frame.content();
+        Channel channel = channels.get(frame.interfaceName());
+        Optional<String> sender = Stream.concat(lost.keySet().stream(), segments.group().peers().keySet().stream())
+                .filter(node -> ProofFrame.sender(node) == content.sender() && content.tag(node, key) == frame.tag())
+                .findFirst();
+        if (channel == null || sender.isEmpty()) {
+            return;
+        }
+        boolean isLost = lost.containsKey(sender.get());
+        LostSpeaker speaker = (isLost ? lost : overheard).computeIfAbsent(sender.get(), _ -> new LostSpeaker());
+        if (!speaker.isNew(frame)) {
+            return;
+        }
+        boolean isAddressed =
+                content.addressee() == ProofFrame.ALL || content.addressee() == ProofFrame.addressee(self);
+        if (isLost ? content.addressee() != ProofFrame.NO_REQUEST : isAddressed) {
+            channel.requestedAt = now;
+            channel.owesResponse |= channel.mayRespond && now - channel.respondedAt >= MIN_RESPONSE_INTERVAL;
+        }
+        speaker.heardAt = now;
+        segments.heardNode(frame.interfaceName());
+        if (senders.size() < MAX_MACS) {
+            senders.put(frame.source(), sender.get());
+        }
+        respondedAt = content.responds() ? now : respondedAt;
+        boolean isDead = isLost && !segments.group().isLive(sender.get());
+        boolean isProven = content.responds() && speaker.responded(frame.interfaceName(), !isDead, now);
+        boolean viewChanged = speaker.compareViews(content, (int) revision, (int) readUpTo, now);
+        changed |= (speaker.becomesLasting(now) || isProven || viewChanged) && isDead;
+        reconnected |= isProven && isDead;
+    }
+
+    /** Returns when any speaker last responded. */
+    public long respondedAt() {
+        return respondedAt;
+    }
+
+    /** Returns whether a lost speaker has been proven for so long that gossip is evidently blocked. */
+    public boolean isLasting(String node) {
+        LostSpeaker speaker = lost.get(node);
+        return speaker != null && speaker.isLasting();
+    }
+
+    /** Returns whether a lost speaker has read the API up to the resourceVersion. */
+    public boolean hasRead(String node, long revision) {
+        LostSpeaker speaker = lost.get(node);
+        return speaker != null && speaker.hasRead(revision);
+    }
+
+    /** Returns the speakers that gossip considers dead, and that have a valid proof on all of the interfaces. */
+    public Set<String> proven(Supplier<Set<String>> interfaces) {
+        if (lost.values().stream().noneMatch(LostSpeaker::isProvenAnywhere)) {
+            return Set.of();
+        }
+        Set<String> required = interfaces.get();
+        return lost.entrySet().stream()
+                .filter(entry -> !segments.group().isLive(entry.getKey())
+                        && entry.getValue().isProven(required))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns whether a lost speaker has read the same objects as this one, so that their elections agree. */
+    public boolean hasSameView(String node) {
+        LostSpeaker speaker = lost.get(node);
+        return speaker != null && speaker.hasSameView();
+    }
+
+    /** Returns until when a takeover has to wait for a proof of one of the matching nodes; in the past if it need not. */
+    public long pendingUntil(Predicate<String> nodes) {
+        long opened = channels.values().stream()
+                .mapToLong(channel -> channel.openedAt)
+                .max()
+                .orElse(LostSpeaker.LONG_AGO);
+        long until = LostSpeaker.LONG_AGO;
+        for (Map.Entry<String, LostSpeaker> entry : lost.entrySet()) {
+            if (!channels.isEmpty()
+                    && nodes.test(entry.getKey())
+                    && segments.group().status(entry.getKey()) == Status.DEAD) {
+                until = Math.max(until, Math.max(opened, entry.getValue().askedAt) + RESPONSE_TIMEOUT);
+            }
+        }
+        return until;
+    }
+
+    /** Returns the node that has sent valid frames from the MAC address. */
+    public Optional<String> sender(MacAddress mac) {
+        return Optional.ofNullable(senders.get(mac));
+    }
+
+    /** Returns whether the node's speaker is lost, and sends frames but does not receive this speaker's. */
+    public boolean isDeaf(String node, long now) {
+        LostSpeaker speaker = lost.get(node);
+        return speaker != null && speaker.isAudible(now) && !speaker.isProvenAnywhere();
+    }
+
+    /** Keeps the proofs valid for a moment, after this process was paused. */
+    public void resumed(long now) {
+        lost.values().forEach(speaker -> speaker.renew(now));
+    }
+
+    /** Processes timeouts. Returns whether {@link #proven} or {@link #hasSameView} has changed since the last call. */
+    public boolean conclude(long now) {
+        overheard.values().removeIf(speaker -> !speaker.isAudible(now));
+        boolean result = changed;
+        changed = false;
+        for (Map.Entry<String, LostSpeaker> entry : lost.entrySet()) {
+            result |= entry.getValue().expire(now) && !segments.group().isLive(entry.getKey());
+        }
+        return result;
+    }
+
+    /** Returns whether a speaker that may have announced this node's IPs has been proven since the last call. */
+    public boolean takeReconnected() {
+        boolean taken = reconnected;
+        reconnected = false;
+        return taken;
+    }
+
+    /** Passes on the frames to send now. The revisions are as in {@link #received}. */
+    public void collect(FrameBudget budget, long revision, long readUpTo, long now, Consumer<Outgoing> out) {
+        channels.forEach((name, channel) -> {
+            boolean isResponse = channel.mayRespond && now - channel.requestedAt < REQUEST_VALIDITY;
+            if (nextFrame(channel, now) <= now
+                    && (isResponse
+                            ? budget.takeForResponse(name, now)
+                            : budget.take(name, FrameBudget.Purpose.FAILOVER, now))) {
+                int addressee =
+                        lost.isEmpty() ? ProofFrame.NO_REQUEST : now < urgentUntil ? urgentAddressee : ProofFrame.LOST;
+                ProofFrame content = new ProofFrame(
+                        ProofFrame.sender(self), counter++ & 0xff, isResponse, addressee, (int) revision, (int)
+                                readUpTo);
+                channel.sentAt = now;
+                channel.respondedAt = isResponse ? now : channel.respondedAt;
+                channel.owesResponse = false;
+                out.accept(new Outgoing(name, content, content.tag(self, key)));
+            }
+        });
+    }
+
+    private long nextFrame(Channel channel, long now) {
+        if (channel.owesResponse) {
+            return now;
+        }
+        if (lost.isEmpty()) {
+            return Long.MAX_VALUE;
+        }
+        if (now < urgentUntil
+                && lost.values().stream()
+                        .anyMatch(speaker -> now - speaker.askedAt < RESPONSE_TIMEOUT && !speaker.isProvenAnywhere())) {
+            return channel.sentAt + URGENT_INTERVAL;
+        }
+        if (lost.values().stream().anyMatch(speaker -> speaker.isAudible(now))) {
+            return channel.sentAt + INTERVAL;
+        }
+        GroupSnapshot group = segments.group();
+        boolean isSearching = lost.keySet().stream().anyMatch(node -> !group.isLive(node));
+        return isSearching
+                ? channel.sentAt + Math.max(MIN_SEARCH_INTERVAL, (group.peers().size() - lost.size()) * INTERVAL)
+                : Long.MAX_VALUE;
+    }
+
+    /** Returns when this class has work next. Call it after {@link #collect}. */
+    public long nextDue(long now) {
+        long next =
+                lost.values().stream().mapToLong(LostSpeaker::nextExpiry).min().orElse(Long.MAX_VALUE);
+        for (Channel channel : channels.values()) {
+            long frame = nextFrame(channel, now);
+            next = Math.min(next, frame > now ? frame : now + FrameBudget.RETRY_INTERVAL);
+        }
+        return next;
+    }
+}

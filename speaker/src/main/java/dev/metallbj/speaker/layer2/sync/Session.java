@@ -1,0 +1,81 @@
+package dev.metallbj.speaker.layer2.sync;
+
+import java.time.Duration;
+
+/** The progress of the replication between this speaker and one other. Times are monotonic nanoseconds. */
+final class Session {
+    static final long LONG_AGO = Long.MIN_VALUE / 2;
+
+    private static final long RETRY_INTERVAL = Duration.ofMillis(100).toNanos();
+    /** With 20% loss, about one request in a billion fails this often. */
+    private static final int MAX_ATTEMPTS = 20;
+
+    private static final long UNRESPONSIVE_RETRY_INTERVAL =
+            Duration.ofSeconds(5).toNanos();
+    private static final long WATCH_INTERVAL = Duration.ofSeconds(1).toNanos();
+
+    final String node;
+    long id;
+    /** The other speaker's session; 0 until its first report. */
+    long peerId;
+    /** The position up to which this speaker has the other's log. */
+    long received;
+    /** The position up to which the other speaker has this one's log. */
+    long acknowledged;
+
+    Knowledge knowledge = Knowledge.PENDING;
+    /** False until this speaker has run its elections with the other one, which may weaken its holdings. */
+    boolean sendsHoldings;
+
+    /** While it is, gossip decides how long the other speaker may be silent. */
+    boolean isSuspect;
+
+    boolean isPolled;
+    boolean owesReply;
+    long heardAt = LONG_AGO;
+    /** When the other speaker last reported a change, or began its log. */
+    long changedAt;
+    /** When the other speaker last reported that it had evaluated all Services, and this one had its whole log. */
+    long settledAt = LONG_AGO;
+
+    long requestedAt = LONG_AGO;
+    /** The number of consecutive requests without a response. */
+    int unanswered;
+
+    Session(String node, long id) {
+        this.node = node;
+        this.id = id;
+    }
+
+    /** Starts both logs from the beginning. */
+    void rewind() {
+        received = 0;
+        acknowledged = 0;
+        heardAt = LONG_AGO;
+        settledAt = LONG_AGO;
+    }
+
+    /** Returns whether the request that is due would follow too many unanswered ones. */
+    boolean hasTimedOut() {
+        return unanswered >= MAX_ATTEMPTS && knowledge != Knowledge.NONE;
+    }
+
+    /**
+     * Returns when to send a report that asks for a reply.
+     *
+     * @param end the end of this speaker's log
+     * @param isWatched whether to keep checking that the other speaker responds
+     */
+    long nextRequest(long end, boolean isWatched) {
+        if (unanswered > 0) {
+            return requestedAt + (knowledge == Knowledge.NONE ? UNRESPONSIVE_RETRY_INTERVAL : RETRY_INTERVAL);
+        }
+        if (isPolled || sendsHoldings && acknowledged < end) {
+            return requestedAt;
+        }
+        if (knowledge != Knowledge.CURRENT) {
+            return requestedAt + RETRY_INTERVAL;
+        }
+        return isWatched ? heardAt + WATCH_INTERVAL : Long.MAX_VALUE;
+    }
+}

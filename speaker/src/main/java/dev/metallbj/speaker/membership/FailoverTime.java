@@ -1,0 +1,101 @@
+package dev.metallbj.speaker.membership;
+
+import dev.metallbj.speaker.membership.meta.FalseFailover;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+
+/**
+ * How long this node may be silent before other nodes take over its IPs (behaviour 7.8). It starts at
+ * {@code --failover-time}, and grows after a false failover. An ongoing pause is indistinguishable from a failure, so
+ * the speaker that took over notifies the node afterwards, and the node gossips its new value.
+ *
+ * <p>Owned by the announcer's loop thread. Times are monotonic nanoseconds.
+ */
+public final class FailoverTime {
+    /** The default and the minimum, which the {@code fast} gossip profile achieves by itself. */
+    public static final Duration DEFAULT = Duration.ofMillis(300);
+
+    /** The longest time that a user can set, or another speaker can ask for. */
+    public static final Duration MAX = Duration.ofSeconds(10);
+
+    /** MetalLB does not tolerate a longer pause either. */
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
+
+    /** Together with the takeover, this stays below MetalLB's five seconds. */
+    private static final Duration MAX_LEARNED = Duration.ofMillis(4_500);
+
+    /** The longest time from the end of a pause until the report of it arrives. */
+    private static final Duration REPORT_DELAY = Duration.ofSeconds(1);
+
+    /** When the nodes whose IPs this one has taken over were last heard. */
+    private final Map<String, Long> silentSince = new HashMap<>();
+
+    private Duration current;
+    private long joiningAt;
+
+    /** @param configured from {@link #DEFAULT} to {@link #MAX} */
+    public FailoverTime(Duration configured, long now) {
+        this.current = configured;
+        this.joiningAt = now;
+    }
+
+    /** Returns the time that a speaker asks for; zero for the default. */
+    public static Duration of(MemberMeta meta) {
+        return Duration.ofMillis(Math.clamp(meta.takeovers().failoverMillis(), 0, MAX.toMillis()));
+    }
+
+    /** Returns the time that applies, which is longer than the requested one with a slower gossip profile. */
+    public static Duration effective(Duration requested, GroupSnapshot group) {
+        return Collections.max(List.of(requested, DEFAULT, Duration.ofNanos(group.fenceNanos())));
+    }
+
+    /** Returns this node's failover time. */
+    public Duration current() {
+        return current;
+    }
+
+    /** Returns the value of {@link MemberMeta.Takeovers#failoverMillis} for this speaker. */
+    public long gossiped() {
+        return current.equals(DEFAULT) ? 0 : current.toMillis();
+    }
+
+    /** Records that this node has taken over from a dead one, which was last heard at the given time. */
+    public void tookOver(String node, long heardAt) {
+        silentSince.put(node, heardAt);
+    }
+
+    /**
+     * Passes on a message for each node that has returned soon after this one took over from it.
+     *
+     * @param isJoining whether this speaker is starting or has lost carrier. Its silence is then not a pause
+     */
+    public void follow(GroupSnapshot group, boolean isJoining, long now, BiConsumer<String, FalseFailover> out) {
+        joiningAt = isJoining ? now : joiningAt;
+        silentSince.values().removeIf(since -> now - since > MAX_PAUSE.toNanos());
+        for (String node : List.copyOf(silentSince.keySet())) {
+            if (group.isLive(node)) {
+                Duration silence = Duration.ofNanos(now - Objects.requireNonNull(silentSince.remove(node)));
+                // A node with a long round trip is never silent for long, but has still exceeded its failover time.
+                Duration exceeded = group.meta(node).map(FailoverTime::of).orElse(DEFAULT);
+                out.accept(node, new FalseFailover(Collections.max(List.of(silence, exceeded, DEFAULT))));
+            }
+        }
+    }
+
+    /** Processes another speaker's message. Returns whether the failover time has grown. */
+    public boolean learn(FalseFailover message, long now) {
+        Duration wanted = Collections.min(List.of(message.pause().multipliedBy(2), MAX_LEARNED));
+        // Several speakers report the same pause, with slightly different lengths.
+        boolean grows = now - joiningAt > message.pause().plus(REPORT_DELAY).toNanos()
+                && message.pause().compareTo(current) >= 0
+                && wanted.compareTo(current) > 0;
+        current = grows ? wanted : current;
+        return grows;
+    }
+}

@@ -1,0 +1,340 @@
+package dev.metallbj.speaker.layer2;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.election.NodeOrder;
+import dev.metallbj.speaker.layer2.packet.Claim;
+import dev.metallbj.speaker.layer2.packet.LivenessProbe;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.layer2.packet.ProofFrame;
+import dev.metallbj.speaker.layer2.packet.ProofKeys;
+import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
+import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
+import dev.metallbj.speaker.membership.SpeakerPod;
+import dev.metallbj.speaker.netlink.Link;
+import dev.metallbj.speaker.netlink.Links;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Tests that a speaker that gossip declares dead keeps its IPs only by proof frames (behaviour 7.2 and 7.3). */
+class LostSpeakerTest {
+    private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
+    private static final String THEIRS = rankedLike("node-2", "node-1", 0);
+    private static final String THEIRS_TOO = rankedLike("node-2", "node-1", 1);
+    private static final String LATER = rankedLike("node-2", "node-1", 2);
+    private static final String BEHIND_TWO = rankedLike("node-2", "node-3", 0);
+
+    /** Blocked gossip is reported with the first proof after two seconds. */
+    private static final Duration LASTING_PROOF = Duration.ofMillis(2_500);
+
+    private final AnnouncerFixture bench = new AnnouncerFixture();
+
+    private final ReportingPeer second = new ReportingPeer(bench, 2);
+    private final ReportingPeer third = new ReportingPeer(bench, 3);
+
+    /** The interfaces on which node-2 responds to proof frames. */
+    private Set<String> provesOn = Set.of();
+
+    private byte[] secret = bench.gossip.proofKey();
+    private int counter;
+
+    LostSpeakerTest() {
+        bench.cluster.node("node-2", Map.of());
+        bench.cluster.node("node-3", Map.of());
+        second.announce(THEIRS);
+        second.announce(THEIRS_TOO);
+        bench.onSend = frame -> respond(bench, frame);
+        bench.cluster.service("theirs", THEIRS);
+        bench.cluster.service("theirs-too", THEIRS_TOO);
+        bench.iterate();
+        bench.advance(Duration.ofSeconds(20));
+        bench.sent.clear();
+    }
+
+    @Test
+    void probesASuspectNodeSoThatTakeoverIsImmediate() {
+        status(Status.SUSPECT);
+        bench.advance(Duration.ofMillis(240));
+        assertEquals(3, proofFrames(), "whatever the number of IPs");
+        status(Status.DEAD);
+        assertTrue(bench.announces(THEIRS));
+        assertTrue(bench.announces(THEIRS_TOO));
+        assertFalse(bench.events.toString().contains("SplitBrain"), bench.events.toString());
+    }
+
+    @Test
+    void probesBeforeTakingOverFromANodeThatWasNotSuspected() {
+        status(Status.DEAD);
+        assertFalse(bench.announces(THEIRS));
+        bench.advance(Duration.ofMillis(139));
+        assertFalse(bench.announces(THEIRS));
+        bench.advance(Duration.ofMillis(2));
+        assertTrue(bench.announces(THEIRS));
+    }
+
+    @Test
+    void doesNotTakeOverWhileTheDeadNodeReplies() {
+        provesOn = Set.of("eth0");
+        status(Status.SUSPECT);
+        bench.advance(Duration.ofMillis(240));
+        status(Status.DEAD);
+        bench.advance(Duration.ofSeconds(60));
+        assertFalse(bench.announces(THEIRS));
+        assertFalse(bench.announces(THEIRS_TOO));
+        assertEquals(
+                1,
+                bench.events.stream()
+                        .filter(e -> e.contains("SplitBrainAvoided"))
+                        .count());
+        assertTrue(bench.scrape().contains("metallb_layer2_split_brains_avoided 1"));
+        provesOn = Set.of();
+        bench.advance(Duration.ofMillis(1_500));
+        assertTrue(bench.announces(THEIRS));
+        assertTrue(bench.announces(THEIRS_TOO));
+    }
+
+    @Test
+    void frameWithAnotherKeyProvesNothing() {
+        provesOn = Set.of("eth0");
+        secret = new byte[] {1};
+        status(Status.DEAD);
+        bench.advance(Duration.ofMillis(141));
+        assertTrue(bench.announces(THEIRS));
+    }
+
+    @Test
+    void yieldsToASpeakerThatProvesItselfAfterTheTakeover() {
+        status(Status.DEAD);
+        bench.advance(Duration.ofSeconds(10));
+        assertTrue(bench.announces(THEIRS));
+        claim(THEIRS, FakeGossip.mac(2), Claim.Form.GRATUITOUS_REPLY);
+        claim(THEIRS, FakeGossip.mac(2), Claim.Form.REPLY);
+        bench.advance(Duration.ofSeconds(1));
+        assertTrue(bench.announces(THEIRS), "a claim is no proof");
+        provesOn = Set.of("eth0");
+        bench.advance(Duration.ofMillis(1_400));
+        assertFalse(bench.announces(THEIRS));
+    }
+
+    @Test
+    void proofCountsOnlyOnTheInterfaceThatLeadsToTheClients() {
+        Link eth0 = AnnouncerFixture.withNetworks(bench.links.all().getFirst(), "198.51.100.0/24");
+        bench.links = new Links(List.of(eth0, AnnouncerFixture.link(3, "eth1", "02:00:5e:10:00:03")), Map.of());
+        provesOn = Set.of("eth1");
+        status(Status.DEAD);
+        bench.advance(Duration.ofMillis(500));
+        assertTrue(bench.announces(THEIRS, "eth0"));
+    }
+
+    @Test
+    void proxyArpRepliesDoNotDelayTheTakeover() {
+        status(Status.SUSPECT);
+        for (int i = 0; i < 24; i++) {
+            claim(THEIRS, MacAddress.parse("02:00:5e:99:99:99"), Claim.Form.REPLY); // proxy ARP
+            bench.advance(Duration.ofMillis(10));
+        }
+        status(Status.DEAD);
+        assertTrue(bench.announces(THEIRS));
+    }
+
+    @Test
+    void deadNodeThatRepliesAlsoWinsNewServices() {
+        provesOn = Set.of("eth0");
+        status(Status.DEAD);
+        bench.advance(Duration.ofSeconds(5));
+        bench.cluster.service("later", LATER);
+        bench.serviceChanged("later");
+        bench.advance(Duration.ofSeconds(30));
+        assertFalse(bench.announces(LATER));
+    }
+
+    @Test
+    void probesTheFirstOwnerAfterTwoNodesDie() {
+        bench.cluster.service("behind", BEHIND_TWO);
+        bench.serviceChanged("behind");
+        second.announce(BEHIND_TWO);
+        provesOn = Set.of("eth0");
+        status(Status.DEAD);
+        bench.advance(Duration.ofMillis(500));
+        third.status(Status.DEAD);
+        bench.iterate();
+        bench.advance(Duration.ofSeconds(10));
+        assertFalse(
+                bench.announces(BEHIND_TWO), "node-2 still replies, although node-3 ranked directly above this node");
+        provesOn = Set.of();
+        bench.advance(Duration.ofMillis(1_500));
+        assertTrue(bench.announces(BEHIND_TWO));
+    }
+
+    @Test
+    void secondFailoverIsNotDelayedByTheFirstDeadNode() {
+        bench.cluster.services.clear();
+        bench.cluster.service("behind", BEHIND_TWO);
+        bench.clusterChanged();
+        status(Status.DEAD);
+        third.announce(BEHIND_TWO);
+        bench.advance(Duration.ofMinutes(5));
+        third.status(Status.SUSPECT);
+        bench.iterate();
+        bench.advance(Duration.ofMillis(240));
+        third.status(Status.DEAD);
+        bench.iterate();
+        assertTrue(bench.announces(BEHIND_TWO));
+    }
+
+    @Test
+    void reportsBlockedGossipOnlyAfterItHasTriedToJoin() {
+        provesOn = Set.of("eth0");
+        bench.gossip.phase(Phase.STARTING, bench.now);
+        status(Status.DEAD);
+        claim(THEIRS, FakeGossip.mac(2), Claim.Form.GRATUITOUS_REPLY);
+        assertFalse(bench.events.toString().contains("SplitBrainAvoided"), bench.events.toString());
+
+        bench.gossip.phase(Phase.ALONE, bench.now);
+        bench.advance(LASTING_PROOF);
+        assertTrue(bench.events.toString().contains("SplitBrainAvoided"), bench.events.toString());
+    }
+
+    @Test
+    void stopsProbingWhenTheNodeRejoins() {
+        provesOn = Set.of("eth0");
+        status(Status.DEAD);
+        bench.advance(LASTING_PROOF);
+        status(Status.ALIVE);
+        bench.advance(Duration.ofSeconds(1));
+        bench.sent.clear();
+        bench.advance(Duration.ofSeconds(5));
+        assertEquals(List.of(), bench.sent);
+        status(Status.DEAD);
+        bench.advance(LASTING_PROOF);
+        assertEquals(
+                2,
+                bench.events.stream()
+                        .filter(e -> e.contains("SplitBrainAvoided"))
+                        .count(),
+                "once for each outage");
+    }
+
+    @Test
+    void doesNotProbeANodeThatLeft() {
+        status(Status.LEFT);
+        assertTrue(bench.announces(THEIRS));
+        bench.advance(Duration.ofMillis(200));
+        assertEquals(0, proofFrames());
+    }
+
+    @Test
+    void doesNotProbeAMetalLbSpeaker() {
+        bench.gossip.peer("node-2", new Peer(Status.DEAD, Optional.empty(), bench.now, bench.now));
+        bench.advance(Duration.ofMillis(1));
+        assertTrue(bench.announces(THEIRS));
+        assertEquals(0, proofFrames());
+    }
+
+    @Test
+    void doesNotProbeAnOlderSpeaker() {
+        bench.gossip.speaker(2, Status.DEAD, bench.now);
+        bench.advance(Duration.ofMillis(1));
+        assertTrue(bench.announces(THEIRS));
+        assertEquals(0, proofFrames());
+    }
+
+    @Test
+    void asksForAProofAgainAfterRejoining() {
+        status(Status.DEAD);
+        bench.advance(Duration.ofSeconds(1));
+        assertTrue(bench.announces(THEIRS));
+        bench.gossip.phase(Phase.STARTING, bench.now);
+        bench.advance(Duration.ofSeconds(1));
+        provesOn = Set.of("eth0");
+        bench.gossip.phase(Phase.ALONE, bench.now);
+        bench.advance(Duration.ofSeconds(5));
+        assertFalse(bench.announces(THEIRS), "node-2 is probed again");
+    }
+
+    @Test
+    void speakerThatGossipHasNeverReachedKeepsItsIpsWhileItResponds() {
+        AnnouncerFixture alone = new AnnouncerFixture();
+        alone.cluster.node("node-2", Map.of());
+        alone.cluster.service("theirs", THEIRS);
+        alone.cluster.pods = List.of(new SpeakerPod("node-2", List.of(IpAddress.parse("192.0.2.12")), ""));
+        alone.gossip.phase(Phase.ALONE, 0);
+        alone.onSend = frame -> respond(alone, frame);
+        provesOn = Set.of("eth0");
+        alone.advance(Duration.ofSeconds(20));
+        assertEquals(List.of(), alone.moves);
+        provesOn = Set.of();
+        alone.advance(Duration.ofMillis(1_500));
+        assertTrue(alone.announces(THEIRS));
+    }
+
+    @Test
+    void takesOverAThousandIpsImmediately() {
+        for (int i = 0; i < 1_000; i++) {
+            String ip = "198.51." + (101 + i / 250) + "." + i % 250;
+            bench.cluster.service("many-" + i, ip);
+            String winner = NodeOrder.of(IpAddress.parse(ip), NODES).nodes().getFirst();
+            Optional.ofNullable(Map.of("node-2", second, "node-3", third).get(winner))
+                    .ifPresent(peer -> peer.announce(ip));
+        }
+        bench.cluster.config = FakeCluster.config(List.of(), "198.51.100.0", "198.51.110.255");
+        bench.clusterChanged();
+        bench.advance(Duration.ofSeconds(30));
+        int before = bench.published.get().size();
+        status(Status.SUSPECT);
+        bench.advance(Duration.ofMillis(240));
+        status(Status.DEAD);
+        bench.advance(Duration.ofMillis(1)); // Iterates until all Services are evaluated.
+        assertTrue(
+                bench.published.get().size() > before + 100,
+                "got " + bench.published.get().size());
+    }
+
+    private void status(Status status) {
+        second.status(status);
+        bench.iterate();
+        // A response at the very time of the request would not count as one.
+        bench.now++;
+    }
+
+    private long proofFrames() {
+        return bench.sent.stream()
+                .filter(packet -> packet.targetIp().equals(LivenessProbe.TARGET))
+                .count();
+    }
+
+    /** Simulates the responses of node-2 to a proof frame. */
+    private void respond(AnnouncerFixture asking, byte[] frame) {
+        if (ProofFrame.read(frame, frame.length, "eth0").isPresent()) {
+            ProofFrame proof =
+                    new ProofFrame(ProofFrame.sender("node-2"), counter++ & 0xff, true, ProofFrame.NO_REQUEST, 0, 0);
+            long tag = proof.tag("node-2", ProofKeys.of(secret));
+            provesOn.forEach(name -> asking.inbox.offer(new ProofFrame.Received(proof, tag, FakeGossip.mac(2), name)));
+        }
+    }
+
+    private void claim(String ip, MacAddress mac, Claim.Form form) {
+        assertTrue(bench.inbox.offer(new Claim(IpAddress.parse(ip), mac, form, "eth0")));
+        bench.iterate();
+    }
+
+    private static String rankedLike(String first, String second, int skip) {
+        int left = skip;
+        for (int i = 1; i < 255; i++) {
+            String ip = "198.51.100." + i;
+            List<String> order = NodeOrder.of(IpAddress.parse(ip), NODES).nodes();
+            if (order.get(0).equals(first) && order.get(1).equals(second) && left-- == 0) {
+                return ip;
+            }
+        }
+        throw new AssertionError("no IP in the range has this node order");
+    }
+}

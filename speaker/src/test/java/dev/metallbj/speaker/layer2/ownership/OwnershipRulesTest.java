@@ -1,0 +1,332 @@
+package dev.metallbj.speaker.layer2.ownership;
+
+import static dev.metallbj.speaker.layer2.ownership.FakeSituation.SELF;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.config.HomeNode;
+import dev.metallbj.speaker.layer2.ownership.Ownership.Announcing;
+import dev.metallbj.speaker.layer2.ownership.Ownership.Held;
+import dev.metallbj.speaker.layer2.ownership.Ownership.Idle;
+import dev.metallbj.speaker.layer2.ownership.Ownership.Owner;
+import dev.metallbj.speaker.layer2.ownership.Ownership.Releasing;
+import dev.metallbj.speaker.layer2.ownership.Ownership.Waiting;
+import dev.metallbj.speaker.layer2.ownership.Situation.Exit;
+import dev.metallbj.speaker.layer2.ownership.Step.Effect;
+import dev.metallbj.speaker.layer2.standin.StandIns.Verdict;
+import dev.metallbj.speaker.layer2.sync.Holder;
+import dev.metallbj.speaker.layer2.sync.Knowledge;
+import dev.metallbj.speaker.membership.meta.Holding;
+import dev.metallbj.speaker.membership.meta.Holding.Standing;
+import dev.metallbj.speaker.membership.meta.Holding.Tenure;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Tests the transitions in docs/development/ownership.md, one rule at a time. */
+final class OwnershipRulesTest {
+    private static final String OTHER = "other";
+    private static final List<String> OTHER_FIRST = List.of(OTHER, SELF);
+    private static final Idle OWNED_BY_OTHER = new Idle(new Owner(OTHER, OTHER, Tenure.INITIAL));
+    private static final Idle PRESUMED_WITH_OTHER = new Idle(new Owner(OTHER, OTHER, Tenure.INITIAL, 10));
+
+    private final FakeSituation situation = new FakeSituation();
+    private Ownership state = new Waiting(Optional.empty(), 0);
+    private Step last = Step.to(state, "initial");
+
+    @Test
+    void theFirstNodeAnnouncesANewServiceOnceAllSpeakersHaveReported() {
+        situation.knowledge.put(OTHER, Knowledge.PENDING);
+        assertInstanceOf(Waiting.class, step());
+
+        situation.knowledge.clear();
+        assertEquals(holding(Standing.ELECTED, Tenure.INITIAL, 10), stepToHolding());
+    }
+
+    @Test
+    void aNodeWithoutAnInterfaceOrEndpointTakesNothing() {
+        situation.canAnnounce = false;
+        assertInstanceOf(Waiting.class, step());
+
+        situation.canAnnounce = true;
+        situation.canServe = false;
+        assertInstanceOf(Waiting.class, step());
+    }
+
+    @Test
+    void theFirstNodeWaitsUntilALiveHolderReleases() {
+        otherHolds(Standing.ELECTED, 10);
+        assertEquals(OWNED_BY_OTHER, step());
+        assertEquals(List.of(new Effect.Watch(OTHER)), last.effects());
+
+        otherHolds(Standing.RELEASING, 10);
+        assertInstanceOf(Announcing.class, step());
+    }
+
+    @Test
+    void aHolderWithAnOlderViewLosesTheIpsOnlyIfTheyShouldMove() {
+        otherHolds(Standing.ELECTED, 9);
+        situation.keeping.add(OTHER);
+        assertEquals(OWNED_BY_OTHER, step());
+
+        situation.keeping.clear();
+        assertInstanceOf(Announcing.class, step());
+    }
+
+    @Test
+    void aNodeThatMayHaveTheSameInterfaceFailureTakesNothing() {
+        otherHolds(Standing.RELEASING, 10);
+        situation.mayShareFailure = true;
+
+        assertEquals(OWNED_BY_OTHER, step());
+    }
+
+    @Test
+    void aFailoverWaitsForTheChecksOfTheFailure() {
+        otherIsLost();
+        situation.doubtsFailureUntil = 140;
+        assertInstanceOf(Waiting.class, step());
+        assertEquals(140, last.dueAt());
+
+        situation.now = 140;
+        assertEquals(holding(Standing.ELECTED, Tenure.FAILED_OVER, 10), stepToHolding());
+    }
+
+    @Test
+    void aLostSpeakerKeepsItsIpsOnlyWhileItIsProven() {
+        otherIsLost();
+        situation.keeping.add(OTHER);
+        situation.proven.put(OTHER, 1L);
+        assertEquals(OWNED_BY_OTHER, step());
+
+        situation.proven.clear();
+        assertInstanceOf(Announcing.class, step());
+    }
+
+    @Test
+    void aLowerRankTakesOverAfterItsDelayAndAConfirmation() {
+        situation.ranking = List.of(OTHER, "second", SELF);
+        assertInstanceOf(Waiting.class, step());
+        assertEquals(Duration.ofSeconds(3).toNanos(), last.dueAt());
+
+        situation.now = last.dueAt();
+        assertInstanceOf(Waiting.class, step());
+        assertEquals(List.of(new Effect.ConfirmHoldings(situation.now)), last.effects());
+
+        situation.isConfirmedByAll = true;
+        Releasing next = assertInstanceOf(Releasing.class, step());
+        assertEquals(OTHER, next.successor());
+        assertTrue(situation.now - next.since() >= OwnershipRules.RECLAIM_DELAY, "it must claim the IPs at once");
+    }
+
+    @Test
+    void aNodeThatIsNoCandidateNeverTakesOver() {
+        situation.ranking = List.of(OTHER);
+        situation.isConfirmedByAll = true;
+        situation.now = Duration.ofHours(1).toNanos();
+
+        assertInstanceOf(Waiting.class, step());
+    }
+
+    @Test
+    void aFirstNodeThatSendsNoReportsIsPresumedToAnnounce() {
+        situation.ranking = OTHER_FIRST;
+        situation.knowledge.put(OTHER, Knowledge.NONE);
+
+        assertEquals(PRESUMED_WITH_OTHER, step());
+    }
+
+    @Test
+    void aPresumedOwnerMustProveThatItHasSeenWhyItRanksFirst() {
+        otherIsLost();
+        state = PRESUMED_WITH_OTHER;
+        situation.keeping.add(OTHER);
+        situation.proven.put(OTHER, 10L);
+        assertEquals(PRESUMED_WITH_OTHER, step());
+
+        situation.proven.put(OTHER, 9L);
+        assertInstanceOf(Announcing.class, step());
+    }
+
+    @Test
+    void theOldOwnerRepliesUntilItsSuccessorConfirms() {
+        step();
+        situation.ranking = OTHER_FIRST;
+        assertInstanceOf(Releasing.class, step());
+        situation.now = Duration.ofHours(1).toNanos();
+        assertInstanceOf(Releasing.class, step());
+
+        otherHolds(Standing.ELECTED, 10);
+        assertEquals(OWNED_BY_OTHER, step());
+        assertEquals(List.of(new Effect.Withdraw("claimedByNewOwner")), last.effects());
+    }
+
+    @Test
+    void aCancelledMoveClaimsTheIpsAgain() {
+        step();
+        situation.ranking = OTHER_FIRST;
+        step();
+
+        situation.ranking = List.of(SELF, OTHER);
+        assertInstanceOf(Announcing.class, step());
+        assertEquals(List.of(new Effect.Defend()), last.effects());
+    }
+
+    @Test
+    void anOwnerKeepsIpsThatNeedNotMoveOnlyIfTheFirstNodeKnowsThat() {
+        step();
+        situation.ranking = OTHER_FIRST;
+        situation.keeping.add(SELF);
+        assertEquals(Standing.KEPT, stepToHolding().standing());
+
+        situation.knowledge.put(OTHER, Knowledge.NONE);
+        assertReleaseEndsAfter(Duration.ofMillis(300));
+    }
+
+    @Test
+    void anOwnerWithoutAnEndpointDoesNotWaitLong() {
+        step();
+        situation.ranking = List.of(OTHER);
+        situation.canServe = false;
+
+        assertReleaseEndsAfter(Duration.ofMillis(50));
+    }
+
+    @Test
+    void aLeavingSpeakerDoesNotWaitLong() {
+        step();
+        situation.ranking = List.of(OTHER);
+        situation.exit = Exit.LEAVING;
+
+        assertReleaseEndsAfter(Duration.ofSeconds(1));
+    }
+
+    @Test
+    void withoutGossipTheElectionAppliesAtOnce() {
+        step();
+        situation.ranking = OTHER_FIRST;
+        situation.usesGossip = false;
+
+        assertEquals(PRESUMED_WITH_OTHER, step());
+        assertEquals(List.of(new Effect.Withdraw("notOwner")), last.effects());
+    }
+
+    @Test
+    void ofTwoElectedHoldersTheOneWithTheNewerViewContinues() {
+        step();
+        otherHolds(Standing.ELECTED, 9);
+        assertInstanceOf(Announcing.class, step());
+
+        otherHolds(Standing.ELECTED, 11);
+        assertEquals(OWNED_BY_OTHER, step());
+    }
+
+    @Test
+    void anUnchangedHoldingKeepsItsRevision() {
+        Holding before = stepToHolding();
+        situation.revision++;
+
+        assertEquals(before, stepToHolding());
+    }
+
+    @Test
+    void settingTheHomeNodeEndsTheProtectionOfAFailover() {
+        otherIsLost();
+        assertEquals(Tenure.FAILED_OVER, stepToHolding().tenure());
+
+        situation.lost.clear();
+        situation.ranking = OTHER_FIRST;
+        situation.home = Optional.of(new HomeNode(OTHER, 11));
+        assertEquals(Tenure.MOVED, stepToHolding().tenure());
+    }
+
+    @Test
+    void aMoveThatIsRequestedBeforeTheHomeNodeHasRecoveredIsNotLost() {
+        otherIsLost();
+        step();
+
+        situation.home = Optional.of(new HomeNode(OTHER, 11));
+        assertEquals(Tenure.MOVED, stepToHolding().tenure());
+    }
+
+    @Test
+    void anOwnerStopsWhenNoInterfaceIsOpen() {
+        step();
+        situation.canAnnounce = false;
+
+        assertInstanceOf(Waiting.class, step());
+    }
+
+    @Test
+    void aStandInBeginsAfterTheNodeCheckAndTakesOverWhenThatFails() {
+        otherIsLost();
+        situation.standIn = Verdict.PENDING;
+        assertInstanceOf(Waiting.class, step());
+        assertEquals(List.of(new Effect.RequestStandIn(OTHER)), last.effects());
+
+        situation.standIn = Verdict.YES;
+        assertEquals(Optional.of(OTHER), stepToHolding().standsInFor());
+
+        situation.standIn = Verdict.NO;
+        assertEquals(holding(Standing.ELECTED, Tenure.FAILED_OVER, 10), stepToHolding());
+    }
+
+    @Test
+    void aStandInReleasesToTheReturningSpeaker() {
+        otherIsLost();
+        situation.standIn = Verdict.YES;
+        step();
+
+        situation.lost.clear();
+        situation.keeping.add(OTHER);
+        Releasing next = assertInstanceOf(Releasing.class, step());
+        assertEquals(OTHER, next.successor());
+        assertEquals(Optional.of(OTHER), next.holding().standsInFor());
+    }
+
+    @Test
+    void aReturningSpeakerResumesFromItsStandInAlthoughItDoesNotRankFirst() {
+        situation.ranking = OTHER_FIRST;
+        situation.keeping.add(SELF);
+        situation.holder =
+                Optional.of(new Holder(OTHER, new Holding(Standing.ELECTED, Tenure.MOVED, 10, Optional.of(SELF))));
+
+        assertEquals(holding(Standing.KEPT, Tenure.MOVED, 10), stepToHolding());
+        assertInstanceOf(Announcing.class, step());
+    }
+
+    private void assertReleaseEndsAfter(Duration limit) {
+        assertInstanceOf(Releasing.class, step());
+        assertEquals(limit.toNanos(), last.dueAt());
+
+        situation.now = last.dueAt();
+        assertEquals(PRESUMED_WITH_OTHER, step());
+        assertEquals(List.of(new Effect.Withdraw("handedOverUnseen")), last.effects());
+    }
+
+    private void otherIsLost() {
+        state = OWNED_BY_OTHER;
+        situation.ranking = List.of(SELF);
+        situation.lost.add(OTHER);
+    }
+
+    private void otherHolds(Standing standing, long revision) {
+        situation.holder = Optional.of(new Holder(OTHER, holding(standing, Tenure.INITIAL, revision)));
+    }
+
+    private static Holding holding(Standing standing, Tenure tenure, long revision) {
+        return new Holding(standing, tenure, revision, Optional.empty());
+    }
+
+    private Ownership step() {
+        last = OwnershipRules.step(state, situation);
+        state = last.next();
+        return state;
+    }
+
+    private Holding stepToHolding() {
+        return assertInstanceOf(Held.class, step()).holding();
+    }
+}

@@ -1,0 +1,87 @@
+package dev.metallbj.speaker.layer2.packet;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.Random;
+import javax.crypto.Mac;
+import org.junit.jupiter.api.Test;
+
+/** Fuzzes the proof frame codec with seeded round trips and mutations; {@code -Dfuzz.inputs=N} sets how many. */
+final class ProofFrameFuzzTest {
+    private static final int INPUTS = Integer.getInteger("fuzz.inputs", 10_000);
+    private static final long SEED = Long.getLong("fuzz.seed", 826);
+    private static final String NODE = "node-1";
+    private static final MacAddress MAC = MacAddress.parse("02:00:5e:10:02:01");
+
+    private final Random random = new Random(SEED);
+    private final Mac key = ProofKeys.of(new byte[] {1, 2, 3});
+
+    @Test
+    void proofsRoundTrip() {
+        for (int i = 0; i < INPUTS; i++) {
+            ProofFrame proof = proof();
+            assertEquals(
+                    Optional.of(new ProofFrame.Received(proof, proof.tag(NODE, key), MAC, "eth0")), read(frame(proof)));
+        }
+    }
+
+    @Test
+    void anyChangeOfThePaddingInvalidatesTheTag() {
+        for (int i = 0; i < INPUTS; i++) {
+            byte[] frame = frame(proof());
+            frame[random.nextInt(ArpView.END, frame.length)] ^= (byte) random.nextInt(1, 256);
+
+            ProofFrame.Received received = read(frame).orElseThrow();
+            assertNotEquals(received.content().tag(NODE, key), received.tag(), received::toString);
+        }
+    }
+
+    /** The length that the kernel reports may differ from the size of the capture buffer. */
+    @Test
+    void mutatedFramesNeverThrowAndYieldNoOtherValidProof() {
+        int accepted = 0;
+        for (int i = 0; i < INPUTS; i++) {
+            ProofFrame proof = proof();
+            byte[] frame = frame(proof);
+            for (int changes = random.nextInt(4); changes > 0; changes--) {
+                frame[random.nextInt(frame.length)] = (byte) random.nextInt(256);
+            }
+            Optional<ProofFrame> valid = ProofFrame.read(Arrays.copyOf(frame, length()), length(), "eth0")
+                    .filter(received -> received.tag() == received.content().tag(NODE, key))
+                    .map(ProofFrame.Received::content);
+            if (valid.isPresent()) {
+                accepted++;
+                assertEquals(proof, valid.get());
+            }
+        }
+        assertTrue(accepted > INPUTS / 20 && accepted < INPUTS, "accepted mutations: " + accepted);
+    }
+
+    private int length() {
+        return random.nextBoolean() ? EthernetFrame.MIN_LENGTH : random.nextInt(2 * EthernetFrame.MIN_LENGTH);
+    }
+
+    private ProofFrame proof() {
+        return new ProofFrame(
+                (short) random.nextInt(),
+                random.nextInt(256),
+                random.nextBoolean(),
+                random.nextInt(ProofFrame.ALL + 1),
+                random.nextInt(),
+                random.nextInt());
+    }
+
+    private byte[] frame(ProofFrame proof) {
+        byte[] frame = new byte[EthernetFrame.MIN_LENGTH];
+        proof.write(frame, MAC.bits(), random.nextBoolean() ? 0 : 0xc000020b, proof.tag(NODE, key));
+        return frame;
+    }
+
+    private static Optional<ProofFrame.Received> read(byte[] frame) {
+        return ProofFrame.read(frame, frame.length, "eth0");
+    }
+}

@@ -1,0 +1,78 @@
+package dev.metallbj.speaker.layer2.packet;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.config.IpAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Optional;
+import javax.crypto.Mac;
+import org.junit.jupiter.api.Test;
+
+/** Pins the wire format in docs/development/gossip.md, which speakers of different versions must agree on. */
+final class ProofFrameTest {
+    private static final MacAddress MAC = MacAddress.parse("02:00:5e:10:02:01");
+    private static final ProofFrame PROOF =
+            new ProofFrame(ProofFrame.sender("n1"), 200, true, ProofFrame.LOST, 0x01020304, -2);
+
+    /** Computed with Python's hmac module. */
+    private static final long TAG = 0x1a7b197814c8L;
+
+    private static final String FRAME = "ffffffffffff 02005e100201 0806"
+            + " 0001 0800 06 04 0001 02005e100201 c000020b 000000000000 cb0071ff"
+            + " 0d83 c8 81 01020304 fffffffe 1a7b197814c8";
+
+    @Test
+    void usesTheDocumentedFormat() {
+        byte[] written = new byte[EthernetFrame.MIN_LENGTH];
+        PROOF.write(written, MAC.bits(), IpAddress.parse("192.0.2.11").v4Bits(), PROOF.tag("n1", key("secret")));
+
+        assertArrayEquals(hex(FRAME), written);
+        assertEquals(Optional.of(new ProofFrame.Received(PROOF, TAG, MAC, "eth0")), read(FRAME));
+    }
+
+    @Test
+    void theTagDependsOnTheKeyAndTheWholeNodeName() {
+        assertEquals(ProofFrame.sender("n1"), ProofFrame.sender("mP"));
+
+        assertNotEquals(TAG, PROOF.tag("mP", key("secret")));
+        assertNotEquals(TAG, PROOF.tag("n1", key("other")));
+    }
+
+    @Test
+    void ignoresOtherArpFrames() {
+        assertEquals(Optional.empty(), read(FRAME.replace("ffffffffffff", "02005e100202")), "unicast");
+        assertEquals(Optional.empty(), read(FRAME.replace("06 04 0001", "06 04 0002")), "a reply");
+        assertEquals(Optional.empty(), read(FRAME.replace("cb0071ff", "cb0071fe")), "another target");
+    }
+
+    @Test
+    void ignoresAFrameWhosePaddingWasCut() {
+        for (int length = 0; length < EthernetFrame.MIN_LENGTH; length++) {
+            assertEquals(Optional.empty(), ProofFrame.read(hex(FRAME), length, "eth0"), length + " bytes");
+        }
+    }
+
+    @Test
+    void noNodeHasAReservedAddressee() {
+        for (int i = 0; i < 1_000; i++) {
+            int addressee = ProofFrame.addressee("worker-" + i + ".example.com");
+            assertTrue(addressee > ProofFrame.LOST && addressee < ProofFrame.ALL, "addressee " + addressee);
+        }
+    }
+
+    private static Optional<ProofFrame.Received> read(String frame) {
+        return ProofFrame.read(hex(frame), EthernetFrame.MIN_LENGTH, "eth0");
+    }
+
+    private static Mac key(String secret) {
+        return ProofKeys.of(secret.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static byte[] hex(String digits) {
+        return HexFormat.of().parseHex(digits.replace(" ", ""));
+    }
+}

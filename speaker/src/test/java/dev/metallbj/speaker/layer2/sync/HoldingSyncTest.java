@@ -1,0 +1,235 @@
+package dev.metallbj.speaker.layer2.sync;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.layer2.sync.SyncGroup.Message;
+import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
+import dev.metallbj.speaker.membership.meta.Holding;
+import dev.metallbj.speaker.membership.meta.Holding.Standing;
+import dev.metallbj.speaker.membership.meta.Holding.Tenure;
+import dev.metallbj.speaker.membership.meta.HoldingReport;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** Tests the replication of holdings from speaker b to speaker a (behaviour 7.1). */
+final class HoldingSyncTest {
+    private static final IpAddress IP = IpAddress.parse("192.0.2.1");
+    private static final Holding ELECTED = new Holding(Standing.ELECTED, Tenure.INITIAL, 7, Optional.empty());
+    private static final List<Holder> HELD_BY_B = List.of(new Holder("b", ELECTED));
+
+    /** Enough for a few round trips, but not for a retry. */
+    private static final Duration MOMENT = Duration.ofMillis(80);
+
+    private static final Duration SECOND = Duration.ofSeconds(1);
+
+    private final SyncGroup group = new SyncGroup("a", "b");
+    private final HoldingSync a = group.speaker("a");
+
+    @Test
+    void aSpeakerIsPendingUntilItHasReported() {
+        assertEquals(Knowledge.PENDING, a.knowledge("b"));
+        assertTrue(a.isPending());
+
+        report(Optional.of(ELECTED));
+
+        assertEquals(Knowledge.CURRENT, a.knowledge("b"));
+        assertFalse(a.isPending());
+        assertEquals(Set.of("b"), a.takeChangedNodes());
+        assertEquals(HELD_BY_B, a.holders(IP));
+    }
+
+    @Test
+    void aChangeIsPassedOnOnce() {
+        report(Optional.of(ELECTED));
+        assertEquals(List.of(IP), changedIps());
+
+        report(Optional.of(ELECTED));
+        assertEquals(List.of(), changedIps());
+
+        report(Optional.empty());
+        assertEquals(List.of(IP), changedIps());
+        assertEquals(List.of(), a.holders(IP));
+    }
+
+    @Test
+    void anIdleGroupSendsNothingAndSetsNoTimer() {
+        report(Optional.of(ELECTED));
+        changedIps();
+        a.takeChangedNodes();
+        group.sent.clear();
+
+        group.run(Duration.ofMinutes(1));
+
+        assertEquals(List.of(), group.sent);
+        assertEquals(Long.MAX_VALUE, a.nextDue(group.now));
+    }
+
+    @Test
+    void holdingsAreWithheldUntilTheSpeakerHasRunItsElections() {
+        group.isEvaluated = false;
+        report(Optional.of(ELECTED));
+        assertEquals(Knowledge.PENDING, a.knowledge("b"));
+        assertEquals(List.of(), a.holders(IP));
+
+        group.isEvaluated = true;
+        group.run(SECOND);
+        assertEquals(HELD_BY_B, a.holders(IP));
+    }
+
+    @Test
+    void aLongLogIsCurrentOnlyAfterItsLastPage() {
+        List<IpAddress> ips = LongStream.range(0, 2_000)
+                .mapToObj(low -> new IpAddress(0x2001_0db8_0000_0000L, low))
+                .toList();
+        ips.forEach(ip -> group.speaker("b").hold(ip, Optional.of(ELECTED)));
+
+        while (a.knowledge("b") == Knowledge.PENDING && group.now < SECOND.toNanos()) {
+            group.run(Duration.ofMillis(10));
+        }
+
+        assertEquals(Knowledge.CURRENT, a.knowledge("b"));
+        ips.forEach(ip -> assertEquals(HELD_BY_B, a.holders(ip), ip::toString));
+        for (Message message : group.sent) {
+            List<HoldingReport.Change> changes = message.report().page().changes();
+            assertTrue(changes.stream().mapToInt(HoldingReport.Change::length).sum() <= HoldingReport.MAX_PAGE_LENGTH);
+        }
+    }
+
+    @Test
+    void aLostReportIsRepeated() {
+        group.run(MOMENT);
+        group.network = _ -> List.of();
+        report(Optional.of(ELECTED));
+        assertEquals(List.of(), a.holders(IP));
+
+        group.network = SyncGroup.RELIABLE;
+        group.run(MOMENT);
+        assertEquals(HELD_BY_B, a.holders(IP));
+    }
+
+    @Test
+    void repeatedReportsDoNotUndoALaterChange() {
+        report(Optional.of(ELECTED));
+        List<Message> earlier = List.copyOf(group.sent);
+        report(Optional.empty());
+
+        earlier.forEach(group::deliver);
+
+        assertEquals(List.of(), a.holders(IP));
+    }
+
+    @Test
+    void aRestartedSpeakerLosesItsHoldingsAndLearnsThoseOfOthers() {
+        IpAddress other = IpAddress.parse("192.0.2.2");
+        a.hold(other, Optional.of(ELECTED));
+        report(Optional.of(ELECTED));
+
+        group.restart("b");
+        group.run(MOMENT);
+
+        assertEquals(List.of(), a.holders(IP));
+        assertEquals(List.of(new Holder("a", ELECTED)), group.speaker("b").holders(other));
+    }
+
+    @Test
+    void theHoldingsOfASpeakerThatGossipLosesAreDiscardedUntilItReturns() {
+        report(Optional.of(ELECTED));
+
+        group.setLive("a", List.of());
+        assertEquals(Knowledge.NONE, a.knowledge("b"));
+        assertEquals(List.of(), a.holders(IP));
+
+        group.setLive("a", List.of("b"));
+        group.run(MOMENT);
+        assertEquals(HELD_BY_B, a.holders(IP));
+    }
+
+    @Test
+    void aWatchedSpeakerThatStopsRespondingIsDiscardedUntilItResponds() {
+        report(Optional.of(ELECTED));
+        a.watch(Set.of("b"));
+        group.network = _ -> List.of();
+
+        group.run(Duration.ofMillis(2_500));
+        assertEquals(HELD_BY_B, a.holders(IP));
+        group.run(SECOND);
+        assertEquals(Knowledge.NONE, a.knowledge("b"));
+        assertEquals(List.of(), a.holders(IP));
+
+        group.network = SyncGroup.RELIABLE;
+        group.run(Duration.ofSeconds(6));
+        assertEquals(Knowledge.CURRENT, a.knowledge("b"));
+        assertEquals(HELD_BY_B, a.holders(IP));
+    }
+
+    @Test
+    void olderSpeakersAndMetalLbGetNoReportsAndConfirmNothing() {
+        Peer older = SyncGroup.peer(MemberMeta.FIRST_RULE_SET_WITH_HOLDINGS - 1);
+        a.follow(SyncGroup.snapshot(Map.of("b", older, "c", new Peer(Status.ALIVE, Optional.empty(), 0, 0))));
+        group.setLive("b", List.of());
+
+        group.run(SECOND);
+
+        assertEquals(List.of(), group.sent);
+        assertEquals(Knowledge.NONE, a.knowledge("b"));
+        assertFalse(a.isPending());
+        assertFalse(a.isConfirmedByAll(0));
+    }
+
+    @Test
+    void onlyASettledResponseConfirmsTheHoldings() {
+        group.run(SECOND);
+        long since = group.now;
+        assertFalse(a.isConfirmedByAll(since));
+
+        group.isSettled = false;
+        a.pollAll(since);
+        group.run(MOMENT);
+        assertFalse(a.isConfirmedByAll(since));
+
+        group.isSettled = true;
+        a.pollAll(since);
+        group.run(MOMENT);
+        assertTrue(a.isConfirmedByAll(since));
+    }
+
+    @Test
+    void anIpIsContestedWhenASecondHolderStopsButNotAfterAHandover() {
+        List<IpAddress> contested = new ArrayList<>();
+        a.hold(IP, Optional.of(ELECTED));
+
+        report(Optional.of(new Holding(Standing.RELEASING, Tenure.INITIAL, 7, Optional.empty())));
+        report(Optional.empty());
+        report(Optional.of(new Holding(Standing.ELECTED, Tenure.INITIAL, 7, Optional.of("a"))));
+        report(Optional.empty());
+        a.drainContested(contested::add);
+        assertEquals(List.of(), contested);
+
+        report(Optional.of(ELECTED));
+        report(Optional.empty());
+        a.drainContested(contested::add);
+        assertEquals(List.of(IP), contested);
+    }
+
+    private void report(Optional<Holding> holding) {
+        group.speaker("b").hold(IP, holding);
+        group.run(MOMENT);
+    }
+
+    private List<IpAddress> changedIps() {
+        List<IpAddress> changed = new ArrayList<>();
+        a.drainChangedIps(changed::add);
+        return changed;
+    }
+}

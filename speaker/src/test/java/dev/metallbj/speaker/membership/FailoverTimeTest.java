@@ -1,0 +1,96 @@
+package dev.metallbj.speaker.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
+import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
+import dev.metallbj.speaker.membership.meta.FalseFailover;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
+import dev.metallbj.speaker.membership.meta.MemberMetaCodec;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class FailoverTimeTest {
+    private static final long SECOND = Duration.ofSeconds(1).toNanos();
+
+    private final FailoverTime time = new FailoverTime(FailoverTime.DEFAULT, 0);
+    private final Map<String, FalseFailover> sent = new HashMap<>();
+
+    private static GroupSnapshot group(Status status) {
+        return new GroupSnapshot(Phase.JOINED, 0, Map.of("b", new Peer(status, Optional.empty(), 0, 0)), 0, 0);
+    }
+
+    private static FalseFailover pause(long millis) {
+        return new FalseFailover(Duration.ofMillis(millis));
+    }
+
+    @Test
+    void aNodeIsToldOnceThatItHasReturnedSoon() {
+        time.tookOver("b", 10 * SECOND);
+        time.follow(group(Status.DEAD), false, 11 * SECOND, sent::put);
+        assertEquals(Map.of(), sent);
+        time.follow(group(Status.ALIVE), false, 12 * SECOND, sent::put);
+        time.follow(group(Status.ALIVE), false, 13 * SECOND, sent::put);
+        assertEquals(Map.of("b", pause(2_000)), sent);
+    }
+
+    @Test
+    void aLongOutageIsNoFalseFailover() {
+        time.tookOver("b", 10 * SECOND);
+        time.follow(group(Status.ALIVE), false, 16 * SECOND, sent::put);
+        assertEquals(Map.of(), sent);
+    }
+
+    @Test
+    void theTimeGrowsToTwiceThePauseButStaysBelowMetalLbs() {
+        assertEquals(0, time.gossiped());
+        assertTrue(time.learn(pause(1_000), 60 * SECOND));
+        assertFalse(time.learn(pause(1_020), 60 * SECOND), "another report of the same pause");
+        assertEquals(2_000, time.gossiped());
+        assertTrue(time.learn(pause(65_000), 600 * SECOND));
+        assertEquals(4_500, time.gossiped());
+    }
+
+    @Test
+    void aLongerSettingIsKept() {
+        FailoverTime slow = new FailoverTime(FailoverTime.MAX, 0);
+        assertFalse(slow.learn(pause(11_000), 60 * SECOND));
+        assertEquals(FailoverTime.MAX, slow.current());
+    }
+
+    @Test
+    void aRestartOrALossOfCarrierTeachesNothing() {
+        assertFalse(time.learn(pause(2_000), SECOND));
+        time.follow(group(Status.ALIVE), true, 59 * SECOND, sent::put);
+        assertFalse(time.learn(pause(2_000), 60 * SECOND));
+    }
+
+    @Test
+    void theMetadataCarriesTheTimeWithinItsLimits() {
+        Map.of(0L, 0L, 4_000L, 4_000L, Long.MAX_VALUE, 10_000L, -1L, 0L).forEach((written, read) -> {
+            MemberMeta meta = new MemberMeta(
+                    5,
+                    5,
+                    false,
+                    List.of(),
+                    false,
+                    false,
+                    Set.of(),
+                    MemberMeta.Homes.NONE,
+                    MemberMeta.StandInState.NONE,
+                    new MemberMeta.Takeovers(false, 0, 0, written));
+            assertEquals(
+                    Duration.ofMillis(read),
+                    FailoverTime.of(
+                            MemberMetaCodec.decode(MemberMetaCodec.encode(meta)).orElseThrow()));
+        });
+    }
+}

@@ -1,0 +1,56 @@
+package dev.metallbj.speaker.status;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.metallbj.runtime.report.BatchedWrites;
+import dev.metallbj.runtime.report.ElectionReport;
+import dev.metallbj.runtime.report.NodeReport;
+import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
+import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class GossipReporterTest {
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            JOINED,   3, ALIVE ALIVE,     false
+            JOINED,   3, ALIVE DEAD,      false
+            JOINED,   3, SUSPECT DEAD,    true
+            JOINED,   2, DEAD,            true
+            JOINED,   4, ALIVE DEAD DEAD, true
+            JOINED,   1, LEFT,            false
+            ALONE,    1, '',              false
+            ALONE,    3, '',              true
+            STARTING, 3, DEAD DEAD,       false
+            """)
+    void onlyASpeakerThatIsCutOffKeepsWriting(Phase phase, int speakers, String statuses, boolean isCutOff) {
+        Queue<Runnable> timers = new ArrayDeque<>();
+        var machine = new BatchedWrites.Scheduling(
+                Runnable::run, (_, task) -> timers.add(task), Runnable::run, () -> 0, () -> 0);
+        List<NodeReport> reports = new ArrayList<>();
+        GossipReporter reporter = new GossipReporter(
+                "a", false, 7946, () -> speakers, machine, new NodeReportAggregator("1.0.0", machine, reports::add));
+        Map<String, Peer> peers = new HashMap<>();
+        for (String status : statuses.isEmpty() ? List.<String>of() : List.of(statuses.split(" "))) {
+            peers.put("peer-" + peers.size(), new Peer(Status.valueOf(status), Optional.empty(), 0, 0));
+        }
+
+        reporter.changed(new MemberMeta(1, 1, false, List.of(), false), new GroupSnapshot(phase, 0, peers, 0, 0));
+        timers.remove().run();
+
+        assertEquals(
+                isCutOff,
+                reports.getLast().election().flatMap(ElectionReport::heartbeat).isPresent());
+        assertEquals(isCutOff, !timers.isEmpty(), "another report is scheduled");
+    }
+}
