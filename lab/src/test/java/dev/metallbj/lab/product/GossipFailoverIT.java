@@ -228,6 +228,7 @@ class GossipFailoverIT {
     @Test
     @Order(7)
     void medianFailoverTakesLessThan600Milliseconds() {
+        product.resetFailoverTimes(); // A pause in an earlier test may have caused a false failover.
         List<Duration> outages = new ArrayList<>();
         for (int i = 0; i < FAILOVER_SAMPLES; i++) {
             bringHome();

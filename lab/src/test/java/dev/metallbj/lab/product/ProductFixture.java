@@ -135,6 +135,18 @@ final class ProductFixture implements AutoCloseable {
         controller = lab.startControllerOf(build);
     }
 
+    /** Restarts each speaker whose failover time has grown after a false failover, and waits until it is ready. */
+    void resetFailoverTimes() {
+        for (LabNode node : List.copyOf(speakers.keySet())) {
+            if (speaker(node).log().stream().anyMatch(line -> line.event().equals("falseFailover"))) {
+                System.out.println("restarting the speaker of " + node + " after a false failover");
+                speaker(node).stop();
+                startSpeaker(node).awaitReady(Duration.ofSeconds(60));
+                awaitMembers(speakers.size());
+            }
+        }
+    }
+
     /** Stops a node's speaker permanently and deletes its Pod. */
     void removeSpeaker(LabNode node) {
         speaker(node).stop();

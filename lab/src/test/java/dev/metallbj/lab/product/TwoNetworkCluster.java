@@ -227,6 +227,7 @@ final class TwoNetworkCluster implements AutoCloseable {
         }
         product.awaitReady();
         product.awaitMembers(NODES);
+        product.resetFailoverTimes();
         await("every IP is served after the previous faults", ips, TIMEOUT, Observation::isServed);
         moveHome(observe(ips).stream()
                 .filter(seen -> !seen.isAtHome())
