@@ -214,13 +214,10 @@ class PrometheusIT {
         Await.until(TIMEOUT, () -> targets().equals(wanted));
         assertEquals(wanted, targets(), () -> prometheus.targets() + prometheus.log());
         // A ServiceMonitor with jobLabel takes the job name from that label of the Service.
-        assertEquals(
-                "metallb",
-                prometheus
-                        .query("metallb_build_info{component=\"speaker\",endpoint=\"metrics\",job=\"metallb\"}")
-                        .getFirst()
-                        .at("/metric/job")
-                        .asText());
+        awaitQuery(
+                "metallb_build_info{component=\"speaker\",endpoint=\"metrics\",job=\"metallb\"}",
+                "/metric/job",
+                Set.of("metallb"));
     }
 
     private Set<String> targets() {
@@ -266,7 +263,7 @@ class PrometheusIT {
                     ip + " is announced");
         }
         lab.client().resolve("192.0.2.200", Duration.ofMillis(50)); // in the pool, but unassigned
-        ClientHost otherHost = lab.addClient("other", 1);
+        ClientHost otherHost = lab.addClient("other", 2); // The router is client 1.
         otherHost.host().namespace().ip("addr", "add", V4 + "/32", "dev", "eth0");
         byte[] claim = ClaimForm.GRATUITOUS_REPLY.frame(
                 otherHost.mac(), IpAddress.parse(V4), lab.client().mac());
