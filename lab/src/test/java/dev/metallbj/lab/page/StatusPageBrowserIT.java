@@ -222,6 +222,8 @@ class StatusPageBrowserIT {
         Assumptions.assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
         assertEquals(1, page.count("#peers[hidden]"));
         Bird router = cluster.addRouter();
+        // If the controller saw the Service before its pool, the history would keep an AllocationFailed Event.
+        page.awaitText("#pools", "routed");
         cluster.create("shop/routed", "routed");
         String prefix = cluster.awaitAddress("shop/routed") + "/32";
         assertTrue(Await.until(TIMEOUT, () -> router.nextHops(prefix).size() == 3), "the router has three paths");

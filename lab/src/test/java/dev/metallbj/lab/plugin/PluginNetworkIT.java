@@ -96,6 +96,7 @@ class PluginNetworkIT {
         ComponentProcess controller = lab.startController();
         lab.startSpeaker(node).awaitReady(TIMEOUT);
         controller.awaitReady(TIMEOUT);
+        awaitStatusesAndEvent();
         statusPage = Relay.start(
                 lab.segment().namespace(),
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), ComponentProcess.STATUS_PAGE_PORT));
@@ -104,6 +105,21 @@ class PluginNetworkIT {
                 assertTrue(Await.until(TIMEOUT, () -> plugin.run("who " + ip).exit() == 0), ip + " is announced");
             }
         }
+    }
+
+    /** Statuses and Events are written in parallel, so an announced IP does not imply that the others exist. */
+    private void awaitStatusesAndEvent() {
+        var services = lab.kubernetes().services().inNamespace("default");
+        for (String name : List.of("idle", "pending")) {
+            var service = services.withName(name);
+            assertTrue(
+                    Await.until(
+                            TIMEOUT,
+                            () -> !service.require().getStatus().getConditions().isEmpty()),
+                    name + " has a status");
+        }
+        var events = lab.kubernetes().v1().events().inNamespace("default").withField("reason", "nodeAssigned");
+        assertTrue(Await.until(TIMEOUT, () -> !events.list().getItems().isEmpty()), "a nodeAssigned Event exists");
     }
 
     private Host newClient() {

@@ -124,9 +124,13 @@ class Ipv6IT {
         assertEquals(announcer.name(), client.udp(v6, 53, "who").orElse("none").split("\\s+")[0]);
         assertEquals(1, groupsJoined(announcer), "the announcer has joined the solicited-node group");
         assertEquals(0, groupsJoined(other(announcer)), "the other node has not joined it");
-        double requests = metric(announcer, "metallb_layer2_requests_received{ip=\"" + v6 + "\"}");
-        assertTrue(requests > 0);
-        assertEquals(requests, metric(announcer, "metallb_layer2_responses_sent{ip=\"" + v6 + "\"}"));
+        String requests = "metallb_layer2_requests_received{ip=\"" + v6 + "\"}";
+        String responses = "metallb_layer2_responses_sent{ip=\"" + v6 + "\"}";
+        assertTrue(metric(announcer, requests) > 0);
+        // The speaker counts a response after it has sent it.
+        assertTrue(
+                Await.until(TIMEOUT, () -> metric(announcer, requests) == metric(announcer, responses)),
+                () -> metric(announcer, requests) + " requests, but " + metric(announcer, responses) + " responses");
     }
 
     /** The switch forwards a solicitation only to ports that have joined its multicast group. */

@@ -48,6 +48,11 @@ class ManifestSetsIT {
                     .inNamespace(OPERATOR)
                     .delete();
         }
+        // Services have their own watch, so the next test's Service could otherwise get its IP from a deleted pool.
+        var controller = product.controller();
+        assertTrue(
+                Await.until(TIMEOUT, () -> !controller.metrics().text().contains("metallb_allocator_addresses_total{")),
+                () -> "the controller still has a pool; " + ProductFixture.log(controller));
     }
 
     @Test
