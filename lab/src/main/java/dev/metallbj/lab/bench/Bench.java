@@ -5,12 +5,10 @@ import dev.metallbj.lab.bench.assignment.BulkAssignmentBenchmark;
 import dev.metallbj.lab.bench.assignment.PoolEditBenchmark;
 import dev.metallbj.lab.bench.bgp.BgpOutageBenchmark;
 import dev.metallbj.lab.bench.bgp.BgpRoutesBenchmark;
-import dev.metallbj.lab.bench.failover.BlockedGossipBenchmark;
 import dev.metallbj.lab.bench.failover.FailoverBenchmark;
 import dev.metallbj.lab.bench.failover.FalseFailoverBenchmark;
 import dev.metallbj.lab.bench.failover.LoadedFailoverBenchmark;
 import dev.metallbj.lab.bench.failover.OwnershipProbeBenchmark;
-import dev.metallbj.lab.bench.failover.PartitionBenchmark;
 import dev.metallbj.lab.bench.failover.PausedSpeakerBenchmark;
 import dev.metallbj.lab.bench.failover.PlannedMoveBenchmark;
 import dev.metallbj.lab.bench.failover.RepeatedFailoverBenchmark;
@@ -26,7 +24,6 @@ import dev.metallbj.lab.bench.micro.SpeakerMicroBenchmark;
 import dev.metallbj.lab.bench.reply.ArpLatencyBenchmark;
 import dev.metallbj.lab.bench.reply.ArpNoiseBenchmark;
 import dev.metallbj.lab.bench.reply.ArpThroughputBenchmark;
-import dev.metallbj.lab.bench.reply.InterfaceChangeBenchmark;
 import dev.metallbj.lab.bench.reply.NdpLatencyBenchmark;
 import dev.metallbj.lab.bench.resources.FootprintBenchmark;
 import dev.metallbj.lab.bench.resources.GossipCostBenchmark;
@@ -46,6 +43,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -67,10 +65,6 @@ public final class Bench {
                     "answers",
                     "ARP throughput of one speaker, with 32 requests in flight",
                     new ArpThroughputBenchmark()),
-            BenchmarkDefinition.of(
-                    "interfaces",
-                    "time from an interface change to the first ARP reply on it",
-                    new InterfaceChangeBenchmark()),
             BenchmarkDefinition.quick(
                     "footprint",
                     "startup time, CPU and memory with 0, 1,300 and 10,000 Services",
@@ -128,14 +122,11 @@ public final class Bench {
             BenchmarkDefinition.of(
                     "wire-check", "failover with and without ownership probes", new OwnershipProbeBenchmark()),
             BenchmarkDefinition.of(
-                    "gossip-cut", "gossip is blocked while the layer 2 segment works", new BlockedGossipBenchmark()),
-            BenchmarkDefinition.of(
                     "planned", "packet loss and overlap during planned moves", new PlannedMoveBenchmark()),
             BenchmarkDefinition.of(
                     "speaker-gone",
                     "the announcing speaker is replaced or killed while its node stays up",
                     new SpeakerOutageBenchmark()),
-            BenchmarkDefinition.of("partition", "recovery from a 15 s network partition", new PartitionBenchmark()),
             BenchmarkDefinition.of("pause", "the announcing speaker is paused for 5 s", new PausedSpeakerBenchmark()),
             BenchmarkDefinition.of(
                     "start", "frames that a starting speaker sends for other nodes' IPs", new SpeakerStartBenchmark()),
@@ -179,12 +170,20 @@ public final class Bench {
         return BENCHMARKS.stream().map(BenchmarkDefinition::name).toList();
     }
 
+    /** Returns the benchmarks to run, and reports the replacement of each removed one that the options name. */
+    static List<BenchmarkDefinition> select(Options options, Consumer<String> notices) {
+        RemovedBenchmarks.notices(options.only()).forEach(notices);
+        return BENCHMARKS.stream().filter(options::wants).toList();
+    }
+
     private int run() throws IOException {
+        List<BenchmarkDefinition> chosen = select(options, System.out::println);
+        if (chosen.isEmpty()) {
+            return 0;
+        }
         Instant begin = Instant.now();
         Machine machine = Machine.current();
         System.out.println(machine);
-        List<BenchmarkDefinition> chosen =
-                BENCHMARKS.stream().filter(options::wants).toList();
         progress.step(plan(chosen));
         Path json = ProjectFiles.root().resolve("target/bench.json");
         Files.deleteIfExists(json);
@@ -250,11 +249,13 @@ public final class Bench {
         Path json = ProjectFiles.get("lab/bench/bench.json");
         Path page = ProjectFiles.get("docs/reference/performance.md");
         List<BenchmarkResult> complete = results.stream()
+                .filter(result -> PerformancePage.BENCHMARKS.contains(result.name()))
                 .filter(result -> !failures.contains(result.name()))
                 .toList();
         JsonReport.write(json, machine, options.effort(), begin, complete);
         Files.writeString(page, PerformancePage.update(Files.readString(page), JsonReport.read(json)));
-        System.out.println("published: lab/bench/bench.json, docs/reference/performance.md");
+        List<String> names = complete.stream().map(BenchmarkResult::name).toList();
+        System.out.println("published " + names + ": lab/bench/bench.json, docs/reference/performance.md");
     }
 
     private int summary() {

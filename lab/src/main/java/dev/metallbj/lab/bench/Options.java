@@ -9,8 +9,8 @@ import java.util.List;
  * The command-line options.
  *
  * @param effort {@link Effort#QUICK} with {@code --quick}
- * @param only the names in {@code --only=NAME,NAME}; empty selects all benchmarks, or with {@code --quick} those that
- *     have a {@link BenchmarkDefinition#quickTime}
+ * @param only the names in {@code --only=NAME,NAME}; empty selects the published benchmarks, or with {@code --quick}
+ *     those that have a {@link BenchmarkDefinition#quickTime}
  * @param docs whether the results replace the published ones
  */
 record Options(Effort effort, List<String> only, boolean docs) {
@@ -20,7 +20,7 @@ record Options(Effort effort, List<String> only, boolean docs) {
     /**
      * Parses the arguments.
      *
-     * @param names the valid names for {@code --only}
+     * @param names the valid names for {@code --only}, apart from those of {@link RemovedBenchmarks}
      * @throws IllegalArgumentException with the invalid argument and the valid ones
      */
     static Options parse(List<String> arguments, List<String> names) {
@@ -38,7 +38,7 @@ record Options(Effort effort, List<String> only, boolean docs) {
             }
         }
         for (String name : only) {
-            if (!names.contains(name)) {
+            if (!names.contains(name) && !RemovedBenchmarks.TESTS.containsKey(name)) {
                 throw new IllegalArgumentException("unknown benchmark \"" + name + "\"; valid names: " + names);
             }
         }
@@ -49,6 +49,8 @@ record Options(Effort effort, List<String> only, boolean docs) {
         if (!only.isEmpty()) {
             return only.contains(figure.name());
         }
-        return effort == Effort.FULL || figure.quickTime().isPresent();
+        return effort == Effort.FULL
+                ? PerformancePage.BENCHMARKS.contains(figure.name())
+                : figure.quickTime().isPresent();
     }
 }

@@ -23,6 +23,9 @@ import java.util.stream.Collectors;
  * needs no table.
  */
 final class PerformancePage {
+    /** The benchmarks whose results are published, and which {@code make bench} runs by default. */
+    static final Set<String> BENCHMARKS = Set.of("limits", "rest", "failover-repeated", "bgp-outage");
+
     private static final Pattern TABLE_MARKER =
             Pattern.compile("(?s)(<!-- bench ([a-z-]+)((?: \\| [^|>\\n]+)*) -->\n).*?(<!-- end -->)");
 

@@ -1,6 +1,5 @@
 /**
- * The benchmarks, with one class per entry of {@code lab/bench/bench.json}. They run the components that {@code make
- * dist} builds.
+ * The benchmarks, with one class for each. They run the components that {@code make dist} builds.
  *
  * <p>Each benchmark starts and removes its own lab, on the main thread. Not pure. Only the JMH benchmarks may depend on
  * the components' internals.

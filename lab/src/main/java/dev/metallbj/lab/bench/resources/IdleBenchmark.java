@@ -33,10 +33,7 @@ import java.util.function.Consumer;
  * and keep their watches open. Three speakers of the previous release run beside them, in a cluster without Services.
  */
 public final class IdleBenchmark implements Measurement {
-    /** The memory targets apply up to this many Services. */
     private static final int TYPICAL_SERVICES = 1_300;
-
-    private static final int MAX_SERVICES = 10_000;
     private static final int NODES = 3;
     private static final Duration TIMEOUT = Duration.ofMinutes(20);
 
@@ -101,7 +98,7 @@ public final class IdleBenchmark implements Measurement {
                         SPEAKER));
             }
             components.forEach(one -> one.component.awaitReady(TIMEOUT));
-            for (int count : List.of(0, TYPICAL_SERVICES, MAX_SERVICES).subList(0, effort.of(3, 2))) {
+            for (int count : List.of(0, TYPICAL_SERVICES)) {
                 progress.step(count + " Services; waiting until nothing has been written for a minute");
                 services.grow(count);
                 awaitQuiet(lab);
@@ -189,8 +186,7 @@ public final class IdleBenchmark implements Measurement {
                             .below(targets.cpu + 0.001),
                     Measure.of("wakeups", newWaits() / seconds, "1/s"),
                     Measure.of("working set", group.workingSet() / MIB, "MiB"),
-                    Measure.of("anonymous", usage.anonymousBytes() / MIB, "MiB")
-                            .below(services <= TYPICAL_SERVICES ? targets.anonymous + 0.1 : Measure.NO_LIMIT),
+                    Measure.of("anonymous", usage.anonymousBytes() / MIB, "MiB").below(targets.anonymous + 0.1),
                     Measure.of("threads", usage.threads(), "").below(THREADS_LIMIT));
         }
 

@@ -1,0 +1,47 @@
+package dev.metallbj.lab.bench;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.lab.project.ProjectFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class RemovedBenchmarksTest {
+    private final List<String> printed = new ArrayList<>();
+
+    @Test
+    void removedNamesAreAcceptedAndSelectNoBenchmark() {
+        assertEquals(List.of(), select("--only=gossip-cut,interfaces,partition"));
+        assertEquals(3, printed.size(), printed::toString);
+    }
+
+    @Test
+    void aRemovedNamePrintsItsTestAndOtherBenchmarksStillRun() {
+        assertEquals(List.of("arp"), select("--only=partition,arp"));
+        assertEquals(
+                List.of("the benchmark \"partition\" was replaced by the integration test SplitBrainIT;"
+                        + " see docs/development/testing.md"),
+                printed);
+    }
+
+    @Test
+    void everyReplacementExists() throws IOException {
+        for (String test : RemovedBenchmarks.TESTS.values()) {
+            try (Stream<Path> files = Files.walk(ProjectFiles.root().resolve("lab/src/test/java"))) {
+                assertTrue(files.anyMatch(file -> file.endsWith(test + ".java")), test);
+            }
+        }
+    }
+
+    private List<String> select(String argument) {
+        return Bench.select(Options.parse(List.of(argument), Bench.names()), printed::add).stream()
+                .map(BenchmarkDefinition::name)
+                .toList();
+    }
+}
