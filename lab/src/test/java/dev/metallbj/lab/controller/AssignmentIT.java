@@ -122,6 +122,7 @@ class AssignmentIT {
     @Test
     void aRestartWritesNothing() {
         List.of("a", "b", "c").forEach(name -> cluster.create(shop, name));
+        cluster.awaitAssigned(shop, "a", "b");
         cluster.awaitIps(shop, "c", "192.0.2.10");
         cluster.create(shop, "asks", annotated("loadBalancerIPs", "203.0.113.1"));
         cluster.awaitEvent(shop, "asks", "AllocationFailed");
@@ -331,6 +332,7 @@ class AssignmentIT {
         for (int i = 0; i < 4; i++) {
             cluster.create(shop, "s" + i);
         }
+        cluster.awaitAssigned(shop, "s0", "s1", "s2");
         cluster.awaitIps(shop, "s3", "192.0.2.11");
         var before = cluster.resourceVersions();
 

@@ -81,6 +81,7 @@ class BulkAssignmentIT {
 
         before = cluster.server().requests();
         cluster.applyPool("green", "192.0.2.0/27", "198.51.100.0/24", "203.0.113.0/25");
+        cluster.awaitPool("green", 32 + 256 + 128);
         awaitMarker("203.0.113.100");
         assertEquals(1, statusWrites(before), "status writes after an edit that moves none: the marker's");
 

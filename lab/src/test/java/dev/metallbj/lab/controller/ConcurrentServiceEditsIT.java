@@ -100,6 +100,7 @@ class ConcurrentServiceEditsIT {
     @Test
     void aRemovedOrChangedPoolAnnotationIsRestored() {
         cluster.applyPool("blue", "198.51.100.8/30");
+        cluster.awaitPool("blue", 4);
         cluster.create(shop, "web", annotated("address-pool", "green"));
         cluster.awaitIps(shop, "web", "192.0.2.8");
         for (String value : List.of("null", "\"blue\"", "\"\"", "\"no-such-pool\"")) {
@@ -113,6 +114,7 @@ class ConcurrentServiceEditsIT {
         await("the annotation is back", () -> cluster.poolOf(shop, "web").equals("green"));
         assertEquals(List.of("192.0.2.8"), cluster.ips(shop, "web"));
         cluster.deletePool("blue");
+        cluster.awaitNoPool("blue");
     }
 
     @Test

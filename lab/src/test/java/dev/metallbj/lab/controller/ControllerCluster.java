@@ -327,6 +327,13 @@ final class ControllerCluster implements AutoCloseable {
         }
     }
 
+    /** Waits until each of these Services has an IP. The controller writes statuses in parallel, in any order. */
+    void awaitAssigned(String namespace, String... names) {
+        for (String name : names) {
+            await(namespace + "/" + name + " has an IP", () -> !ips(namespace, name).isEmpty());
+        }
+    }
+
     /** Returns the controller's Events on a Service, oldest first, as {@code type reason: message xCount}. */
     List<String> events(String namespace, String name) {
         return client().v1().events().inNamespace(namespace).list().getItems().stream()
@@ -375,6 +382,20 @@ final class ControllerCluster implements AutoCloseable {
 
     void awaitMetric(String series, long value) {
         await(series + " " + value, () -> metric(series).equals(Optional.of(value)));
+    }
+
+    /** Waits until the controller uses a pool of this size. A Service's watch event can overtake that of a pool. */
+    void awaitPool(String name, long size) {
+        awaitMetric(poolSizeSeries(name), size);
+    }
+
+    /** Waits until the controller no longer uses a pool that its metrics have shown. */
+    void awaitNoPool(String name) {
+        await("no pool " + name, () -> metric(poolSizeSeries(name)).isEmpty());
+    }
+
+    private static String poolSizeSeries(String name) {
+        return "metallb_allocator_addresses_total{pool=\"" + name + "\"}";
     }
 
     /** Returns an object's row in {@code kubectl get -o wide} as a JSON array, or an empty string if it has none. */

@@ -40,6 +40,8 @@ class ControllerProcessIT {
             ControllerProcess working = run("working", kubeconfig, FLAGS);
             working.awaitStart();
             cluster.awaitIps("shop", "web", "192.0.2.0");
+            // The controller does not release the Lease if the response to a write is still missing at shutdown.
+            ControllerCluster.await("the write is logged", () -> working.log().contains("\"event\":\"ipAllocated\""));
             assertExitsInTime(working);
             assertTrue(working.log().contains("\"event\":\"started\""), working::log);
             assertTrue(working.log().contains("\"event\":\"ipAllocated\",\"service\":\"shop/web\""), working::log);

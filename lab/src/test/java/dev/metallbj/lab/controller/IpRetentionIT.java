@@ -58,6 +58,8 @@ class IpRetentionIT {
         cluster.awaitIps(shop, "first", "192.0.2.10", "2001:db8::a0");
         cluster.create(shop, "web", dual());
         cluster.awaitIps(shop, "web", "192.0.2.11", "2001:db8::a1");
+        // The gauge is updated with a delay, and was also 2 before the second Service existed.
+        cluster.awaitMetric("metallb_allocator_addresses_in_use_total{pool=\"home\"}", 4);
         cluster.delete(shop, "first");
         cluster.awaitMetric("metallb_allocator_addresses_in_use_total{pool=\"home\"}", 2);
     }
@@ -118,6 +120,7 @@ class IpRetentionIT {
     @Test
     void aRestoredPoolServesItsPreviousServicesFirst() {
         cluster.deletePool("home");
+        cluster.awaitNoPool("home");
         cluster.create(shop, "new", dual());
         cluster.awaitEvent(shop, "new", "AllocationFailed");
         assertEquals(List.of("192.0.2.11", "2001:db8::a1"), cluster.ips(shop, "web"));

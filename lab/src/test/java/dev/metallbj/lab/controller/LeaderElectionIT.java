@@ -60,6 +60,7 @@ class LeaderElectionIT {
     void aStandbyTakesOverWithoutRewritingServices() throws Exception {
         Controller first = leader("first");
         List.of("a", "b", "c").forEach(name -> cluster.create(shop, name));
+        cluster.awaitAssigned(shop, "a", "b");
         cluster.awaitIps(shop, "c", "192.0.2.10");
         Controller second = start("second", cluster.server().url());
         awaitReady(second);
@@ -204,6 +205,7 @@ class LeaderElectionIT {
         cluster.create(shop, "second");
         try (AddressHistory history = new AddressHistory(cluster.client(), shop)) {
             leader("only");
+            cluster.awaitAssigned(shop, "first");
             cluster.awaitIps(shop, "second", "192.0.2.9");
 
             cluster.setIps(shop, "second", "192.0.2.8");

@@ -60,9 +60,11 @@ class PendingServiceIT {
         cluster.applyPool("six", "2001:db8::/120");
         createPool("closed", "198.51.100.0/30", "autoAssign: false");
         createPool("team", "198.51.100.16/30", "serviceAllocation: {priority: 1, namespaces: [team-a]}");
+        cluster.awaitPool("team", 4);
         for (int i = 0; i < 4; i++) {
             cluster.create(shop, "has-" + i, annotated("allow-shared-ip", "key-" + i));
         }
+        cluster.awaitAssigned(shop, "has-0", "has-1", "has-2");
         cluster.awaitIps(shop, "has-3", "192.0.2.11");
 
         Map<String, List<String>> expected = new HashMap<>();

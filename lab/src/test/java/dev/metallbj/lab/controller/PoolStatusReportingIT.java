@@ -85,6 +85,7 @@ class PoolStatusReportingIT {
         cluster.create(shop, "web", annotated("loadBalancerIPs", "203.0.113.1"));
 
         awaitRow(name, "1,9223372036854775807,1,4294967295,0,9223372036854775807]");
+        cluster.awaitAssigned(shop, "web");
         assertEquals(name, cluster.poolOf(shop, "web"));
     }
 
@@ -128,6 +129,13 @@ class PoolStatusReportingIT {
             // Allow for the watch's initial state, one write per second, and one more at each end.
             assertTrue(versions.size() <= 3 + seconds, versions.size() + " versions in " + seconds + " s");
 
+            // The counts include IPs that are not written yet, and the watch event of each write counts as an update.
+            // The controller sees this deletion after all of those events.
+            for (int i = 0; i < 100; i++) {
+                cluster.awaitAssigned(shop, "s" + i);
+            }
+            cluster.delete(shop, "s0");
+            awaitRow("green", "99,157,99,157,0,0]");
             awaitState("[\"controller\",\"Valid\",null");
             String before = version(pool("green")) + " " + version(state());
             long updates = cluster.metric(UPDATES).orElseThrow();

@@ -101,6 +101,7 @@ class StoredStateIT {
     @Test
     void aClientThatKeepsReplacingTheConditionsCausesFiveWritesAndOneEvent() {
         cluster.applyPool("lan", LAN);
+        cluster.awaitPool("lan", 41);
         cluster.create(shop, "web");
         cluster.awaitIps(shop, "web", "198.51.100.10");
         for (int round = 0; round < 5; round++) {

@@ -79,7 +79,7 @@ class SpeakerPodsIT {
                     .withGracePeriod(0)
                     .delete();
             assertTrue(Await.until(TIMEOUT, () -> caches.speakerPods().size() == 1));
-            assertTrue(changes.get() >= 3);
+            assertTrue(Await.until(TIMEOUT, () -> changes.get() >= 3));
         }
     }
 
