@@ -20,8 +20,6 @@ import dev.metallbj.runtime.http.HttpPort;
 import dev.metallbj.runtime.kubernetes.Clients;
 import dev.metallbj.runtime.tls.ServerTls;
 import dev.metallbj.runtime.tls.TlsSettings;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -109,6 +107,8 @@ class CertificateRotationIT {
                     () -> one.health.readinessFailures().isEmpty()
                             && two.health.readinessFailures().isEmpty());
 
+            registration.awaitValidation();
+            registration.awaitConversion();
             assertThrows(
                     KubernetesClientException.class,
                     () -> one.client.secrets().inNamespace(SYSTEM).list(),
@@ -125,7 +125,7 @@ class CertificateRotationIT {
                 if (!response.accepted()) {
                     failures.add(response.toString());
                 }
-                tryToConvert(cluster.client()).ifPresent(failures::add);
+                registration.tryToConvert().ifPresent(failures::add);
                 long read = System.nanoTime();
                 String bundle = registration.bundle();
                 for (Replica replica : List.of(one, two)) {
@@ -145,25 +145,6 @@ class CertificateRotationIT {
             assertTrue(
                     servingCertificates.size() >= 4 && caCertificates.size() >= 2, "too few certificates were renewed");
             assertTrue(registration.bundle().contains(registration.secret().getOrDefault("ca.crt", "none")));
-        }
-    }
-
-    /** Creates a v1beta1 BGPPeer in a dry run, which calls the conversion webhook. Returns the error, if any. */
-    private static Optional<String> tryToConvert(KubernetesClient client) {
-        GenericKubernetesResource peer = new GenericKubernetesResource();
-        peer.setApiVersion("metallb.io/v1beta1");
-        peer.setKind("BGPPeer");
-        peer.setMetadata(new ObjectMetaBuilder().withName("tried").build());
-        peer.setAdditionalProperty("spec", Map.of("myASN", 64500, "peerASN", 64501, "peerAddress", "192.0.2.1"));
-        try {
-            client.genericKubernetesResources(peer.getApiVersion(), peer.getKind())
-                    .inNamespace(SYSTEM)
-                    .resource(peer)
-                    .dryRun(true)
-                    .create();
-            return Optional.empty();
-        } catch (KubernetesClientException e) {
-            return Optional.of(e.toString());
         }
     }
 

@@ -98,6 +98,7 @@ class ConflictingControllerIT {
         WebhookRegistration registration = new WebhookRegistration(cluster);
         registration.create(controller.webhookPort());
         await("ready", () -> controller.health().readinessFailures().isEmpty());
+        registration.awaitValidation();
         KubernetesClientException rejected =
                 assertThrows(KubernetesClientException.class, () -> cluster.applyPool("bad", "192.0.2.9-192.0.2.1"));
         assertTrue(String.valueOf(rejected.getMessage()).contains("192.0.2.9-192.0.2.1"), rejected::getMessage);
@@ -182,6 +183,8 @@ class ConflictingControllerIT {
                     .withGracePeriod(0)
                     .delete();
             check.awaitNotifications("begun", "ended", "begun");
+            // Closing the fixture discards the Events that are still queued.
+            cluster.awaitEvent(SYSTEM, "later", "AnotherController");
         }
         assertTrue(
                 cluster.events(SYSTEM, "later").toString().contains("kubectl -n metallb-system delete pod/later"),

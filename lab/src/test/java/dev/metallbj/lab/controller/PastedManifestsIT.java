@@ -63,6 +63,7 @@ class PastedManifestsIT {
         Controller controller = cluster.startController("--webhook-mode=enabled", "--webhook-port=0");
         registration.create(controller.webhookPort());
         ControllerCluster.awaitLeading(controller);
+        registration.awaitValidation();
     }
 
     @Test
@@ -164,6 +165,7 @@ class PastedManifestsIT {
                 spec: {addresses: [192.0.2.204/30, "2001:db8::cc/126"], serviceAllocation: {priority: 2}}
                 """, SYSTEM, Map.of());
 
+        cluster.awaitPool("modern", 8);
         cluster.create(shop, "two", spec(s -> s.withIpFamilyPolicy("PreferDualStack")));
         cluster.create(shop, "one");
 

@@ -52,6 +52,7 @@ class WebhookBurstIT {
             try {
                 ControllerCluster.await(
                         "ready", () -> controller.health().readinessFailures().isEmpty());
+                registration.awaitValidation();
                 List<Callable<Response>> calls = IntStream.range(0, REQUESTS)
                         .mapToObj(i -> "metadata: {name: pool-" + i + "}\nspec: {addresses: [192.0.2." + i + "/32]}\n")
                         .<Callable<Response>>map(pool -> () -> requests.create(namespace, "IPAddressPool", pool))

@@ -169,6 +169,7 @@ class WebhookIT {
     @Test
     void peersAreWrittenAndReadInEitherVersion() throws Exception {
         run();
+        registration.awaitConversion();
         for (String version : List.of("v1beta1", "v1beta2")) {
             cluster.server().manifests().applyText("""
                             apiVersion: metallb.io/%s
@@ -249,6 +250,7 @@ class WebhookIT {
                 () -> !controller.health().readinessFailures().isEmpty());
         registration.create(controller.webhookPort());
         awaitReady(controller);
+        registration.awaitValidation();
         assertTrue(tryPool().accepted());
     }
 
@@ -276,8 +278,10 @@ class WebhookIT {
                 () -> registration.overwriteSecret("tls.key", secret.getOrDefault("ca.key", "")));
         String before = registration.resourceVersion();
         for (Runnable damage : damages) {
+            var intact = registration.secretVersion();
             damage.run();
-            assertNotEquals(secret, registration.secret());
+            // The controller may already have restored the data, so only the resourceVersion shows the damage.
+            assertNotEquals(intact, registration.secretVersion());
             await("the Secret is back", () -> registration.secret().equals(secret));
             assertTrue(tryPool().accepted());
         }
@@ -294,6 +298,7 @@ class WebhookIT {
         Controller second = start();
         registration.create(second.webhookPort());
         awaitReady(second);
+        registration.awaitValidation();
         assertNotEquals(ca, registration.secret().getOrDefault("ca.crt", ""));
         assertTrue(tryPool().accepted());
     }
@@ -307,6 +312,7 @@ class WebhookIT {
             registration.overwriteBundle(other);
             await("the bundle is back", () -> registration.bundle().equals(bundle));
         }
+        registration.awaitValidation();
         assertTrue(tryPool().accepted());
     }
 
@@ -318,6 +324,7 @@ class WebhookIT {
         registration.create(one.webhookPort());
         awaitReady(one);
         awaitReady(two);
+        registration.awaitValidation();
         String ca = registration.secret().getOrDefault("ca.crt", "");
         assertEquals(ca, registration.bundle());
         assertEquals(handshake(one.webhookPort(), ca), handshake(two.webhookPort(), ca));
@@ -347,6 +354,7 @@ class WebhookIT {
         }
         registration.create(controller.webhookPort());
         awaitReady(controller);
+        registration.awaitValidation();
         assertTrue(tryPool().accepted());
     }
 
@@ -356,6 +364,7 @@ class WebhookIT {
         Controller controller = start("--webhook-mode=onlywebhook");
         registration.create(controller.webhookPort());
         awaitReady(controller);
+        registration.awaitValidation();
         assertTrue(pool("green", "192.0.2.0/24").accepted());
         cluster.create("shop", "web");
         Response rejected = pool("bad", "192.0.2.0/33");
@@ -481,11 +490,12 @@ class WebhookIT {
         return controller;
     }
 
-    /** Starts a controller, registers its webhooks, and waits until it is ready. */
+    /** Starts a controller, registers its webhooks, and waits until the API server calls them. */
     private Controller run() {
         Controller controller = start();
         registration.create(controller.webhookPort());
         awaitReady(controller);
+        registration.awaitValidation();
         return controller;
     }
 

@@ -4,8 +4,11 @@ import static dev.metallbj.lab.controller.ControllerCluster.SYSTEM;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.metallbj.lab.project.ProjectFiles;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfiguration;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
@@ -77,6 +80,49 @@ final class WebhookRegistration {
         }
     }
 
+    /**
+     * Waits until the API server calls the validating webhooks. It reads their configuration from a cache, which may
+     * still lack the CA bundle when the controller becomes ready.
+     */
+    void awaitValidation() {
+        String reversed = "192.0.2.9-192.0.2.1";
+        ControllerCluster.await(
+                "the API server calls the validating webhook",
+                () -> createDryRun("IPAddressPool", Map.of("addresses", List.of(reversed)))
+                        .filter(error -> error.contains(reversed))
+                        .isPresent());
+    }
+
+    /** Waits until the API server converts BGPPeers. A new CA bundle in the CRD takes effect after a short delay. */
+    void awaitConversion() {
+        ControllerCluster.await(
+                "the API server converts BGPPeers", () -> tryToConvert().isEmpty());
+    }
+
+    /** Creates a v1beta1 BGPPeer in a dry run, which calls the conversion webhook. Returns the error, if any. */
+    Optional<String> tryToConvert() {
+        return createDryRun("BGPPeer", Map.of("myASN", 64500, "peerASN", 64501, "peerAddress", "192.0.2.1"));
+    }
+
+    private Optional<String> createDryRun(String kind, Map<String, Object> spec) {
+        GenericKubernetesResource object = new GenericKubernetesResource();
+        object.setApiVersion("metallb.io/v1beta1");
+        object.setKind(kind);
+        object.setMetadata(new ObjectMetaBuilder().withName("tried").build());
+        object.setAdditionalProperty("spec", spec);
+        try {
+            cluster.client()
+                    .genericKubernetesResources(object.getApiVersion(), kind)
+                    .inNamespace(SYSTEM)
+                    .resource(object)
+                    .dryRun(true)
+                    .create();
+            return Optional.empty();
+        } catch (KubernetesClientException e) {
+            return Optional.of(e.toString());
+        }
+    }
+
     /** Deletes the webhook configuration and the Secret, which restores the state before installation. */
     void remove() {
         configurations().withName(CONFIGURATION).delete();
@@ -126,6 +172,13 @@ final class WebhookRegistration {
                 .collect(Collectors.toMap(
                         Map.Entry::getKey,
                         entry -> new String(Base64.getDecoder().decode(entry.getValue()), UTF_8)));
+    }
+
+    /** Returns the Secret's resourceVersion, if it exists. */
+    Optional<String> secretVersion() {
+        Secret secret =
+                cluster.client().secrets().inNamespace(SYSTEM).withName(SECRET).get();
+        return Optional.ofNullable(secret).map(found -> found.getMetadata().getResourceVersion());
     }
 
     void deleteSecret() {
