@@ -125,6 +125,7 @@ class InstallIT {
                 - {name: bad, addresses: [192.0.2.0/28], avoidBuggyIP: true}
                 - {name: good, addresses: [192.0.2.10-192.0.2.20]}
                 """ + WITHOUT_WEBHOOKS);
+        UserObjects.awaitKinds(cluster);
         try (Controller controller = cluster.startController()) {
             await(() -> "the good pool", () -> cluster.uids().keySet().equals(Set.of("IPAddressPool/good")));
             await(
@@ -135,6 +136,8 @@ class InstallIT {
                                     .readinessFailures()
                                     .toString()
                                     .contains("avoidBuggyIP"));
+            // A standby also creates objects and becomes ready, but only the leader deletes them.
+            await(() -> "the controller leads", controller::leads);
             cluster.upgrade(Charts.CHART, ONE_POOL);
             await(
                     () -> "ready: " + controller.health().readinessFailures(),

@@ -4,7 +4,9 @@ import static dev.metallbj.lab.chart.ChartCluster.SYSTEM;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.metallbj.lab.apiserver.ServiceAddresses;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.HashMap;
 import java.util.List;
@@ -45,6 +47,8 @@ final class UserObjects {
     /** Waits for the CRDs and creates the objects. No validating webhook may be active yet. */
     static UserObjects create(ChartCluster cluster) {
         awaitKinds(cluster);
+        // The API server calls a deleted webhook until its cache is updated.
+        ChartCluster.await(() -> "no webhook blocks new pools", () -> acceptsPools(cluster));
         cluster.server().manifests().applyText(OBJECTS, SYSTEM, Map.of());
         cluster.server().manifests().applyText("""
                         apiVersion: v1
@@ -59,6 +63,25 @@ final class UserObjects {
             return service;
         });
         return new UserObjects(cluster);
+    }
+
+    private static boolean acceptsPools(ChartCluster cluster) {
+        GenericKubernetesResource pool = new GenericKubernetesResource();
+        pool.setApiVersion("metallb.io/v1beta1");
+        pool.setKind("IPAddressPool");
+        pool.setMetadata(new ObjectMetaBuilder().withName("tried").build());
+        pool.setAdditionalProperty("spec", Map.of("addresses", List.of("203.0.113.0/28")));
+        try {
+            cluster.client()
+                    .genericKubernetesResources(pool.getApiVersion(), pool.getKind())
+                    .inNamespace(SYSTEM)
+                    .resource(pool)
+                    .dryRun(true)
+                    .create();
+            return true;
+        } catch (KubernetesClientException e) {
+            return false;
+        }
     }
 
     /** Asserts that the objects have their original UIDs and that the Service has its IP. */

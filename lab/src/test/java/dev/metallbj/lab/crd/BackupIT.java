@@ -136,7 +136,9 @@ class BackupIT {
         Map<String, String> specs = new TreeMap<>();
         for (String plural : KINDS) {
             String version = plural.equals("bgppeers") ? "v1beta2" : "v1beta1";
-            String json = server.client().raw("/apis/metallb.io/" + version + "/namespaces/" + SYSTEM + "/" + plural);
+            // Without a limit, the response is 429 until the API server has filled its cache for a new kind.
+            String json = server.client()
+                    .raw("/apis/metallb.io/" + version + "/namespaces/" + SYSTEM + "/" + plural + "?limit=500");
             var list = server.client()
                     .getKubernetesSerialization()
                     .unmarshal(json, io.fabric8.kubernetes.api.model.GenericKubernetesResourceList.class);

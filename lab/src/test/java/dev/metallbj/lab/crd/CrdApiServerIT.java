@@ -197,7 +197,10 @@ class CrdApiServerIT {
     }
 
     @Test
-    void typedClassesRoundTripThroughTheClient() {
+    void typedClassesRoundTripThroughTheClient() throws Exception {
+        // Wait until these kinds can be listed.
+        table("ipaddresspools");
+        table("servicel2statuses");
         create("IPAddressPool", "typed", "{spec: {addresses: [198.51.100.0/30], avoidBuggyIPs: true}}");
         var pools = client.resources(IPAddressPool.class).inNamespace(NAMESPACE);
         IPAddressPool read = pools.withName("typed").require();
