@@ -230,9 +230,7 @@ final class MembershipUpdateRules {
         if (!profiles.isOurs(node) || node.isGone()) {
             return false;
         }
-        Parameters parameters = profiles.of(node);
-        long shortest =
-                GroupScaling.suspicionTimeout(parameters.suspicionMult(), nodes.known(), parameters.probeInterval());
+        long shortest = profiles.of(node).shortestSuspicion(nodes.known());
         return now - Math.max(node.lastPingReceivedAt(), Math.max(node.lastAckAt(), node.kernelSeenAt())) < shortest;
     }
 

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Decides when each member of a small group is probed. Times are monotonic nanoseconds. Used by one thread.
+ * Decides when each member is probed. Times are monotonic nanoseconds. Used by one thread.
  *
  * <p>A ping and its ack show that both members are alive, so each pair exchanges one ping per period, in either
  * direction. A failure is noticed when the failed member's next exchange is due. Detection is therefore fastest when
@@ -14,7 +14,8 @@ import java.util.List;
  *
  * <p>Members share no clock, and cannot agree on even spacing between all pairs. Instead, the members of this
  * implementation form a ring in order of their names, and each alternates between its two neighbors. The other pairs
- * exchange pings less often, to monitor their own path.
+ * exchange pings less often, to monitor their own path. In a large group they take turns instead, so that a member's
+ * traffic does not grow with the group.
  */
 final class PairSchedule {
     /**
@@ -29,6 +30,12 @@ final class PairSchedule {
     /** The probe interval divided by this is the margin that keeps both members of a pair from pinging at once. */
     private static final int MARGIN_DIVISOR = 16;
 
+    /** Up to this size, including this node and the dead nodes, every pair has its own schedule. */
+    private static final int SMALL_GROUP_SIZE = 8;
+
+    /** How many probe intervals apart the turns are while the ring monitors every member. */
+    private static final int SLOW_TURN_INTERVALS = 4;
+
     private final NodeTable nodes;
     private final ParameterSelector profiles;
 
@@ -36,11 +43,13 @@ final class PairSchedule {
     private long interval;
     private int peers;
     private boolean hasSuspects;
+    private boolean isRingComplete;
     private List<Node> neighbors = List.of();
 
     PairSchedule(NodeTable nodes, ParameterSelector profiles) {
         this.nodes = nodes;
         this.profiles = profiles;
+        this.interval = profiles.own().probeInterval().toNanos();
     }
 
     /**
@@ -69,7 +78,23 @@ final class PairSchedule {
             ring.add(ring.removeFirst());
         }
         ring.removeFirst();
+        isRingComplete = ring.size() == peers;
         neighbors = ring.size() <= 2 ? ring : List.of(ring.getFirst(), ring.getLast());
+    }
+
+    /** Returns whether the members that are not {@link #scheduled} are probed in turn. */
+    boolean takesTurns() {
+        return nodes.known() > SMALL_GROUP_SIZE;
+    }
+
+    /** Returns the time from one turn to the next. */
+    long turnInterval() {
+        return isRingComplete ? SLOW_TURN_INTERVALS * interval : interval;
+    }
+
+    /** Returns the members to which {@link #dueAt} applies. The list may include this node and dead nodes. */
+    List<Node> scheduled() {
+        return takesTurns() ? neighbors : nodes.members();
     }
 
     /** Returns when this member should next ping another. */

@@ -134,7 +134,9 @@ public record Parameters(
      * @param nodes the group size, at least 1
      */
     public long shortestSuspicion(int nodes) {
-        return GroupScaling.suspicionTimeout(suspicionMult, nodes, probeInterval);
+        // Gossip needs longer to spread a refutation in a large group. The fast profile relies on rechecks instead.
+        boolean isFast = probeInterval.compareTo(FAST.probeInterval) <= 0;
+        return GroupScaling.suspicionTimeout(suspicionMult, isFast ? 1 : nodes, probeInterval);
     }
 
     /**

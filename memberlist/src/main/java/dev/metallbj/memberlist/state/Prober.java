@@ -15,10 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Probes the members in turn (SWIM section 3). It pings over UDP, then indirectly and over TCP, and suspects a member
- * that does not ack.
- *
- * <p>Groups of up to {@link #SMALL_GROUP_SIZE} members follow the {@link PairSchedule}. Larger groups probe one member
- * per interval.
+ * that does not ack. The {@link PairSchedule} sets the times.
  */
 final class Prober {
     /** How long a late ack still counts after its probe has failed. */
@@ -33,9 +30,6 @@ final class Prober {
     /** At most one unknown member is probed per interval, which covers all of them in about a minute. */
     private static final long UNKNOWN_MEMBER_PROBE_INTERVAL =
             Duration.ofMillis(250).toNanos();
-
-    /** Includes this node and the dead nodes. */
-    private static final int SMALL_GROUP_SIZE = 8;
 
     private static final int NACK_PROTOCOL = 4;
     private static final int STREAM_PING_PROTOCOL = 3;
@@ -52,7 +46,7 @@ final class Prober {
     /** The probes that may still get an ack, oldest first: those that failed, and those acked only over UDP so far. */
     private final Map<Long, Probe> finished = new LinkedHashMap<>();
 
-    private long nextProbeAt;
+    private long lastTurnAt;
     /** When to probe the next unknown member. Checked whenever a member's probe is due. */
     private long nextUnknownProbeAt;
 
@@ -74,11 +68,11 @@ final class Prober {
         this.outbox = outbox;
         this.sequence = sequence;
         this.pairs = new PairSchedule(nodes, profiles);
-        this.nextProbeAt = now + random.nextLong(profiles.own().probeInterval().toNanos());
+        this.lastTurnAt = now - random.nextLong(profiles.own().probeInterval().toNanos());
     }
 
     long wakeAt() {
-        long at = isSmallGroup() ? nextDue() : nextProbeAt;
+        long at = Math.min(nextDue(), nextTurn());
         if (probes.isEmpty()) {
             return at;
         }
@@ -95,20 +89,19 @@ final class Prober {
             }
         }
         expireFinished(now);
-        if (isSmallGroup()) {
-            pairs.update(interval());
-            if (now >= nextDue()) {
-                probeDueMembers(now);
-                probeUnknownMember(now);
-            }
-        } else if (now >= nextProbeAt) {
-            nextProbeAt = now + interval();
+        pairs.update(interval());
+        if (now >= nextDue()) {
+            probeDueMembers(now);
+            probeUnknownMember(now);
+        }
+        if (now >= nextTurn()) {
+            lastTurnAt = now;
             probeNextMember(now);
         }
     }
 
-    private boolean isSmallGroup() {
-        return nodes.known() <= SMALL_GROUP_SIZE;
+    private long nextTurn() {
+        return pairs.takesTurns() && !self.isLeaving() ? lastTurnAt + pairs.turnInterval() : Long.MAX_VALUE;
     }
 
     private long interval() {
@@ -119,10 +112,10 @@ final class Prober {
         return profiles.own().gossipToTheDeadTime().toNanos();
     }
 
-    /** Returns when a node of a small group must next be probed or forgotten. */
+    /** Returns when a node with its own schedule must next be probed or forgotten. */
     private long nextDue() {
         long next = nodes.hasUnknown() ? nextUnknownProbeAt : Long.MAX_VALUE;
-        for (Node node : nodes.members()) {
+        for (Node node : pairs.scheduled()) {
             if (!nodes.isSelf(node)) {
                 next = Math.min(next, node.isGone() ? node.since() + deadRetention() + 1 : dueAt(node));
             }
@@ -136,7 +129,7 @@ final class Prober {
 
     private void probeDueMembers(long now) {
         nodes.forgetGone(now - deadRetention());
-        for (Node node : List.copyOf(nodes.members())) {
+        for (Node node : List.copyOf(pairs.scheduled())) {
             if (!nodes.isSelf(node) && !node.isGone() && dueAt(node) <= now) {
                 startProbe(node, true, now);
             }
@@ -156,14 +149,10 @@ final class Prober {
     }
 
     private void probeNextMember(long now) {
-        if (self.isLeaving()) {
-            return;
-        }
         Node node = nodes.nextToProbe(now, deadRetention(), n -> !n.isGone() && !isBeingProbed(n));
         if (node != null) {
             startProbe(node, true, now);
         }
-        probeUnknownMember(now);
     }
 
     private void probeUnknownMember(long now) {
@@ -302,11 +291,9 @@ final class Prober {
 
     /** Records a ping from another node. */
     void handlePing(Endpoint sender, long now) {
-        if (isSmallGroup()) {
-            for (Node node : nodes.members()) {
-                if (node.endpoint().equals(sender)) {
-                    node.recordPingReceived(now);
-                }
+        for (Node node : pairs.scheduled()) {
+            if (node.endpoint().equals(sender)) {
+                node.recordPingReceived(now);
             }
         }
     }

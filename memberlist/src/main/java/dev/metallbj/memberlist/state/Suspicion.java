@@ -84,7 +84,7 @@ final class Suspicion {
         if (nodes - 2 < expectedConfirmations) {
             expectedConfirmations = 0;
         }
-        long min = GroupScaling.suspicionTimeout(parameters.suspicionMult(), nodes, parameters.probeInterval());
+        long min = parameters.shortestSuspicion(nodes);
         long recheckInterval = isWatched ? parameters.probeTimeout().toNanos() : 0;
         long max = parameters.suspicionMaxTimeoutMult() * min;
         return new Suspicion(accuser, expectedConfirmations, recheckInterval, min, max, now, silence);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.memberlist.state.Input;
 import dev.metallbj.memberlist.state.Parameters;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,36 +36,40 @@ final class DetectionSimulationTest {
         assertTrue(times.quantile(1).toMillis() <= 430, times::toString);
     }
 
-    @Test
-    void aMemberThatFailsTogetherWithItsNeighborsIsDetectedQuickly() {
-        for (int seed = 0; seed < 10; seed++) {
-            Simulation simulation = Simulation.started(8, Parameters.FAST, seed);
-            simulation.hosts().subList(0, 3).forEach(Host::cutPower);
+    @ParameterizedTest
+    @CsvSource({"8, 3, 10, 600", "16, 4, 5, 700", "100, 25, 1, 1000"})
+    void aMemberThatFailsTogetherWithItsNeighborsIsDetectedQuickly(int size, int failing, int runs, int limitMillis) {
+        for (int seed = 0; seed < runs; seed++) {
+            Simulation simulation = Simulation.started(size, Parameters.FAST, seed);
+            simulation.hosts().stream()
+                    .sorted(Comparator.comparing(Host::name))
+                    .limit(failing)
+                    .forEach(Host::cutPower);
             Duration time = simulation.untilConverged(Duration.ofMinutes(1));
-            assertTrue(time.toMillis() <= 600, time::toString);
+            assertTrue(time.toMillis() <= limitMillis, time::toString);
         }
     }
 
     /** Idle gossip is most of an idle speaker's CPU time. One probe per member and interval is 25 packets a second. */
     @ParameterizedTest
-    @CsvSource({"3, 14", "8, 19"})
-    void idleSmallGroupsSendFewPackets(int size, int packetsPerSecond) {
+    @CsvSource({"3, 14", "8, 19", "16, 21"})
+    void idleGroupsSendFewPackets(int size, int packetsPerSecond) {
         GroupStatistics idle = GroupStatistics.of(size, Parameters.FAST, 0, Load.NONE, Duration.ofSeconds(30), 1);
         assertTrue(idle.packetsSent() <= packetsPerSecond, idle::toString);
     }
 
     @Test
-    void tenMembersDetectAPowerCutWithin800Milliseconds() {
+    void tenMembersDetectAPowerCutWithin500Milliseconds() {
         Durations times = powerCuts(10, 0.01, 30, Parameters.FAST);
         System.out.println("fast, 10 members, power cut: " + times);
-        assertTrue(times.quantile(1).toMillis() <= 800, times::toString);
+        assertTrue(times.quantile(1).toMillis() <= 500, times::toString);
     }
 
     @Test
-    void aHundredMembersDetectAPowerCutWithin1500Milliseconds() {
+    void aHundredMembersDetectAPowerCutWithin500Milliseconds() {
         Durations times = powerCuts(100, 0.01, 3, Parameters.FAST);
         System.out.println("fast, 100 members, power cut: " + times);
-        assertTrue(times.quantile(1).toMillis() <= 1500, times::toString);
+        assertTrue(times.quantile(1).toMillis() <= 500, times::toString);
     }
 
     @Test

@@ -47,7 +47,7 @@ public record GroupSnapshot(Phase phase, long joinedAt, Map<String, Peer> peers,
      *
      * @param meta its metadata; empty for a MetalLB speaker
      * @param since when its status last changed, in monotonic nanoseconds
-     * @param heardAt when it was last heard, in monotonic nanoseconds
+     * @param heardAt when this speaker, or presumably another one, last heard it, in monotonic nanoseconds
      */
     public record Peer(Status status, Optional<MemberMeta> meta, long since, long heardAt) {
         public boolean isLive() {

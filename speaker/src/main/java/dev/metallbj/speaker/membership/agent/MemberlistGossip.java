@@ -36,6 +36,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -155,10 +156,20 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
                     before != null && peer != null && before.meta().equals(member.meta())
                             ? peer.meta()
                             : MemberMetaCodec.decode(member.meta());
-            peers.put(node, new Peer(status(member.status()), meta, member.since(), member.heardAt()));
+            peers.put(node, new Peer(status(member.status()), meta, member.since(), heardAt(member, peer, view)));
         });
         return new GroupSnapshot(
                 phase(view.phase()), view.since(), peers, view.confirmedAt(), view.shortestDetection());
+    }
+
+    /** This speaker may probe a member only rarely, but its neighbors heard it until shortly before the suspicion. */
+    private static long heardAt(Member member, @Nullable Peer before, View view) {
+        if (before == null || before.isMetalLb() || member.status() == MemberStatus.ALIVE) {
+            return member.heardAt();
+        }
+        long byNeighbors =
+                before.status() == Status.ALIVE ? member.since() - view.shortestDetection() : before.heardAt();
+        return Math.max(member.heardAt(), byNeighbors);
     }
 
     private static Phase phase(View.Phase phase) {
