@@ -116,9 +116,11 @@ final class OwnershipRules {
                 .filter(home -> home.revision() > holding.revision())
                 .isPresent();
         Tenure tenure = isHomeNewer && holding.tenure() == Tenure.FAILED_OVER ? Tenure.MOVED : holding.tenure();
-        boolean shouldMove = holding.isReleasing()
-                || !situation.isMember(holder.speaker())
-                || situation.revision() > holding.revision() && !situation.keeps(holder.node(), tenure);
+        // A holder that has read more may be releasing the IPs to another node than this one.
+        boolean shouldMove = !situation.isMember(holder.speaker())
+                || holding.isReleasing() && situation.readUpTo() >= holding.revision()
+                || (holding.isReleasing() || situation.revision() > holding.revision())
+                        && !situation.keeps(holder.node(), tenure);
         return shouldMove && !situation.mayShareFailure(Owner.of(holder));
     }
 

@@ -66,6 +66,16 @@ final class OwnershipRulesTest {
     }
 
     @Test
+    void aReleaseForAnUnreadChangeIsLeftToTheNodeThatItFavors() {
+        otherHolds(Standing.RELEASING, 11);
+        situation.keeping.add(OTHER);
+        assertEquals(OWNED_BY_OTHER, step());
+
+        situation.revision = 11;
+        assertInstanceOf(Announcing.class, step());
+    }
+
+    @Test
     void aHolderWithAnOlderViewLosesTheIpsOnlyIfTheyShouldMove() {
         otherHolds(Standing.ELECTED, 9);
         situation.keeping.add(OTHER);
