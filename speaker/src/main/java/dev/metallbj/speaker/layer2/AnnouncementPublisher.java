@@ -7,6 +7,7 @@ import dev.metallbj.speaker.layer2.table.Announcement;
 import dev.metallbj.speaker.layer2.table.Announcements;
 import dev.metallbj.speaker.layer2.table.Announcements.Validity;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -119,7 +120,10 @@ final class AnnouncementPublisher {
         if (inputs.closedInterface().isEmpty() && !before.closedInterface().isEmpty()) {
             components.sender().refresh(now);
         }
-        components.sender().followLinks(components.context().interfaces().failed(), now);
+        // The interface check needs live members, so only proofs reveal that the gossip interface has failed.
+        Set<String> failed = new HashSet<>(components.context().interfaces().failed());
+        failed.addAll(components.context().proofs().silentInterfaces());
+        components.sender().followLinks(failed, now);
         components.foreign().follow(inputs.open(), components.table()::ownedOn, now);
         for (IpAddress ip : components.foreign().takeDefenses()) {
             components.sender().defend(ip, current);

@@ -107,9 +107,17 @@ public final class ClaimListener {
             return;
         }
         Optional<String> speaker = speaker(claim.source(), now);
+        // The network may have rewritten the source address, so an unknown sender can be any speaker.
+        if (claim.form().isGratuitous()
+                && context.proofs().isAnyDeaf(node -> speaker.orElse(node).equals(node), now)) {
+            // Its claim misleads the clients, and it cannot hear the correction, so the two do not continue.
+            ownerships.defend(claim.ip());
+        }
         if (speaker.isPresent()) {
             processClaimOfNode(claim, speaker.get(), now);
-        } else if (speaker(claim.mac(), now).isEmpty()) {
+        } else if (speaker(claim.mac(), now).isEmpty()
+                && context.sync().holders(claim.ip()).isEmpty()) {
+            // While another speaker holds the IP, this could be its frame with a rewritten source address.
             log.claimed(claim, now);
             if (claim.form() != Claim.Form.DUPLICATE_ADDRESS_DETECTION
                     && (foreign.isKnown(claim) || foreign.confirms(claim, now))) {
@@ -119,10 +127,6 @@ public final class ClaimListener {
     }
 
     private void processClaimOfNode(Claim claim, String node, long now) {
-        if (claim.form().isGratuitous() && context.proofs().isDeaf(node, now)) {
-            // Its claim misleads the clients, and it cannot hear the correction, so the two do not continue.
-            ownerships.defend(claim.ip());
-        }
         if (!claim.isProxied()
                 && claim.form() != Claim.Form.DUPLICATE_ADDRESS_DETECTION
                 && mayBeKernel(claim, node, now).isPresent()

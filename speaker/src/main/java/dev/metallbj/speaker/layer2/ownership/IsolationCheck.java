@@ -7,6 +7,7 @@ import dev.metallbj.speaker.layer2.sync.HoldingSync;
 import dev.metallbj.speaker.layer2.sync.Knowledge;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
 import dev.metallbj.speaker.netlink.Links;
 import java.time.Duration;
 import java.util.HashSet;
@@ -43,7 +44,12 @@ final class IsolationCheck {
     private final Set<String> closedInterfaces = new HashSet<>();
 
     private List<String> witnesses = List.of();
+
+    /** The witnesses that did not respond to direct messages even before the doubt began. */
+    private List<String> unpolled = List.of();
+
     private boolean asksGateway;
+    private boolean awaitsResponse;
 
     private GroupSnapshot group = GroupSnapshot.OFF;
     private long doubtSince = NO_DOUBT;
@@ -76,9 +82,13 @@ final class IsolationCheck {
         if (doubtSince == NO_DOUBT && silent.isPresent()) {
             witnesses =
                     alive.stream().filter(node -> !node.equals(silent.get())).toList();
+            unpolled = witnesses.stream()
+                    .filter(node -> sync.knowledge(node) == Knowledge.NONE)
+                    .toList();
             asksGateway = witnesses.isEmpty() && !isCutOff;
             if (!asksGateway || interfaces.checkGateways(now)) {
                 doubtSince = now;
+                awaitsResponse = true;
                 nextPoll = now;
                 timeout = timeout(before, now);
             }
@@ -120,10 +130,14 @@ final class IsolationCheck {
             return false;
         }
         long gateway = asksGateway ? interfaces.gatewayRepliedAt() : NO_DOUBT;
-        long respondedAt = Math.max(Math.max(sync.heardAt(), proofs.respondedAt()), gateway);
-        if (respondedAt > doubtSince || hasOlderWitness() && now - doubtSince >= RECONNECT_PERIOD) {
-            long delay = Math.max(0, respondedAt - doubtSince);
+        long respondedAt = Math.max(sync.heardAt(), gateway);
+        long delay = Math.max(respondedAt, proofs.respondedAt()) - doubtSince;
+        if (awaitsResponse && delay > 0 || respondedAt > doubtSince) {
+            awaitsResponse = false;
             graceUntil = Math.max(graceUntil, now + Math.min(RECONNECT_PERIOD, GRACE_FACTOR * delay));
+        }
+        // A proof does not end the doubt, because it may have arrived on another network than the clients'.
+        if (respondedAt > doubtSince || hasOlderWitness() && now - doubtSince >= RECONNECT_PERIOD) {
             doubtSince = NO_DOUBT;
             return true;
         }
@@ -134,9 +148,13 @@ final class IsolationCheck {
         return false;
     }
 
-    /** Returns until when this speaker takes over from no dead one, unless a witness responds. */
-    long doubtsUntil() {
-        if (doubtSince == NO_DOUBT || hasOlderWitness()) {
+    /**
+     * Returns until when this speaker takes over from no dead one, unless a witness responds.
+     *
+     * @param hasProvenWitness whether another speaker's proofs arrive on the clients' network
+     */
+    long doubtsUntil(boolean hasProvenWitness) {
+        if (doubtSince == NO_DOUBT || hasProvenWitness || hasOlderWitness()) {
             return graceUntil;
         }
         return Math.max(graceUntil, doubtSince + timeout);
@@ -153,11 +171,15 @@ final class IsolationCheck {
     /** A speaker that cannot be polled counts as a witness for as long as gossip reaches it. */
     private boolean hasOlderWitness() {
         return group.live().stream()
-                .anyMatch(node -> sync.knowledge(node) == Knowledge.NONE && group.status(node) == Status.ALIVE);
+                .filter(node -> unpolled.contains(node)
+                        || group.meta(node).filter(MemberMeta::reportsHoldings).isEmpty())
+                .anyMatch(node -> group.status(node) == Status.ALIVE);
     }
 
     private long nextPoll() {
-        return doubtSince != NO_DOUBT && witnesses.stream().anyMatch(group::isLive) ? nextPoll : Long.MAX_VALUE;
+        return nextPoll < doubtSince + timeout && witnesses.stream().anyMatch(group::isLive)
+                ? nextPoll
+                : Long.MAX_VALUE;
     }
 
     long nextDue() {

@@ -170,7 +170,8 @@ public final class OwnershipTable {
                         .accept(service.name)));
         Set<String> reporters = context.sync.takeChangedNodes();
         forEachInvolving(reporters, later);
-        if (context.isolation.conclude(now) || !reporters.isEmpty()) {
+        boolean doubtEnded = context.isolation.conclude(now);
+        if (doubtEnded || !reporters.isEmpty()) {
             undecided.forEach(urgent);
         }
         if (context.interfaces.conclude(now)) {
@@ -183,7 +184,8 @@ public final class OwnershipTable {
         if (hasRecovered) {
             context.isolation.outageEnded(now);
         }
-        if (context.proofs.takeReconnected() || hasRecovered) {
+        // Another speaker may have claimed this node's IPs during its outage, and failed before that ended.
+        if (context.proofs.takeReconnected() || hasRecovered || doubtEnded && !context.group.hasLive()) {
             defendAll();
         }
         splitBrains.removeIf(context.group::isLive);

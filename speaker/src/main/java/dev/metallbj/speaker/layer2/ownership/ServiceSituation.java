@@ -217,7 +217,7 @@ final class ServiceSituation implements Situation {
             return Long.MIN_VALUE;
         }
         long proofs = context.proofs.pendingUntil(node -> owner.orElse(node).equals(node) && !proven.contains(node));
-        return owner.isPresent() ? Math.max(proofs, context.isolation.doubtsUntil()) : proofs;
+        return owner.isPresent() ? Math.max(proofs, context.isolation.doubtsUntil(!proven.isEmpty())) : proofs;
     }
 
     @Override

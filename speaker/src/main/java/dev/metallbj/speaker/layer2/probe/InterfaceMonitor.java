@@ -177,6 +177,8 @@ public final class InterfaceMonitor {
             if (host.address.equals(reply.ip())) {
                 check.known.put(host.address, reply.mac());
                 check.repliedAt = now;
+                // With a longer failover time, an outage that other nodes report may not be a failure here yet.
+                check.recoveredAt = check.round.probesSent() > PACE.probes() / 2 ? now : check.recoveredAt;
                 recover(reply.interfaceName(), check, now);
                 check.round = pace.startAt(now + CHECK_INTERVAL);
                 if (host.name.equals(GATEWAY)) {

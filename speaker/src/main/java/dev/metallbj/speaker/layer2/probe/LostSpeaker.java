@@ -50,7 +50,9 @@ final class LostSpeaker {
 
     /** Records a response. Returns whether the speaker was not proven on that interface before. */
     boolean responded(String interfaceName, boolean isSuspect, long now) {
-        provenSince = isSuspect || validUntil.isEmpty() ? now : provenSince;
+        // After a pause of this process, frames are processed before the old proofs are discarded.
+        boolean hasLapsed = validUntil.values().stream().allMatch(until -> now >= until);
+        provenSince = isSuspect || hasLapsed ? now : provenSince;
         return validUntil.put(interfaceName, now + (isSuspect ? VALIDITY_WHILE_SUSPECT : VALIDITY)) == null;
     }
 

@@ -185,6 +185,16 @@ public final class ProofTracker {
         return respondedAt;
     }
 
+    /** Returns the interfaces on which no proof arrives, although proofs have arrived on another for a while. */
+    public Set<String> silentInterfaces() {
+        if (lost.values().stream().noneMatch(speaker -> speaker.isLasting() && speaker.isProvenAnywhere())) {
+            return Set.of();
+        }
+        return channels.keySet().stream()
+                .filter(name -> lost.values().stream().noneMatch(speaker -> speaker.isProven(Set.of(name))))
+                .collect(Collectors.toSet());
+    }
+
     /** Returns whether a lost speaker has been proven for so long that gossip is evidently blocked. */
     public boolean isLasting(String node) {
         LostSpeaker speaker = lost.get(node);
@@ -238,10 +248,12 @@ public final class ProofTracker {
         return Optional.ofNullable(senders.get(mac));
     }
 
-    /** Returns whether the node's speaker is lost, and sends frames but does not receive this speaker's. */
-    public boolean isDeaf(String node, long now) {
-        LostSpeaker speaker = lost.get(node);
-        return speaker != null && speaker.isAudible(now) && !speaker.isProvenAnywhere();
+    /** Returns whether one of the matching nodes' speakers is lost, and sends frames but does not receive any. */
+    public boolean isAnyDeaf(Predicate<String> nodes, long now) {
+        return lost.entrySet().stream()
+                .filter(entry -> nodes.test(entry.getKey()))
+                .map(Map.Entry::getValue)
+                .anyMatch(speaker -> speaker.isAudible(now) && !speaker.isProvenAnywhere());
     }
 
     /** Keeps the proofs valid for a moment, after this process was paused. */
