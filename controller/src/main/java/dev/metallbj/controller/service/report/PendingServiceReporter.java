@@ -8,6 +8,8 @@ import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.text.Truncation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +26,7 @@ public final class PendingServiceReporter {
     private static final int MAX_MESSAGE_LENGTH = 200;
 
     private final GaugeFamily pending;
+    private Set<String> reasons = Set.of();
 
     /** Registers the metric family. It has no series while no Service is pending. */
     public PendingServiceReporter(Metrics metrics) {
@@ -35,8 +38,11 @@ public final class PendingServiceReporter {
 
     /** Updates the metric. */
     public void count(WaitingServices waiting) {
-        pending.clear();
-        waiting.countByReason().forEach((reason, count) -> pending.set(count, reason));
+        // A series that remains is never removed, because a concurrent scrape would miss it.
+        Map<String, Integer> counts = waiting.countByReason();
+        counts.forEach((reason, count) -> pending.set(count, reason));
+        reasons.stream().filter(reason -> !counts.containsKey(reason)).forEach(pending::remove);
+        reasons = counts.keySet();
     }
 
     /** Removes all series, because only the leader counts pending Services. */
