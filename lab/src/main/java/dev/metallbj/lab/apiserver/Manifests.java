@@ -1,5 +1,6 @@
 package dev.metallbj.lab.apiserver;
 
+import dev.metallbj.lab.run.Await;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -96,7 +97,7 @@ public final class Manifests {
                     .forEach(crd -> names.add(crd.getMetadata().getName()));
         }
         for (String name : names) {
-            client.apiextensions()
+            var spec = client.apiextensions()
                     .v1()
                     .customResourceDefinitions()
                     .withName(name)
@@ -108,8 +109,28 @@ public final class Manifests {
                                             .anyMatch(c -> c.getType().equals("Established")
                                                     && c.getStatus().equals("True")),
                             CRD_TIMEOUT.toMillis(),
-                            TimeUnit.MILLISECONDS);
+                            TimeUnit.MILLISECONDS)
+                    .getSpec();
+            spec.getVersions().stream()
+                    .filter(version -> version.getServed())
+                    .forEach(version -> awaitDiscovery(
+                            spec.getGroup() + "/" + version.getName(),
+                            spec.getNames().getPlural()));
         }
+    }
+
+    /** Discovery lists a kind only a moment after its CRD is established. */
+    private void awaitDiscovery(String apiVersion, String plural) {
+        Await.require(
+                Duration.ofMillis(20),
+                CRD_TIMEOUT,
+                () -> {
+                    var served = client.getApiResources(apiVersion);
+                    return served != null
+                            && served.getResources().stream()
+                                    .anyMatch(kind -> kind.getName().equals(plural));
+                },
+                () -> "discovery does not list " + plural + " in " + apiVersion);
     }
 
     private static List<Path> yamlFiles(Path directory) {

@@ -330,7 +330,9 @@ final class ControllerCluster implements AutoCloseable {
     /** Waits until each of these Services has an IP. The controller writes statuses in parallel, in any order. */
     void awaitAssigned(String namespace, String... names) {
         for (String name : names) {
-            await(namespace + "/" + name + " has an IP", () -> !ips(namespace, name).isEmpty());
+            await(
+                    namespace + "/" + name + " has an IP",
+                    () -> !ips(namespace, name).isEmpty());
         }
     }
 

@@ -50,9 +50,7 @@ class SplitBrainIT {
     private static final int STORM_REQUESTS_PER_MILLI = 50;
 
     private static final Duration FAILOVER_LIMIT = Duration.ofSeconds(5);
-    /**
-     * The time until one announcer remains after a partition. It is 1 s when idle ({@code make bench ONLY=partition}).
-     */
+    /** The time until one announcer remains after a partition. */
     private static final Duration CONVERGENCE_LIMIT = Duration.ofSeconds(2);
 
     private static final String MANIFEST = """
