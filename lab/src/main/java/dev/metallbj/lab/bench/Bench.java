@@ -7,6 +7,8 @@ import dev.metallbj.lab.bench.bgp.BgpOutageBenchmark;
 import dev.metallbj.lab.bench.bgp.BgpRoutesBenchmark;
 import dev.metallbj.lab.bench.failover.FailoverBenchmark;
 import dev.metallbj.lab.bench.failover.FalseFailoverBenchmark;
+import dev.metallbj.lab.bench.failover.FreezeBenchmark;
+import dev.metallbj.lab.bench.failover.LargeGroupFailoverBenchmark;
 import dev.metallbj.lab.bench.failover.LoadedFailoverBenchmark;
 import dev.metallbj.lab.bench.failover.OwnershipProbeBenchmark;
 import dev.metallbj.lab.bench.failover.PausedSpeakerBenchmark;
@@ -109,8 +111,13 @@ public final class Bench {
                     "failover", "outage after the announcing node's cable is pulled", 50, new FailoverBenchmark()),
             BenchmarkDefinition.of(
                     "failover-repeated",
-                    "repeated node failures on 3 and 8 nodes, compared with earlier releases",
+                    "repeated node failures on 3 and 8 nodes, compared with the previous release",
                     new RepeatedFailoverBenchmark()),
+            BenchmarkDefinition.of(
+                    "failover-large",
+                    "idle CPU and node failures with 16 speakers and 200 Services",
+                    new LargeGroupFailoverBenchmark()),
+            BenchmarkDefinition.of("freeze", "false failovers when a node freezes repeatedly", new FreezeBenchmark()),
             BenchmarkDefinition.of(
                     "failover-loaded",
                     "failover with a 100m CPU limit, 1,300 Services and an ARP storm",
