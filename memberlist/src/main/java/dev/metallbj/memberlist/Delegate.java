@@ -48,6 +48,12 @@ public interface Delegate {
         return Duration.ZERO;
     }
 
+    /**
+     * Called when a suspect responds again before it is declared dead, if not even its kernel had responded, and another
+     * member could not reach it either. A paused process or a fault of this member therefore does not count.
+     */
+    default void silenceEnded(String node, Duration silence) {}
+
     /** Called after a new {@link MemberlistAgent#view} is published. */
     default void changed() {}
 

@@ -207,6 +207,7 @@ final class MembershipDriver implements AutoCloseable {
             for (Output output : membership.step(clock.now(), input)) {
                 perform(output);
             }
+            membership.takeSilences().forEach(delegate::silenceEnded);
         }
     }
 

@@ -6,6 +6,7 @@ import dev.metallbj.memberlist.wire.ReplyTo;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -204,6 +205,11 @@ public final class Membership {
     /** Returns this node. */
     public Member self() {
         return self.node().toMember();
+    }
+
+    /** Returns the silences that have ended since the last call, by member, as in {@code Delegate.silenceEnded}. */
+    public Map<String, Duration> takeSilences() {
+        return prober.takeSilences();
     }
 
     /** Returns the number of queued broadcasts. */

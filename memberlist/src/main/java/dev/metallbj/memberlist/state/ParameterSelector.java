@@ -14,6 +14,15 @@ import java.util.function.Predicate;
  * @param allowedSilence returns the time that a member asks for in its metadata
  */
 record ParameterSelector(Parameters own, Predicate<Bytes> isOurs, Function<Bytes, Duration> allowedSilence) {
+    /**
+     * The minimum silence before a suspicion. CPU quotas are granted per 100 ms, so a throttled process repeatedly
+     * stops for up to 90 ms and would otherwise be suspected each time.
+     */
+    private static final long CPU_QUOTA_PERIOD = Duration.ofMillis(100).toNanos();
+
+    /** A probe takes at most this fraction of the silence that a member allows. */
+    private static final int PROBE_SHARE_DIVISOR = 3;
+
     /** Ignores the metadata of unknown members, because members of this implementation cost more probes. */
     boolean isOurs(Node node) {
         return !node.isUnknown() && isOurs.test(node.meta());
@@ -24,10 +33,22 @@ record ParameterSelector(Parameters own, Predicate<Bytes> isOurs, Function<Bytes
         return isFast && !isOurs(node) ? Parameters.LAN : own;
     }
 
-    /** Returns the shortest suspicion that the member has asked for, in nanoseconds. One probe has failed before it. */
+    /** Returns how long a scheduled probe of the member waits for an ack, in nanoseconds. */
+    long probeDuration(Node node) {
+        long allowed = allowedNanos(node);
+        long minimum = allowed == 0 ? CPU_QUOTA_PERIOD : Math.min(CPU_QUOTA_PERIOD, allowed / PROBE_SHARE_DIVISOR);
+        return Math.max(of(node).probeInterval().toNanos(), minimum);
+    }
+
+    /**
+     * Returns the shortest suspicion that the member has asked for, in nanoseconds. A probe has failed before it, which
+     * on average began half an interval after the failure.
+     */
     long requestedSuspicion(Node node) {
-        return isOurs(node)
-                ? allowedSilence.apply(node.meta()).minus(own.probeInterval()).toNanos()
-                : 0;
+        return allowedNanos(node) - probeDuration(node) - own.probeInterval().toNanos() / 2;
+    }
+
+    private long allowedNanos(Node node) {
+        return isOurs(node) ? allowedSilence.apply(node.meta()).toNanos() : 0;
     }
 }

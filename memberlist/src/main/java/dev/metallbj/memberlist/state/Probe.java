@@ -86,6 +86,11 @@ final class Probe {
         return silence;
     }
 
+    /** Returns whether not even the node's kernel responded, and a relay did not reach the node either. */
+    boolean isSilenceConfirmed() {
+        return stream && silence == FailureEvidence.NO_RESPONSE && nacks > 0;
+    }
+
     void recordNack() {
         nacks++;
     }

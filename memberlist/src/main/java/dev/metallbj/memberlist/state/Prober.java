@@ -21,12 +21,6 @@ final class Prober {
     /** How long a late ack still counts after its probe has failed. */
     private static final long LATE_ACK_WINDOW = Duration.ofSeconds(5).toNanos();
 
-    /**
-     * The minimum silence before a suspicion. CPU quotas are granted per 100 ms, so a throttled process repeatedly
-     * stops for up to 90 ms and would otherwise be suspected each time.
-     */
-    private static final long CPU_QUOTA_PERIOD = Duration.ofMillis(100).toNanos();
-
     /** At most one unknown member is probed per interval, which covers all of them in about a minute. */
     private static final long UNKNOWN_MEMBER_PROBE_INTERVAL =
             Duration.ofMillis(250).toNanos();
@@ -45,6 +39,9 @@ final class Prober {
     private final Map<Long, Probe> probes = new HashMap<>();
     /** The probes that may still get an ack, oldest first: those that failed, and those acked only over UDP so far. */
     private final Map<Long, Probe> finished = new LinkedHashMap<>();
+
+    /** The last silence of each member that has responded again since {@link #takeSilences}. */
+    private final Map<String, Duration> silences = new HashMap<>();
 
     private long lastTurnAt;
     /** When to probe the next unknown member. Checked whenever a member's probe is due. */
@@ -183,7 +180,7 @@ final class Prober {
                 regular,
                 now,
                 now + parameters.probeTimeout().toNanos(),
-                now + (regular ? awareness.scale(Math.max(interval, CPU_QUOTA_PERIOD)) : interval));
+                now + (regular ? awareness.scale(profiles.probeDuration(node)) : interval));
         probes.put(probe.sequence(), probe);
         if (regular) {
             node.recordProbe(now);
@@ -272,10 +269,15 @@ final class Prober {
         rules.suspect(node, probe.silence(), now);
         node.suspicion().ifPresent(suspicion -> {
             if (probe.isRegular()) {
-                suspicion.firstHand();
+                suspicion.firstHand(now);
             }
             if (probe.silence() == FailureEvidence.NO_RESPONSE) {
                 suspicion.observe(FailureEvidence.NO_RESPONSE, now);
+            }
+            if (probe.isSilenceConfirmed() && node.kernelSeenAt() < probe.sentAt()) {
+                // On average, the silence began half an interval before the probe.
+                suspicion.recordSilence(
+                        probe.sentAt() - profiles.own().probeInterval().toNanos() / 2);
             }
         });
     }
@@ -332,6 +334,7 @@ final class Prober {
         Probe probe = find(number);
         Node node = probe == null ? null : nodes.find(probe.node());
         if (probe != null && node != null) {
+            endSilence(node, now);
             node.recordKernelResponse(now);
             probe.connected();
             observe(node, FailureEvidence.PAUSED, now);
@@ -383,9 +386,23 @@ final class Prober {
     private void recordAck(Probe probe, Function<Node, Output.Way> way, long now) {
         Node node = nodes.find(probe.node());
         if (node != null) {
+            endSilence(node, now);
             node.recordAck(now);
-            node.suspicion().ifPresent(Suspicion::recordAck);
+            node.suspicion().ifPresent(suspicion -> suspicion.recordAck(now - probe.sentAt()));
             outbox.add(new Output.Answered(node.name(), now - probe.sentAt(), way.apply(node)));
         }
+    }
+
+    private void endSilence(Node node, long now) {
+        node.suspicion()
+                .flatMap(suspicion -> suspicion.endSilence(now))
+                .ifPresent(silence -> silences.put(node.name(), silence));
+    }
+
+    /** See {@link Membership#takeSilences}. */
+    Map<String, Duration> takeSilences() {
+        Map<String, Duration> taken = Map.copyOf(silences);
+        silences.clear();
+        return taken;
     }
 }

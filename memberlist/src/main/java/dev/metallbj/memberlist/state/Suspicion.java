@@ -3,6 +3,7 @@ package dev.metallbj.memberlist.state;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The time that a suspect has to refute. It starts long and shrinks with each confirmation, so that one node with a
@@ -41,9 +42,13 @@ final class Suspicion {
     /** When the suspect's kernel last accepted a connection. */
     private long kernelSeenAt = Node.NEVER;
 
-    private boolean firstHand;
+    /** Since when the suspect's node has been silent for this node and another one. */
+    private long silentSince = Node.NEVER;
+
+    private long firstHandAt = Node.NEVER;
     private int rechecks;
     private long rechecksDoneAt;
+    private long roundTrip;
     private long postponed;
     private long requested;
 
@@ -138,12 +143,24 @@ final class Suspicion {
     }
 
     /** Records that this node's own probe failed. */
-    void firstHand() {
-        firstHand = true;
+    void firstHand(long now) {
+        firstHandAt = isFirstHand() ? firstHandAt : now;
     }
 
     boolean isFirstHand() {
-        return firstHand;
+        return firstHandAt != Node.NEVER;
+    }
+
+    /** Records that the suspect's node has been silent since the given time, also for another member. */
+    void recordSilence(long since) {
+        silentSince = silentSince == Node.NEVER ? since : silentSince;
+    }
+
+    /** Records a response. Returns the length of the silence that it ends, if one was recorded. */
+    Optional<Duration> endSilence(long now) {
+        long since = silentSince;
+        silentSince = Node.NEVER;
+        return since == Node.NEVER ? Optional.empty() : Optional.of(Duration.ofNanos(now - since));
     }
 
     /** Records an extra probe of the suspect. */
@@ -153,13 +170,14 @@ final class Suspicion {
         }
     }
 
-    /** Records that the suspect acked a probe. */
-    void recordAck() {
+    /** Records that the suspect acked a probe, after this many nanoseconds. */
+    void recordAck(long nanos) {
+        roundTrip = nanos;
         rechecks = 0;
     }
 
     private int requiredRechecks() {
-        return firstHand && kernelSeenAt == Node.NEVER ? RECHECKS : CAUTIOUS_RECHECKS;
+        return isFirstHand() && kernelSeenAt == Node.NEVER ? RECHECKS : CAUTIOUS_RECHECKS;
     }
 
     FailureEvidence silence() {
@@ -182,13 +200,14 @@ final class Suspicion {
      * at least {@link #UNVERIFIED_TIMEOUT}. Local pauses extend the normal timeout only if there are no rechecks,
      * because waiting input is handled before any timer.
      *
-     * @param provenAt when the suspect last acked; it has at least {@code min} from then
+     * @param provenAt when the suspect last acked; it has at least {@code min} from then, plus the round trip that the
+     *     next recheck needs
      */
     long deadline(long provenAt) {
         long slowDeadline = startedAt + Math.max(timeout(), UNVERIFIED_TIMEOUT) + postponed;
         long byFormula =
                 silence == FailureEvidence.SECOND_HAND ? slowDeadline : Math.min(slowDeadline, quickDeadline());
-        return Math.max(Math.max(byFormula, startedAt + requested), provenAt + Math.max(min, requested));
+        return Math.max(Math.max(byFormula, startedAt + requested), provenAt + roundTrip + Math.max(min, requested));
     }
 
     private long quickDeadline() {
@@ -196,6 +215,9 @@ final class Suspicion {
         if (recheckInterval == 0) {
             return quick + postponed;
         }
-        return rechecks < requiredRechecks() ? Long.MAX_VALUE : Math.max(quick, rechecksDoneAt);
+        // The suspicion may have begun second-hand, and a slow suspect needs the same time to respond to this node.
+        return rechecks < requiredRechecks()
+                ? Long.MAX_VALUE
+                : Math.max(Math.max(quick, firstHandAt + min), rechecksDoneAt);
     }
 }
