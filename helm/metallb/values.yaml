@@ -93,7 +93,7 @@ speaker:
     extraPatterns: []
   ignoreExcludeLB: false
   wanConfig: false
-  # How long a node may be silent before its IPs move, from 300ms to 10s. Raise it for virtual machines and Wi-Fi.
+  # How long a node may be silent before its IPs move, from 100ms to 10s. Raise it for virtual machines and Wi-Fi.
   failoverTime: 300ms
   standIn: 2m
   # Interval in seconds for repeating gratuitous ARP for every announced IP. 0 disables the repetition.

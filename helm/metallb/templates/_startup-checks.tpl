@@ -94,7 +94,7 @@ Takes {root, component}.
 {{- define "metallb.checkFailoverTime" -}}
 {{- $flag := index .flags "failover-time" -}}
 {{- $millis := include "metallb.millis" $flag.value | float64 -}}
-{{- if or (lt $millis 300.0) (gt $millis 10000.0) -}}
-{{- fail (printf "%s is %q, but must be a duration from 300ms to 10s" $flag.source $flag.value) -}}
+{{- if or (lt $millis 100.0) (gt $millis 10000.0) -}}
+{{- fail (printf "%s is %q, but must be a duration from 100ms to 10s" $flag.source $flag.value) -}}
 {{- end -}}
 {{- end -}}

@@ -20,6 +20,7 @@ import dev.metallbj.speaker.status.StatusReporter;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
@@ -41,15 +42,16 @@ final class GossipFactory {
     GossipFactory(Arguments flags, KubernetesClient client, String namespace) throws StartupException {
         Path file = Path.of(flags.get(SpeakerFlags.ML_CONFIG_FILE));
         boolean wan = flags.get(SpeakerFlags.ML_WAN_CONFIG);
+        Duration failoverTime = flags.get(SpeakerFlags.FAILOVER_TIME);
         String directory = flags.get(SpeakerFlags.ML_SECRET_KEY_PATH);
         String secret = flags.get(SpeakerFlags.ML_SECRET_NAME);
         if (directory.isEmpty() || secret.isEmpty() || Files.exists(GossipSettings.secretFile(directory))) {
-            settings = GossipSettings.read(file, wan, directory, fileProblems::add);
+            settings = GossipSettings.read(file, wan, failoverTime, directory, fileProblems::add);
         } else {
             byte[] key = GossipSecretReader.await(client, namespace, secret);
-            settings = GossipSettings.read(file, wan, key, fileProblems::add);
+            settings = GossipSettings.read(file, wan, failoverTime, key, fileProblems::add);
         }
-        settings.contradiction(flags.get(SpeakerFlags.FAILOVER_TIME)).ifPresent(fileProblems::add);
+        settings.contradiction().ifPresent(fileProblems::add);
     }
 
     /** Returns the gossip, not yet started. It is notified of the speaker Pods and nodes in {@code cluster}. */

@@ -116,9 +116,9 @@ final class SpeakerFlags {
 
     static final Flag<Duration> FAILOVER_TIME = Flag.of(
             "failover-time",
-            ValueType.duration(FailoverTime.DEFAULT, FailoverTime.MAX),
+            ValueType.duration(FailoverTime.MIN, FailoverTime.MAX),
             FailoverTime.DEFAULT,
-            "How long this node may be silent before other nodes take over its IPs, from 300ms to 10s. Raise it if"
+            "How long this node may be silent before other nodes take over its IPs, from 100ms to 10s. Raise it if"
                     + " nodes pause, as virtual machines do during snapshots.");
 
     static final Flag<Duration> STAND_IN = Flag.of(

@@ -42,7 +42,7 @@ class StartupChecksIT {
             controller: {resources: {limits: {memory: 100m}}}       | memory is 100m, but
             controller: {resources: {limits: {memory: 100MB}}}      | memory is 100MB, which is not a quantity
             speaker: {securityContext: {runAsNonRoot: true}}        | speaker.securityContext.runAsNonRoot is true
-            speaker: {failoverTime: 11s}                            | speaker.failoverTime is "11s", but must be a duration from 300ms to 10s
+            speaker: {failoverTime: 11s}                            | speaker.failoverTime is "11s", but must be a duration from 100ms to 10s
             speaker: {standIn: 30}                                  | speaker.standIn is "30", but must be a duration
             speaker: {memberlist: {mlBindAddrOverride: eth0}}       | mlBindAddrOverride is "eth0", but must be an IP address
             speaker: {memberlist: {mlBindPort: 7472}}               | and speaker.memberlist.mlBindPort are both 7472

@@ -71,7 +71,36 @@ enum Scenario {
     REPEATED_FREEZES(
             "nodes=4; 15..16 FREEZE n1; 25..26 FREEZE n1; 30..31 FREEZE n1; 35..36 FREEZE n1; 45..60 CABLE n2 eth0",
             Limits.DEFAULT,
-            onlyFirstFaultMoves(20, 44).andThen(failsOverQuickly(45))),
+            onlyFirstFaultMoves(20, 44).andThen(failsOverWithin(0.5, 45))),
+    RISING_LATENCY_RAISES_THE_FAILOVER_TIME(
+            "nodes=4; 15..16 SLOW n1 eth0 85; 18..19 SLOW n1 eth0 130; 21..22 SLOW n1 eth0 190; 24..25 SLOW n1 eth0 280;"
+                    + " 30..45 CABLE n2 eth0",
+            Limits.DEFAULT,
+            noMovesUntil(29).andThen(failsOverWithin(0.5, 30))),
+    FAST_FAILOVER_BESIDE_THE_DEFAULT(
+            "nodes=5 services=10 FAST_FAILOVER; 15..15.2 ISOLATE n1; 20..35 CABLE n4 eth0",
+            Limits.DEFAULT,
+            noMovesUntil(19).andThen(failsOverWithin(0.15, 20))),
+    FAST_FAILOVER_WITH_BLOCKED_GOSSIP(
+            "nodes=4 FAST_FAILOVER; 15..25 GOSSIP_BLOCKED n3; 30..32 PAUSE n2", Limits.DEFAULT, noMovesUntil(40)),
+    HUNG_SPEAKER(
+            "nodes=3; 15..17.5 PAUSE n1", Limits.DEFAULT, isReplyingAt(16.1).andThen(noMovesUntil(30))),
+    HUNG_SPEAKER_WITHOUT_STAND_IN("nodes=3 ARP_INSPECTION; 15..17.5 PAUSE n1", Limits.DEFAULT, noMovesUntil(30)),
+    ROUND_TRIP_LONGER_THAN_THE_SUSPICION("nodes=2; 15..39 SLOW n2 eth0 119"),
+    DEAF_GOSSIP_INTERFACE("nodes=3 TWO_NETWORKS; 14.818..32 DEAF n3 eth0", Limits.DEFAULT, noMovesUntil(50)),
+    DEAD_GOSSIP_INTERFACE_BESIDE_SECOND_NIC("nodes=3 SECOND_NIC; 15..32 DEAD_PORT n3 eth0"),
+    GOSSIP_CARRIER_RETURNS_BEFORE_ITS_PORT_FORWARDS(
+            "nodes=2 TWO_NETWORKS; 15..20 CABLE n2 eth0; 16..45 DEAD_PORT n2 eth0", Limits.DEFAULT, noMovesUntil(60)),
+    CABLE_RETURNS_TO_DEAD_PORT("nodes=2 TWO_NETWORKS NAMED_INTERFACE; 19..23 CABLE n2 eth1; 20..45 DEAD_PORT n2 eth1"),
+    SUCCESSOR_FREEZES("nodes=3 TWO_NETWORKS; 15..26 DEAD_PORT n3 eth1; 28..44 FREEZE n1"),
+    SPEAKER_STARTS_DURING_SWITCH_STALL(
+            "nodes=3 TWO_NETWORKS NAMED_INTERFACE; 15..16 REBOOT n1 2000; 17..22 SWITCH_STALL eth1",
+            Limits.DEFAULT,
+            onlyFirstFaultMoves(17, 40)),
+    TWO_NODES_WITHOUT_UNICAST_REQUESTS(
+            "nodes=2; always DROP eth0 request unicast from_own; 15..30 ISOLATE n2",
+            Limits.DEFAULT,
+            failsOverWithin(1.2, 15)),
     REPEATED_LATENCY_SPIKES(
             "nodes=3; 15..16 SLOW n1 eth0 150; 20..21 SLOW n1 eth0 150; 25..26 SLOW n1 eth0 100; 30..45 SLOW n1 eth0 150",
             Limits.DEFAULT,
@@ -116,12 +145,19 @@ enum Scenario {
         };
     }
 
-    private static Consumer<History> failsOverQuickly(int faultAt) {
+    private static Consumer<History> failsOverWithin(double seconds, int faultAt) {
         return history -> {
             history.runUntil(faultAt);
             int moves = history.monitor().moves();
-            history.runUntil(faultAt + 0.5);
-            history.expect(history.monitor().moves() > moves, "the failover took at most 0.5 s");
+            history.runUntil(faultAt + seconds);
+            history.expect(history.monitor().moves() > moves, "the failover took at most " + seconds + " s");
+        };
+    }
+
+    private static Consumer<History> isReplyingAt(double seconds) {
+        return history -> {
+            history.runUntil(seconds);
+            history.expect(history.monitor().movedIps().isEmpty(), "every IP had replies that led to its node");
         };
     }
 

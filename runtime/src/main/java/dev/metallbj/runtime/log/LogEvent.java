@@ -28,6 +28,7 @@ public enum LogEvent {
     DUPLICATE_ANSWER("duplicateAnswer"),
     ELECTION_RULES("electionRules"),
     FAILOVER("failover"),
+    FAILOVER_TIME_RAISED("failoverTimeRaised"),
     FALSE_FAILOVER("falseFailover"),
     GOSSIP_ADDRESS_BACK("gossipAddressBack"),
     GOSSIP_ADDRESS_GONE("gossipAddressGone"),

@@ -50,23 +50,23 @@ final class AnnouncementPublisher {
 
     /** Records a pause of the given length, during which other speakers may have replied. */
     void resumeAfter(long pause) {
-        pauseNanos = pause;
+        pauseNanos = Math.max(pauseNanos, pause);
         notBefore = dependencies.wallMillis().getAsLong();
         resumedAt = dependencies.nanoTime().getAsLong();
     }
 
-    /** @param now the timestamp of the published snapshot, in monotonic nanoseconds */
-    void apply(IterationResult result, IterationInputs before, IterationInputs inputs, long now) {
-        Announcements next = nextSnapshot(!result.changes().isEmpty() || pauseNanos > 0, inputs, now);
-        if (pauseNanos > 0) {
-            // IPs that other nodes may have taken are claimed before the first reply.
+    /**
+     * @param isEvaluated whether no Service is waiting to be evaluated
+     * @param now the timestamp of the published snapshot, in monotonic nanoseconds
+     */
+    void apply(IterationResult result, boolean isEvaluated, IterationInputs before, IterationInputs inputs, long now) {
+        Announcements next = nextSnapshot(!result.changes().isEmpty(), inputs, now);
+        if (pauseNanos > 0 && isEvaluated && !components.context().sync().isRefreshing()) {
+            // Only now is it known which IPs have returned to this node, and which stay where they have moved.
             claimAgain(inputs.now());
-            claim(result.changes(), next, before, inputs);
-            published.set(next);
-        } else {
-            published.set(next);
-            claim(result.changes(), next, before, inputs);
         }
+        published.set(next);
+        claim(result.changes(), next, before, inputs);
         components.probes().send(dependencies.cluster(), now);
         components.context().standIns().collectKernelChecks(now, dependencies.gossip()::checkKernel);
     }

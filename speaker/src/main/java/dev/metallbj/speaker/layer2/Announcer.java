@@ -21,8 +21,8 @@ import dev.metallbj.speaker.layer2.telemetry.OwnershipMetrics;
 import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
-import dev.metallbj.speaker.membership.meta.FalseFailover;
 import dev.metallbj.speaker.membership.meta.HoldingReport;
+import dev.metallbj.speaker.membership.meta.SilenceReport;
 import dev.metallbj.speaker.membership.meta.SpoofCheckAck;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.speaker.netlink.Links;
@@ -168,6 +168,7 @@ public final class Announcer {
             publisher.resumeAfter(fence.lastPauseNanos());
             nodesChanged = true;
             components.context().proofs().resumed(now);
+            components.context().sync().refresh();
         }
         // Nothing is fenced while gossip considers all other speakers dead, but they may be running.
         if (!group.hasLive() && !group.peers().isEmpty() && now - LATE_ITERATION > iterationDueAt) {
@@ -182,7 +183,7 @@ public final class Announcer {
         IterationResult result = decide(before);
         long written = dependencies.nanoTime().getAsLong();
         if (fence.isOpen(written)) {
-            publisher.apply(result, before, inputs, written);
+            publisher.apply(result, due.isEmpty(), before, inputs, written);
             reportHoldings(written);
         }
         // A fenced speaker sends nothing, because other nodes may have taken over its IPs. It publishes and claims
@@ -304,9 +305,9 @@ public final class Announcer {
             switch (message) {
                 case HoldingReport report -> context.sync().received(report, now);
                 case SpoofCheckAck ack -> context.standIns().spoofCheckAcknowledged(ack.station());
-                case FalseFailover report -> {
+                case SilenceReport report -> {
                     if (failoverTime.learn(report, now)) {
-                        log.report(new Notice.FalseFailover(report.pause(), failoverTime.current()));
+                        log.report(new Notice.FailoverTimeRaised(report, failoverTime.current()));
                     }
                 }
             }

@@ -66,7 +66,8 @@ record AnnouncerComponents(
         HoldingSync sync = new HoldingSync(
                 node, settings.newestRules() >= MemberMeta.FIRST_RULE_SET_WITH_HOLDINGS, wallMillis << 16, now);
         Duration standIn = settings.sendsProbes() ? settings.standIn() : Duration.ZERO;
-        PlanningContext context = new PlanningContext(node, cluster, sync, gossip.proofKey(), standIn, notices);
+        PlanningContext context =
+                new PlanningContext(node, cluster, sync, gossip.proofKey(), standIn, settings.failoverTime(), notices);
         ForeignHosts foreign = new ForeignHosts(settings.refuseConflicts(), notices);
         AnnouncementPlanner planner = new AnnouncementPlanner(context, foreign, settings.sendsProbes());
         AddressTable table = new AddressTable(metrics);

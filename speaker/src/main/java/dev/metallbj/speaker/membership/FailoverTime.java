@@ -1,24 +1,29 @@
 package dev.metallbj.speaker.membership;
 
-import dev.metallbj.speaker.membership.meta.FalseFailover;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
+import dev.metallbj.speaker.membership.meta.SilenceReport;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
  * How long this node may be silent before other nodes take over its IPs (behaviour 7.8). It starts at
- * {@code --failover-time}, and grows after a false failover. An ongoing pause is indistinguishable from a failure, so
- * the speaker that took over notifies the node afterwards, and the node gossips its new value.
+ * {@code --failover-time}, and grows after a silence that caused a false failover or came close to one. A speaker
+ * cannot tell whether its node or only its process was paused, so its peers report the silence afterwards, and it
+ * gossips its new value.
  *
  * <p>Owned by the announcer's loop thread. Times are monotonic nanoseconds.
  */
 public final class FailoverTime {
-    /** The default and the minimum, which the {@code fast} gossip profile achieves by itself. */
+    /** The shortest time that a user can set. */
+    public static final Duration MIN = Duration.ofMillis(100);
+
+    /** The default, which the {@code fast} gossip profile achieves by itself. */
     public static final Duration DEFAULT = Duration.ofMillis(300);
 
     /** The longest time that a user can set, or another speaker can ask for. */
@@ -33,26 +38,38 @@ public final class FailoverTime {
     /** The longest time from the end of a pause until the report of it arrives. */
     private static final Duration REPORT_DELAY = Duration.ofSeconds(1);
 
+    /** A shorter silence is harmless, or is another speaker's report of the one that was just learned. */
+    private static final double MIN_SILENCE_SHARE = 0.6;
+
     /** When the nodes whose IPs this one has taken over were last heard. */
     private final Map<String, Long> silentSince = new HashMap<>();
 
     private Duration current;
     private long joiningAt;
 
-    /** @param configured from {@link #DEFAULT} to {@link #MAX} */
+    /** @param configured from {@link #MIN} to {@link #MAX} */
     public FailoverTime(Duration configured, long now) {
         this.current = configured;
         this.joiningAt = now;
     }
 
-    /** Returns the time that a speaker asks for; zero for the default. */
-    public static Duration of(MemberMeta meta) {
-        return Duration.ofMillis(Math.clamp(meta.takeovers().failoverMillis(), 0, MAX.toMillis()));
+    /** Returns the time that a speaker asks for; empty for the default. */
+    public static Optional<Duration> of(MemberMeta meta) {
+        long millis = meta.takeovers().failoverMillis();
+        return millis <= 0
+                ? Optional.empty()
+                : Optional.of(Duration.ofMillis(Math.clamp(millis, MIN.toMillis(), MAX.toMillis())));
+    }
+
+    /** Shortens a detection timer in proportion, if the configured failover time is below the default. */
+    public static Duration scale(Duration timer, Duration configured) {
+        return timer.multipliedBy(Math.min(configured.toMillis(), DEFAULT.toMillis()))
+                .dividedBy(DEFAULT.toMillis());
     }
 
     /** Returns the time that applies, which is longer than the requested one with a slower gossip profile. */
     public static Duration effective(Duration requested, GroupSnapshot group) {
-        return Collections.max(List.of(requested, DEFAULT, Duration.ofNanos(group.fenceNanos())));
+        return Collections.max(List.of(requested, Duration.ofNanos(group.fenceNanos())));
     }
 
     /** Returns this node's failover time. */
@@ -75,25 +92,24 @@ public final class FailoverTime {
      *
      * @param isJoining whether this speaker is starting or has lost carrier. Its silence is then not a pause
      */
-    public void follow(GroupSnapshot group, boolean isJoining, long now, BiConsumer<String, FalseFailover> out) {
+    public void follow(GroupSnapshot group, boolean isJoining, long now, BiConsumer<String, SilenceReport> out) {
         joiningAt = isJoining ? now : joiningAt;
         silentSince.values().removeIf(since -> now - since > MAX_PAUSE.toNanos());
         for (String node : List.copyOf(silentSince.keySet())) {
             if (group.isLive(node)) {
                 Duration silence = Duration.ofNanos(now - Objects.requireNonNull(silentSince.remove(node)));
                 // A node with a long round trip is never silent for long, but has still exceeded its failover time.
-                Duration exceeded = group.meta(node).map(FailoverTime::of).orElse(DEFAULT);
-                out.accept(node, new FalseFailover(Collections.max(List.of(silence, exceeded, DEFAULT))));
+                Duration exceeded = group.meta(node).flatMap(FailoverTime::of).orElse(DEFAULT);
+                out.accept(node, new SilenceReport(Collections.max(List.of(silence, exceeded)), true));
             }
         }
     }
 
     /** Processes another speaker's message. Returns whether the failover time has grown. */
-    public boolean learn(FalseFailover message, long now) {
-        Duration wanted = Collections.min(List.of(message.pause().multipliedBy(2), MAX_LEARNED));
-        // Several speakers report the same pause, with slightly different lengths.
-        boolean grows = now - joiningAt > message.pause().plus(REPORT_DELAY).toNanos()
-                && message.pause().compareTo(current) >= 0
+    public boolean learn(SilenceReport message, long now) {
+        Duration wanted = Collections.min(List.of(message.length().multipliedBy(2), MAX_LEARNED));
+        boolean grows = now - joiningAt > message.length().plus(REPORT_DELAY).toNanos()
+                && message.length().toMillis() >= MIN_SILENCE_SHARE * current.toMillis()
                 && wanted.compareTo(current) > 0;
         current = grows ? wanted : current;
         return grows;

@@ -1,7 +1,9 @@
 package dev.metallbj.speaker.membership;
 
 import dev.metallbj.speaker.membership.meta.MemberMeta;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -106,6 +108,15 @@ public record GroupSnapshot(Phase phase, long joinedAt, Map<String, Peer> peers,
             }
         }
         return false;
+    }
+
+    /** Returns the peers that are alive and not suspect, in order of their names, starting after the given one. */
+    public List<String> aliveAfter(String name) {
+        return peers.keySet().stream()
+                .filter(node -> status(node) == Status.ALIVE)
+                .sorted(Comparator.comparing((String node) -> node.compareTo(name) < 0)
+                        .thenComparing(Comparator.naturalOrder()))
+                .toList();
     }
 
     /** Returns the node names of all live peers. */

@@ -127,7 +127,7 @@ public final class GossipReporter {
                         isReporter ? Map.copyOf(deadSince) : Map.of(),
                         Optional.of(standInFor(own, group)),
                         heartbeat,
-                        Optional.of(FailoverTime.effective(FailoverTime.of(own), group))),
+                        Optional.of(FailoverTime.effective(FailoverTime.of(own).orElse(FailoverTime.DEFAULT), group))),
                 blockedPeers(group));
     }
 

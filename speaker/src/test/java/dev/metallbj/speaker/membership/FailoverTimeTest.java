@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
-import dev.metallbj.speaker.membership.meta.FalseFailover;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
 import dev.metallbj.speaker.membership.meta.MemberMetaCodec;
+import dev.metallbj.speaker.membership.meta.SilenceReport;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -22,14 +22,14 @@ class FailoverTimeTest {
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
     private final FailoverTime time = new FailoverTime(FailoverTime.DEFAULT, 0);
-    private final Map<String, FalseFailover> sent = new HashMap<>();
+    private final Map<String, SilenceReport> sent = new HashMap<>();
 
     private static GroupSnapshot group(Status status) {
         return new GroupSnapshot(Phase.JOINED, 0, Map.of("b", new Peer(status, Optional.empty(), 0, 0)), 0, 0);
     }
 
-    private static FalseFailover pause(long millis) {
-        return new FalseFailover(Duration.ofMillis(millis));
+    private static SilenceReport pause(long millis) {
+        return new SilenceReport(Duration.ofMillis(millis), true);
     }
 
     @Test
@@ -43,7 +43,7 @@ class FailoverTimeTest {
     }
 
     @Test
-    void aLongOutageIsNoFalseFailover() {
+    void aLongOutageIsNoSilenceReport() {
         time.tookOver("b", 10 * SECOND);
         time.follow(group(Status.ALIVE), false, 16 * SECOND, sent::put);
         assertEquals(Map.of(), sent);
@@ -57,6 +57,13 @@ class FailoverTimeTest {
         assertEquals(2_000, time.gossiped());
         assertTrue(time.learn(pause(65_000), 600 * SECOND));
         assertEquals(4_500, time.gossiped());
+    }
+
+    @Test
+    void aSilenceThatCameCloseToAFailoverRaisesTheTime() {
+        assertFalse(time.learn(new SilenceReport(Duration.ofMillis(170), false), 60 * SECOND));
+        assertTrue(time.learn(new SilenceReport(Duration.ofMillis(200), false), 61 * SECOND));
+        assertEquals(400, time.gossiped());
     }
 
     @Test
@@ -75,22 +82,24 @@ class FailoverTimeTest {
 
     @Test
     void theMetadataCarriesTheTimeWithinItsLimits() {
-        Map.of(0L, 0L, 4_000L, 4_000L, Long.MAX_VALUE, 10_000L, -1L, 0L).forEach((written, read) -> {
-            MemberMeta meta = new MemberMeta(
-                    5,
-                    5,
-                    false,
-                    List.of(),
-                    false,
-                    false,
-                    Set.of(),
-                    MemberMeta.Homes.NONE,
-                    MemberMeta.StandInState.NONE,
-                    new MemberMeta.Takeovers(false, 0, 0, written));
-            assertEquals(
-                    Duration.ofMillis(read),
-                    FailoverTime.of(
-                            MemberMetaCodec.decode(MemberMetaCodec.encode(meta)).orElseThrow()));
-        });
+        Map.of(0L, 300L, 1L, 100L, 4_000L, 4_000L, Long.MAX_VALUE, 10_000L, -1L, 300L)
+                .forEach((written, read) -> {
+                    MemberMeta meta = new MemberMeta(
+                            5,
+                            5,
+                            false,
+                            List.of(),
+                            false,
+                            false,
+                            Set.of(),
+                            MemberMeta.Homes.NONE,
+                            MemberMeta.StandInState.NONE,
+                            new MemberMeta.Takeovers(false, 0, 0, written));
+                    assertEquals(
+                            Duration.ofMillis(read),
+                            FailoverTime.of(MemberMetaCodec.decode(MemberMetaCodec.encode(meta))
+                                            .orElseThrow())
+                                    .orElse(FailoverTime.DEFAULT));
+                });
     }
 }

@@ -2,6 +2,8 @@ package dev.metallbj.lab.simulation.cluster;
 
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.lab.simulation.network.Network;
+import dev.metallbj.speaker.membership.FailoverTime;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -35,6 +37,8 @@ public record Layout(
         NO_STAND_IN,
         /** {@code --failover-time=4s} on the nodes with odd numbers. */
         SLOW_FAILOVER,
+        /** {@code --failover-time=100ms} on all nodes but the first, unless they have a longer one. */
+        FAST_FAILOVER,
         /** The clients' segment has no gateway. With two networks, the gateway is on eth0 instead. */
         NO_GATEWAY,
         /** The nodes also have eth2. */
@@ -53,6 +57,14 @@ public record Layout(
 
     public Layout with(List<IpFamily> newFamilies, Set<Option> newOptions, int older) {
         return new Layout(nodes, services, localServices, newFamilies, newOptions, older, olderRules);
+    }
+
+    /** The {@code --failover-time} of the node with this number. */
+    Duration failoverTime(int node) {
+        if (has(Option.SLOW_FAILOVER) && node % 2 == 1) {
+            return Duration.ofSeconds(4);
+        }
+        return has(Option.FAST_FAILOVER) && node > 1 ? FailoverTime.MIN : FailoverTime.DEFAULT;
     }
 
     /** The network of the pool and the clients. */

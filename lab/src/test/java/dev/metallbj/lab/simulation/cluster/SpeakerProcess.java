@@ -8,7 +8,6 @@ import dev.metallbj.lab.simulation.time.Scheduler;
 import dev.metallbj.lab.simulation.time.Timeline;
 import dev.metallbj.memberlist.AgentSettings;
 import dev.metallbj.memberlist.VirtualAgent;
-import dev.metallbj.memberlist.state.Parameters;
 import dev.metallbj.memberlist.wire.Encryption;
 import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.speaker.layer2.Announcer;
@@ -23,12 +22,12 @@ import dev.metallbj.speaker.layer2.packet.ReceivedFrame;
 import dev.metallbj.speaker.layer2.table.Announcements;
 import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
 import dev.metallbj.speaker.layer2.telemetry.OwnershipMetrics;
-import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.membership.GossipInbox;
 import dev.metallbj.speaker.membership.agent.GossipCallbacks;
 import dev.metallbj.speaker.membership.agent.MemberlistGossip;
 import dev.metallbj.speaker.membership.agent.MemberlistMetrics;
 import dev.metallbj.speaker.membership.config.GossipSettings;
+import dev.metallbj.speaker.membership.config.Profile;
 import dev.metallbj.speaker.membership.meta.DirectMessage;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -49,15 +48,6 @@ final class SpeakerProcess implements SimulatedSpeaker {
     private static final long TURN_WINDOW = 5 * Scheduler.SECOND;
     private static final int MAX_TURNS = 1_000;
     private static final int MAX_TURNS_PER_NODE = 100;
-
-    /** Compression is off because it costs most of the CPU time of gossip, and changes no decision. */
-    private static final GossipSettings GOSSIP = new GossipSettings(
-            "fast",
-            Parameters.FAST,
-            Encryption.OFF,
-            false,
-            AgentSettings.HANDOFF_QUEUE_DEPTH,
-            AgentSettings.QUEUE_CHECK_INTERVAL);
 
     private final Scheduler scheduler;
     private final Timeline timeline;
@@ -99,11 +89,12 @@ final class SpeakerProcess implements SimulatedSpeaker {
         agent = new VirtualAgent(cluster.gossipNetwork(), random.split(), () -> gossipAlarm.ringBy(scheduler.now()));
         reporter = new StatusReporter(cluster, node, this::run, random.split());
         Metrics metrics = new Metrics();
+        Duration failoverTime = cluster.layout().failoverTime(node.number());
         gossip = new MemberlistGossip(
                 node.name(),
                 node.address(),
                 AgentSettings.PORT,
-                GOSSIP,
+                gossipSettings(failoverTime),
                 agentPorts(metrics),
                 agent::create,
                 scheduler::now);
@@ -127,9 +118,7 @@ final class SpeakerProcess implements SimulatedSpeaker {
                         false,
                         standIn,
                         true,
-                        cluster.layout().has(Layout.Option.SLOW_FAILOVER) && node.number() % 2 == 1
-                                ? Duration.ofSeconds(4)
-                                : FailoverTime.DEFAULT,
+                        failoverTime,
                         newestRules),
                 new AnnouncerDependencies(
                         cache,
@@ -150,6 +139,18 @@ final class SpeakerProcess implements SimulatedSpeaker {
                 scheduler.now());
         gossip.start();
         wake();
+    }
+
+    /** Compression is off because it costs most of the CPU time of gossip, and changes no decision. */
+    private static GossipSettings gossipSettings(Duration failoverTime) {
+        return new GossipSettings(
+                "fast",
+                Profile.FAST.parameters(failoverTime),
+                Encryption.OFF,
+                false,
+                AgentSettings.HANDOFF_QUEUE_DEPTH,
+                AgentSettings.QUEUE_CHECK_INTERVAL,
+                failoverTime);
     }
 
     private GossipCallbacks agentPorts(Metrics metrics) {

@@ -29,6 +29,9 @@ public final class RandomPlan {
     /** Every seed that is a multiple of this number has 100 nodes. */
     private static final int LARGE_CLUSTER_PERIOD = 500;
 
+    /** One in this many seeds has the shortest failover time, which triples the simulated traffic. */
+    private static final int FAST_FAILOVER_PERIOD = 10;
+
     private static final double GENERATED_NETWORK_SHARE = 0.6;
     private static final boolean ALWAYS_MIXED = Boolean.getBoolean("simulation.older");
 
@@ -51,7 +54,7 @@ public final class RandomPlan {
 
     private RandomPlan(long seed) {
         random = new SplittableRandom(seed);
-        layout = layout(seed % LARGE_CLUSTER_PERIOD == 0);
+        layout = layout(seed % LARGE_CLUSTER_PERIOD == 0, seed % FAST_FAILOVER_PERIOD == 1);
     }
 
     /** Draws a plan with these kinds of faults. The same seed gives another plan with another list. */
@@ -67,7 +70,7 @@ public final class RandomPlan {
         return new Plan(seed, plan.layout, List.copyOf(plan.faults));
     }
 
-    private Layout layout(boolean isLarge) {
+    private Layout layout(boolean isLarge, boolean isFast) {
         int nodes = isLarge ? 100 : random.nextInt(2, 6);
         int services = isLarge ? 100 : random.nextInt(1, 2 * nodes + 1);
         Set<Option> options = EnumSet.noneOf(Option.class);
@@ -77,9 +80,10 @@ public final class RandomPlan {
                 case ISOLATED_PORTS -> options.contains(Option.TWO_NETWORKS) ? 0.15 : 0;
                 case ARP_INSPECTION, NO_GATEWAY -> 0.15;
                 case NO_STAND_IN, SLOW_FAILOVER -> 0.1;
+                case FAST_FAILOVER -> 0;
                 case STORAGE_NETWORK, OVERLAY, LOCAL_BRIDGE, SECOND_NIC -> isLarge ? 0 : 0.1;
             };
-            if (chance(share)) {
+            if (option == Option.FAST_FAILOVER ? isFast : chance(share)) {
                 options.add(option);
             }
         }

@@ -144,11 +144,14 @@ public final class AnnouncementPlanner {
                 || isAlone
                 || context.group.phase() == Phase.OFF
                 || table.allowed.inUse().stream().noneMatch(allowed -> allowed.contains(name)));
-        ProbeInputs current = new ProbeInputs(context.group, network, interfaces, speakerNodes, isAnnouncing());
+        // While it rejoins after a loss of carrier, a speaker keeps the IPs on its other interfaces.
+        boolean announces = context.exit == Situation.Exit.NONE
+                && (context.mayTakeOver || !network.closedInterface().isEmpty());
+        ProbeInputs current = new ProbeInputs(context.group, network, interfaces, speakerNodes, announces);
         if (!probeInputs.equals(Optional.of(current))) {
             probeInputs = Optional.of(current);
             context.interfaces.follow(interfaces, network.gateways(), now);
-            context.proofs.follow(interfaces, speakerNodes, predecessors, isAnnouncing(), now);
+            context.proofs.follow(interfaces, speakerNodes, predecessors, announces, now);
         }
     }
 

@@ -5,6 +5,7 @@ import dev.metallbj.speaker.layer2.probe.OpenInterfaces;
 import dev.metallbj.speaker.layer2.probe.ProofTracker;
 import dev.metallbj.speaker.layer2.sync.HoldingSync;
 import dev.metallbj.speaker.layer2.sync.Knowledge;
+import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
@@ -32,12 +33,23 @@ final class IsolationCheck {
     /** After an outage, the other nodes' interfaces come up and gossip finds them within this time. */
     private static final long RECONNECT_PERIOD = Duration.ofSeconds(2).toNanos();
 
-    /** A late response shows an outage that has just ended. The other speakers then get this multiple of the delay. */
-    private static final int GRACE_FACTOR = 3;
+    /** A later response shows an outage that has just ended, too late for gossip's own rechecks. */
+    private static final Duration TIMELY_RESPONSE = Duration.ofMillis(75);
 
-    private static final long POLL_INTERVAL = Duration.ofMillis(40).toNanos();
+    /** The other speakers then get this multiple of the excess. */
+    private static final int GRACE_FACTOR = 4;
+
+    /** One witness alone may be busy, or may have failed together with the silent node. */
+    private static final int WITNESSES_PER_POLL = 2;
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(40);
+    /** Leaves room in the frame budget for proofs. */
+    private static final long GATEWAY_POLL_INTERVAL = Duration.ofMillis(200).toNanos();
+
     private static final long NO_DOUBT = Long.MIN_VALUE / 2;
 
+    private final String self;
+    private final long pollInterval;
     private final HoldingSync sync;
     private final InterfaceMonitor interfaces;
     private final ProofTracker proofs;
@@ -59,7 +71,10 @@ final class IsolationCheck {
     private long nextPoll;
     private int position;
 
-    IsolationCheck(HoldingSync sync, InterfaceMonitor interfaces, ProofTracker proofs) {
+    IsolationCheck(
+            String self, HoldingSync sync, InterfaceMonitor interfaces, ProofTracker proofs, Duration failoverTime) {
+        this.self = self;
+        this.pollInterval = FailoverTime.scale(POLL_INTERVAL, failoverTime).toNanos();
         this.sync = sync;
         this.interfaces = interfaces;
         this.proofs = proofs;
@@ -72,10 +87,7 @@ final class IsolationCheck {
      */
     void follow(GroupSnapshot before, GroupSnapshot after, boolean isCutOff, long now) {
         group = after;
-        List<String> alive = before.live().stream()
-                .filter(node -> before.status(node) == Status.ALIVE)
-                .sorted()
-                .toList();
+        List<String> alive = before.aliveAfter(self);
         Optional<String> silent = alive.stream()
                 .filter(node -> after.status(node) == Status.SUSPECT || after.status(node) == Status.DEAD)
                 .findFirst();
@@ -90,6 +102,7 @@ final class IsolationCheck {
                 doubtSince = now;
                 awaitsResponse = true;
                 nextPoll = now;
+                position = 0;
                 timeout = timeout(before, now);
             }
         }
@@ -134,16 +147,24 @@ final class IsolationCheck {
         long delay = Math.max(respondedAt, proofs.respondedAt()) - doubtSince;
         if (awaitsResponse && delay > 0 || respondedAt > doubtSince) {
             awaitsResponse = false;
-            graceUntil = Math.max(graceUntil, now + Math.min(RECONNECT_PERIOD, GRACE_FACTOR * delay));
+            graceUntil = Math.max(
+                    graceUntil, now + Math.min(RECONNECT_PERIOD, GRACE_FACTOR * (delay - TIMELY_RESPONSE.toNanos())));
         }
         // A proof does not end the doubt, because it may have arrived on another network than the clients'.
         if (respondedAt > doubtSince || hasOlderWitness() && now - doubtSince >= RECONNECT_PERIOD) {
             doubtSince = NO_DOUBT;
             return true;
         }
-        if (now >= nextPoll()) {
-            nextPoll = now + POLL_INTERVAL;
-            sync.poll(witnesses.get(Math.floorMod(position++, witnesses.size())));
+        if (now >= nextPoll() && asksGateway) {
+            nextPoll = now + GATEWAY_POLL_INTERVAL;
+            interfaces.checkGateways(now);
+        } else if (now >= nextPoll()) {
+            nextPoll = now + pollInterval;
+            for (int i = 0; i < WITNESSES_PER_POLL; i++, position++) {
+                // Alternates between the nodes after and before this one, so that a large group polls evenly.
+                sync.poll(witnesses.get(
+                        Math.floorMod(position % 2 == 0 ? position / 2 : ~(position / 2), witnesses.size())));
+            }
         }
         return false;
     }
@@ -177,7 +198,8 @@ final class IsolationCheck {
     }
 
     private long nextPoll() {
-        return nextPoll < doubtSince + timeout && witnesses.stream().anyMatch(group::isLive)
+        return nextPoll < doubtSince + timeout
+                        && (asksGateway || witnesses.stream().anyMatch(group::isLive))
                 ? nextPoll
                 : Long.MAX_VALUE;
     }

@@ -32,6 +32,12 @@ sealed interface Ownership {
     record Idle(Owner owner) implements Ownership {}
 
     /**
+     * The owner's speaker hangs on a working node, but is still a member. This speaker replies with that node's MAC
+     * address. It reports no holding and sends no claims, so nothing has to be undone when the owner resumes.
+     */
+    record Covering(Owner owner) implements Ownership {}
+
+    /**
      * No speaker announces the Service, as far as this one knows.
      *
      * @param previous empty if the Service is new, or this speaker has just joined
@@ -57,6 +63,7 @@ sealed interface Ownership {
     default Optional<Owner> owner(String self) {
         return switch (this) {
             case Idle(Owner owner) -> Optional.of(owner);
+            case Covering(Owner owner) -> Optional.of(owner);
             case Waiting waiting -> waiting.previous;
             case Held held -> Optional.of(Owner.of(new Holder(self, held.holding())));
         };

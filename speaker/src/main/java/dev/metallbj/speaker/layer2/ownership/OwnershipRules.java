@@ -2,6 +2,7 @@ package dev.metallbj.speaker.layer2.ownership;
 
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.speaker.layer2.ownership.Ownership.Announcing;
+import dev.metallbj.speaker.layer2.ownership.Ownership.Covering;
 import dev.metallbj.speaker.layer2.ownership.Ownership.Held;
 import dev.metallbj.speaker.layer2.ownership.Ownership.Idle;
 import dev.metallbj.speaker.layer2.ownership.Ownership.Owner;
@@ -57,7 +58,7 @@ final class OwnershipRules {
         OwnershipRules rules = new OwnershipRules(situation);
         return switch (state) {
             case Held held -> rules.hold(held);
-            case Idle(Owner owner) -> rules.follow(new Waiting(Optional.of(owner), situation.now()));
+            case Idle _, Covering _ -> rules.follow(new Waiting(state.owner(rules.self), rules.now));
             case Waiting waiting -> rules.follow(waiting);
         };
     }
@@ -104,6 +105,10 @@ final class OwnershipRules {
         boolean isOwnNode = owner.node().equals(self) && situation.ranking().contains(self);
         if (isOwnNode || first.equals(self) && mayTakeFrom(holder)) {
             return take(Optional.of(owner), idle);
+        }
+        if (situation.isNextAfter(owner.speaker()) && situation.mayCover(owner)) {
+            return Step.to(new Covering(owner), "the owner's speaker hangs")
+                    .with(new Effect.RequestStandIn(owner.node()));
         }
         return first.equals(self) ? idle.with(new Effect.Watch(holder.speaker())) : idle;
     }

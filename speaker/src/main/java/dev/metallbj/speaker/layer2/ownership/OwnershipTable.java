@@ -77,8 +77,8 @@ public final class OwnershipTable {
                 && situation.canAnnounce()) {
             undecided.add(service.name);
         }
-        if (step.next() instanceof Ownership.Idle(Ownership.Owner owner)) {
-            follow(service, owner.speaker(), situation);
+        if (step.next() instanceof Ownership.Idle || step.next() instanceof Ownership.Covering) {
+            follow(service, step.next().owner(context.node).orElseThrow().speaker(), situation);
         }
         if (before.getClass() != step.next().getClass()) {
             String interfaces =
@@ -96,6 +96,7 @@ public final class OwnershipTable {
     private static String name(Ownership state) {
         return switch (state) {
             case Ownership.Idle _ -> "IDLE";
+            case Ownership.Covering _ -> "COVERING";
             case Ownership.Waiting _ -> "WAITING";
             case Ownership.Announcing _ -> "ANNOUNCING";
             case Ownership.Releasing _ -> "RELEASING";
@@ -136,12 +137,7 @@ public final class OwnershipTable {
 
     /** Gossip probes the owner's speaker more often if this one is next in line. */
     private void follow(ServiceState service, String speaker, ServiceSituation situation) {
-        boolean isNext = situation.ranking().stream()
-                .filter(candidate -> !candidate.equals(speaker))
-                .findFirst()
-                .map(context.node::equals)
-                .orElse(false);
-        service.predecessor = predecessors.replace(service.predecessor, isNext ? speaker : "");
+        service.predecessor = predecessors.replace(service.predecessor, situation.isNextAfter(speaker) ? speaker : "");
         if (situation.isProven(speaker)
                 && context.proofs.isLasting(speaker)
                 && !splitBrains.contains(speaker)

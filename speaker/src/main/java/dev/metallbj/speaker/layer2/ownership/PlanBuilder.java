@@ -35,6 +35,12 @@ final class PlanBuilder {
     }
 
     AnnouncementPlan build(ServiceState service, ServiceSituation situation, ServiceView view, Coverage current) {
+        if (service.ownership instanceof Ownership.Covering(Ownership.Owner hung)) {
+            Optional<StandIn> standIn = Optional.of(context.standIns.identity(hung.node()));
+            Coverage unclaimed =
+                    new Coverage(service.decidedIps, service.allowed, Set.copyOf(service.decidedIps), standIn);
+            return new AnnouncementPlan.Announce(unclaimed, List.of(), "", service.origin, false);
+        }
         Map<IpAddress, Ownership> states = states(service, view);
         Map<IpAddress, Ownership.Held> held = new LinkedHashMap<>();
         states.forEach((ip, state) -> {

@@ -35,6 +35,7 @@ public final class PlanningContext {
     /**
      * @param proofKey the key material for proof frames
      * @param standIn how long to stand in for a speaker whose node is up; zero turns the feature off
+     * @param failoverTime {@code --failover-time}, within which the checks before a takeover have to end
      * @param notices receives what is worth a log line, an Event or a metric
      */
     public PlanningContext(
@@ -43,17 +44,18 @@ public final class PlanningContext {
             HoldingSync sync,
             byte[] proofKey,
             Duration standIn,
+            Duration failoverTime,
             Consumer<Notice> notices) {
         this.node = node;
         this.cluster = cluster;
         this.elections = new Elections(cluster);
         this.segments = new Segments(elections::addresses);
         this.sync = sync;
-        this.proofs = new ProofTracker(node, segments, proofKey);
+        this.proofs = new ProofTracker(node, segments, proofKey, failoverTime);
         this.interfaces = new InterfaceMonitor(
                 node, segments, (name, hosts) -> notices.accept(new Notice.PathChanged(name, hosts)));
-        this.isolation = new IsolationCheck(sync, interfaces, proofs);
-        this.standIns = new StandIns(standIn, segments, cluster::isReady);
+        this.isolation = new IsolationCheck(node, sync, interfaces, proofs, failoverTime);
+        this.standIns = new StandIns(standIn, failoverTime, segments, cluster::isReady);
         this.notices = notices;
     }
 

@@ -10,6 +10,7 @@ import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import dev.metallbj.speaker.membership.meta.Holding.Tenure;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,8 @@ import java.util.stream.Collectors;
 
 /** Derives the {@link Situation} of one Service from the planner's state. An instance is used for one evaluation. */
 final class ServiceSituation implements Situation {
+    private static final long REFRESH_POLL_INTERVAL = Duration.ofMillis(50).toNanos();
+
     private final PlanningContext context;
     private final ServiceState service;
     private final ServiceView view;
@@ -204,6 +207,9 @@ final class ServiceSituation implements Situation {
 
     @Override
     public long doubtsFailureUntil(Optional<String> owner) {
+        if (context.sync.isRefreshing()) {
+            return now + REFRESH_POLL_INTERVAL;
+        }
         boolean isOfAnotherNode = home().map(HomeNode::name)
                 .or(() -> owner)
                 .filter(node -> !node.equals(self()))
@@ -218,6 +224,14 @@ final class ServiceSituation implements Situation {
         }
         long proofs = context.proofs.pendingUntil(node -> owner.orElse(node).equals(node) && !proven.contains(node));
         return owner.isPresent() ? Math.max(proofs, context.isolation.doubtsUntil(!proven.isEmpty())) : proofs;
+    }
+
+    @Override
+    public boolean mayCover(Ownership.Owner owner) {
+        return context.group.status(owner.speaker()) == Status.SUSPECT
+                && owner.speaker().equals(owner.node())
+                && context.exit == Exit.NONE
+                && context.standIns.verdict(owner.node(), clientInterfaces(), now) == StandIns.Verdict.YES;
     }
 
     @Override

@@ -78,6 +78,17 @@ interface Situation {
      */
     long doubtsFailureUntil(Optional<String> owner);
 
+    /** Returns whether this node is the best candidate apart from the given one. */
+    default boolean isNextAfter(String node) {
+        return ranking().stream()
+                .filter(candidate -> !candidate.equals(node))
+                .limit(1)
+                .anyMatch(self()::equals);
+    }
+
+    /** Returns whether the owner's speaker hangs, and this one can reply on behalf of its node. */
+    boolean mayCover(Ownership.Owner owner);
+
     /** Returns whether a speaker might reply on behalf of the node. */
     boolean mayHaveStandIn(String node);
 

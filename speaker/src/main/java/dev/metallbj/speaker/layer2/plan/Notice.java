@@ -4,6 +4,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.probe.Target;
 import dev.metallbj.speaker.layer2.standin.StandInChange;
+import dev.metallbj.speaker.membership.meta.SilenceReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -23,8 +24,8 @@ public sealed interface Notice {
     record Failover(String service, IpAddress ip, String from, boolean isDead, long silentNanos, long heardAt)
             implements Notice {}
 
-    /** Another node took over this one's IPs during a pause, so this one now gets more time. */
-    record FalseFailover(Duration pause, Duration failoverTime) implements Notice {}
+    /** This node was silent for a while, so it now gets more time. */
+    record FailoverTimeRaised(SilenceReport silence, Duration failoverTime) implements Notice {}
 
     /** An ownership state machine has changed its state. This is logged at debug level. */
     record Transition(String service, Target target, String from, String to, String reason, List<String> ranking)

@@ -4,10 +4,8 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.membership.GroupSnapshot;
-import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,22 +49,28 @@ public final class InterfaceMonitor {
     private static final class Check {
         List<Host> hosts = List.of();
         /** The hosts that have replied, with their MAC addresses. */
-        final Map<IpAddress, MacAddress> known = new HashMap<>();
+        final Map<IpAddress, MacAddress> known;
 
         ProbeRound round;
         int position;
+        /** The requests to known hosts since the last reply. */
+        int unanswered;
+
+        boolean hasOnePeer;
         boolean hasFailed;
         boolean isSound;
         long repliedAt = LONG_AGO;
         long recoveredAt = LONG_AGO;
 
-        Check(ProbeRound round) {
+        Check(Map<IpAddress, MacAddress> known, ProbeRound round) {
+            this.known = known;
             this.round = round;
         }
 
-        /** The gateway alone may simply be down. */
+        /** The gateway alone may simply be down. So may one node, but in a group of two there is no other. */
         boolean isConclusive() {
-            return knownHosts().stream().anyMatch(host -> !host.name.equals(GATEWAY));
+            List<Host> replied = knownHosts();
+            return replied.size() > 1 || hasOnePeer && replied.stream().anyMatch(host -> !host.name.equals(GATEWAY));
         }
 
         List<Host> knownHosts() {
@@ -80,6 +84,9 @@ public final class InterfaceMonitor {
     private final Segments segments;
     private final BiConsumer<String, List<String>> listener;
     private final Map<String, Check> checks = new TreeMap<>();
+    /** Outlasts a loss of carrier, because the cable may return to a port that passes nothing. */
+    private final Map<String, Map<IpAddress, MacAddress>> knownBeforeClosing = new HashMap<>();
+
     private Set<String> failedNodes = Set.of();
     private long failureSeenAt = LONG_AGO;
     private long gatewayRepliedAt = LONG_AGO;
@@ -102,18 +109,22 @@ public final class InterfaceMonitor {
     public void follow(Set<String> interfaces, Map<String, IpAddress> gateways, long now) {
         for (String name : List.copyOf(checks.keySet())) {
             if (!interfaces.contains(name)) {
-                recover(name, Objects.requireNonNull(checks.remove(name)), now);
+                Check closed = Objects.requireNonNull(checks.remove(name));
+                recover(name, closed, now);
+                if (closed.isConclusive()) {
+                    knownBeforeClosing.put(name, closed.known);
+                }
             }
         }
         GroupSnapshot group = segments.group();
         // Each node checks those that follow it by name, which spreads the replies evenly.
-        List<String> nodes = group.live().stream()
-                .filter(node -> group.status(node) == Status.ALIVE)
-                .sorted(Comparator.comparing((String node) -> node.compareTo(self) < 0)
-                        .thenComparing(Comparator.naturalOrder()))
-                .toList();
+        List<String> nodes = group.aliveAfter(self);
         for (String name : interfaces) {
-            Check check = checks.computeIfAbsent(name, _ -> new Check(pace.startAt(now)));
+            Check check = checks.computeIfAbsent(
+                    name,
+                    _ -> new Check(
+                            Objects.requireNonNullElseGet(knownBeforeClosing.remove(name), HashMap::new),
+                            pace.startAt(now)));
             Stream<Host> gateway = Optional.ofNullable(gateways.get(name)).stream()
                     .filter(address -> segments.canProbe(address, name))
                     .map(address -> new Host(GATEWAY, address, Optional.empty()));
@@ -122,6 +133,7 @@ public final class InterfaceMonitor {
                             .map(address -> new Host(node, address, segments.mac(node, name))))
                     .limit(MAX_NODES);
             check.hosts = Stream.concat(gateway, others).toList();
+            check.hasOnePeer = group.peers().size() == 1;
             if (!check.isConclusive()) {
                 recover(name, check, now);
                 check.round = pace.startAt(Math.max(now, check.round.nextDue()));
@@ -175,10 +187,14 @@ public final class InterfaceMonitor {
         }
         for (Host host : check.hosts) {
             if (host.address.equals(reply.ip())) {
+                // An outage that other nodes report is no failure here if it began before this speaker started, or is
+                // shorter than its failover time.
+                boolean wasSilent =
+                        check.known.isEmpty() ? check.position > 1 : check.round.probesSent() > PACE.probes() / 2;
+                check.recoveredAt = wasSilent ? now : check.recoveredAt;
                 check.known.put(host.address, reply.mac());
                 check.repliedAt = now;
-                // With a longer failover time, an outage that other nodes report may not be a failure here yet.
-                check.recoveredAt = check.round.probesSent() > PACE.probes() / 2 ? now : check.recoveredAt;
+                check.unanswered = 0;
                 recover(reply.interfaceName(), check, now);
                 check.round = pace.startAt(now + CHECK_INTERVAL);
                 if (host.name.equals(GATEWAY)) {
@@ -258,7 +274,7 @@ public final class InterfaceMonitor {
             Host host = hosts.get(Math.floorMod(check.position++, hosts.size()));
             // The network may drop either form. A host that has never replied gets broadcasts ever more rarely.
             boolean isBroadcast =
-                    known.contains(host) ? check.round.probesSent() % UNICAST_PERIOD != 1 : Integer.bitCount(pass) <= 1;
+                    known.contains(host) ? check.unanswered++ % UNICAST_PERIOD != 0 : Integer.bitCount(pass) <= 1;
             Optional<MacAddress> mac = host.mac.or(() -> Optional.ofNullable(check.known.get(host.address)));
             out.accept(new ProbeRequest(
                     new Target(host.address, name),

@@ -13,8 +13,11 @@ import java.util.function.Predicate;
 final class LostSpeaker {
     static final long LONG_AGO = Long.MIN_VALUE / 2;
 
-    /** A speaker may respond while it is suspect and fail right afterwards, which must not delay the failover. */
-    private static final long VALIDITY_WHILE_SUSPECT = Duration.ofMillis(400).toNanos();
+    /**
+     * A speaker may respond while it is suspect and fail right afterwards, so this is only as long as it takes to get
+     * the next response.
+     */
+    private static final long VALIDITY_WHILE_SUSPECT = Duration.ofMillis(460).toNanos();
     /** Covers six frames. */
     private static final long VALIDITY = Duration.ofMillis(1_500).toNanos();
     /** A working watch lags by less than this. */
@@ -93,8 +96,8 @@ final class LostSpeaker {
         return !validUntil.isEmpty();
     }
 
-    boolean isProven(Set<String> interfaces) {
-        return !interfaces.isEmpty() && validUntil.keySet().containsAll(interfaces);
+    boolean isProvenOnAny(Set<String> interfaces) {
+        return interfaces.stream().anyMatch(validUntil::containsKey);
     }
 
     /** Returns whether any of its frames is recent. */

@@ -2,6 +2,7 @@ package dev.metallbj.speaker.layer2.probe;
 
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.ProofFrame;
+import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
@@ -10,6 +11,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,11 +35,14 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public final class ProofTracker {
     /** How long a takeover waits for a proof. It begins with the suspicion, so it does not delay a failover. */
-    private static final long RESPONSE_TIMEOUT = Duration.ofMillis(140).toNanos();
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofMillis(140);
 
-    private static final long URGENT_INTERVAL = Duration.ofMillis(60).toNanos();
+    private static final Duration URGENT_INTERVAL = Duration.ofMillis(60);
     private static final long INTERVAL = Duration.ofMillis(250).toNanos();
     private static final long MIN_RESPONSE_INTERVAL = Duration.ofMillis(200).toNanos();
+    /** The last frame of the budget is sent only when the shortest proof is about to expire. */
+    private static final long RESERVE_INTERVAL = Duration.ofMillis(400).toNanos();
+
     /** While no lost speaker is heard, the group as a whole sends one frame in each {@link #INTERVAL}, or fewer. */
     private static final long MIN_SEARCH_INTERVAL = Duration.ofSeconds(1).toNanos();
     /** A frame responds to the requests of this period. */
@@ -67,6 +72,8 @@ public final class ProofTracker {
     private final String self;
     private final Segments segments;
     private final Mac key;
+    private final long responseTimeout;
+    private final long urgentInterval;
     private final Map<String, LostSpeaker> lost = new TreeMap<>();
 
     /** The members that were heard recently. One that is lost next will not repeat its response at once. */
@@ -83,7 +90,10 @@ public final class ProofTracker {
     private int urgentAddressee = ProofFrame.LOST;
 
     /** @param secret the key material that all speakers share */
-    public ProofTracker(String self, Segments segments, byte[] secret) {
+    public ProofTracker(String self, Segments segments, byte[] secret, Duration failoverTime) {
+        this.responseTimeout =
+                FailoverTime.scale(RESPONSE_TIMEOUT, failoverTime).toNanos();
+        this.urgentInterval = FailoverTime.scale(URGENT_INTERVAL, failoverTime).toNanos();
         this.self = self;
         this.segments = segments;
         try {
@@ -137,7 +147,7 @@ public final class ProofTracker {
                 speaker.askedAt = now;
                 boolean isOnly = now >= urgentUntil || urgentAddressee == ProofFrame.addressee(node);
                 urgentAddressee = isOnly ? ProofFrame.addressee(node) : ProofFrame.ALL;
-                urgentUntil = now + RESPONSE_TIMEOUT;
+                urgentUntil = now + responseTimeout;
             }
         }
     }
@@ -191,7 +201,7 @@ public final class ProofTracker {
             return Set.of();
         }
         return channels.keySet().stream()
-                .filter(name -> lost.values().stream().noneMatch(speaker -> speaker.isProven(Set.of(name))))
+                .filter(name -> lost.values().stream().noneMatch(speaker -> speaker.isProvenOnAny(Set.of(name))))
                 .collect(Collectors.toSet());
     }
 
@@ -207,15 +217,17 @@ public final class ProofTracker {
         return speaker != null && speaker.hasRead(revision);
     }
 
-    /** Returns the speakers that gossip considers dead, and that have a valid proof on all of the interfaces. */
+    /** Returns the speakers that gossip considers dead, and that have a valid proof on the segments of all the interfaces. */
     public Set<String> proven(Supplier<Set<String>> interfaces) {
         if (lost.values().stream().noneMatch(LostSpeaker::isProvenAnywhere)) {
             return Set.of();
         }
-        Set<String> required = interfaces.get();
+        List<Set<String>> required =
+                interfaces.get().stream().map(segments::onSameSegment).toList();
         return lost.entrySet().stream()
                 .filter(entry -> !segments.group().isLive(entry.getKey())
-                        && entry.getValue().isProven(required))
+                        && !required.isEmpty()
+                        && required.stream().allMatch(entry.getValue()::isProvenOnAny))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
@@ -237,7 +249,7 @@ public final class ProofTracker {
             if (!channels.isEmpty()
                     && nodes.test(entry.getKey())
                     && segments.group().status(entry.getKey()) == Status.DEAD) {
-                until = Math.max(until, Math.max(opened, entry.getValue().askedAt) + RESPONSE_TIMEOUT);
+                until = Math.max(until, Math.max(opened, entry.getValue().askedAt) + responseTimeout);
             }
         }
         return until;
@@ -284,13 +296,11 @@ public final class ProofTracker {
         channels.forEach((name, channel) -> {
             boolean isResponse = channel.mayRespond && now - channel.requestedAt < REQUEST_VALIDITY;
             if (nextFrame(channel, now) <= now
-                    && (isResponse
+                    && (isResponse && now - channel.respondedAt >= RESERVE_INTERVAL
                             ? budget.takeForResponse(name, now)
                             : budget.take(name, FrameBudget.Purpose.FAILOVER, now))) {
-                int addressee =
-                        lost.isEmpty() ? ProofFrame.NO_REQUEST : now < urgentUntil ? urgentAddressee : ProofFrame.LOST;
                 ProofFrame content = new ProofFrame(
-                        ProofFrame.sender(self), counter++ & 0xff, isResponse, addressee, (int) revision, (int)
+                        ProofFrame.sender(self), counter++ & 0xff, isResponse, addressee(now), (int) revision, (int)
                                 readUpTo);
                 channel.sentAt = now;
                 channel.respondedAt = isResponse ? now : channel.respondedAt;
@@ -298,6 +308,14 @@ public final class ProofTracker {
                 out.accept(new Outgoing(name, content, content.tag(self, key)));
             }
         });
+    }
+
+    /** A speaker may not have lost this one in turn, so it renews its proof only if it is addressed. */
+    private int addressee(long now) {
+        if (lost.values().stream().anyMatch(LostSpeaker::isProvenAnywhere)) {
+            return ProofFrame.ALL;
+        }
+        return lost.isEmpty() ? ProofFrame.NO_REQUEST : now < urgentUntil ? urgentAddressee : ProofFrame.LOST;
     }
 
     private long nextFrame(Channel channel, long now) {
@@ -309,8 +327,8 @@ public final class ProofTracker {
         }
         if (now < urgentUntil
                 && lost.values().stream()
-                        .anyMatch(speaker -> now - speaker.askedAt < RESPONSE_TIMEOUT && !speaker.isProvenAnywhere())) {
-            return channel.sentAt + URGENT_INTERVAL;
+                        .anyMatch(speaker -> now - speaker.askedAt < responseTimeout && !speaker.isProvenAnywhere())) {
+            return channel.sentAt + urgentInterval;
         }
         if (lost.values().stream().anyMatch(speaker -> speaker.isAudible(now))) {
             return channel.sentAt + INTERVAL;

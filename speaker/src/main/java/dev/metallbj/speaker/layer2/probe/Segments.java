@@ -95,6 +95,15 @@ public final class Segments {
                 .orElseGet(TreeSet::new);
     }
 
+    /** Returns the interface, and the other open ones that share a subnet with it. */
+    Set<String> onSameSegment(String interfaceName) {
+        return links.values().stream()
+                .filter(link -> link.name().equals(interfaceName)
+                        || networks(interfaceName).anyMatch(link.networks()::contains))
+                .map(Link::name)
+                .collect(Collectors.toSet());
+    }
+
     /** Returns the node's MAC address on the segment of the interface. */
     public Optional<MacAddress> mac(String node, String interfaceName) {
         return remote(node, interfaceName).map(MemberMeta.Interface::mac);

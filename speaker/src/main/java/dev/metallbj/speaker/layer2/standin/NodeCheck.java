@@ -1,6 +1,7 @@
 package dev.metallbj.speaker.layer2.standin;
 
 import dev.metallbj.speaker.layer2.probe.ProbeRound;
+import dev.metallbj.speaker.membership.FailoverTime;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
@@ -29,8 +30,10 @@ final class NodeCheck {
      * Returns a check by TCP connections, which no proxy can answer. The first round ends before gossip declares a
      * suspect dead, so it does not delay a failover.
      */
-    static NodeCheck ofKernel(long now) {
-        return new NodeCheck(new ProbeRound.Pace(3, 50), new ProbeRound.Pace(6, 40), Duration.ofMillis(100), now);
+    static NodeCheck ofKernel(Duration failoverTime, long now) {
+        int interval =
+                (int) FailoverTime.scale(Duration.ofMillis(50), failoverTime).toMillis();
+        return new NodeCheck(new ProbeRound.Pace(3, interval), new ProbeRound.Pace(6, 40), Duration.ofMillis(100), now);
     }
 
     /** Returns a check by ARP or NDP on one interface. A proxy may reply, so only its silence has a meaning. */

@@ -48,6 +48,9 @@ public final class StandIns {
 
     private static final long PREPARE_DURATION = Duration.ofSeconds(1).toNanos();
 
+    /** A speaker that stays suspect for this long while its kernel responds hangs. CPU throttling is shorter. */
+    private static final long HANG_TIME = Duration.ofMillis(700).toNanos();
+
     private static final long NEVER = Long.MAX_VALUE;
     private static final int MAX_WITNESSES = 3;
 
@@ -71,12 +74,18 @@ public final class StandIns {
             return Stream.concat(kernel.stream(), interfaces.values().stream());
         }
 
-        void checkKernel(long now) {
-            kernel = kernel.or(() -> Optional.of(NodeCheck.ofKernel(now)));
+        boolean isKernelResponding() {
+            return kernel.filter(check -> check.state() == NodeCheck.State.RESPONDING)
+                    .isPresent();
+        }
+
+        void checkKernel(Duration failoverTime, long now) {
+            kernel = kernel.or(() -> Optional.of(NodeCheck.ofKernel(failoverTime, now)));
         }
     }
 
     private final long limit;
+    private final Duration failoverTime;
     private final Segments segments;
     private final Predicate<String> isReady;
     private final SpoofChecker spoofChecker = new SpoofChecker();
@@ -88,9 +97,11 @@ public final class StandIns {
 
     /**
      * @param limit how long to stand in for a speaker; zero turns the feature off
+     * @param failoverTime {@code --failover-time}
      * @param isReady whether a Node exists and Kubernetes does not report it as NotReady
      */
-    public StandIns(Duration limit, Segments segments, Predicate<String> isReady) {
+    public StandIns(Duration limit, Duration failoverTime, Segments segments, Predicate<String> isReady) {
+        this.failoverTime = failoverTime;
         this.limit = limit.toNanos();
         this.segments = segments;
         this.isReady = isReady;
@@ -113,7 +124,13 @@ public final class StandIns {
             }
             boolean replaced = peer.isReplaced();
             if (peer.status() == Status.ALIVE && !replaced) {
-                Optional.ofNullable(absent.get(name)).ifPresent(node -> node.returned = true);
+                AbsentNode node = absent.get(name);
+                if (node != null) {
+                    node.returned = true;
+                    if (!node.services.isEmpty()) {
+                        changed.add(name);
+                    }
+                }
                 return;
             }
             AbsentNode node = absent.computeIfAbsent(name, _ -> new AbsentNode());
@@ -123,7 +140,7 @@ public final class StandIns {
             if (watched.contains(name) && before.status(name) != peer.status()) {
                 // Check now, so that the result is known when the IPs have to be taken over.
                 node.prepareUntil = now + PREPARE_DURATION;
-                node.checkKernel(now);
+                node.checkKernel(failoverTime, now);
             }
         });
         spoofChecker.follow(segments.links().values(), liveSpeakers);
@@ -217,7 +234,7 @@ public final class StandIns {
     public void request(String service, IpAddress ip, String name, Set<String> interfaces, long now) {
         AbsentNode node = Objects.requireNonNull(absent.get(name));
         node.services.add(service);
-        node.checkKernel(now);
+        node.checkKernel(failoverTime, now);
         if (verdict(name, interfaces, now) != Verdict.YES) {
             return;
         }
@@ -294,6 +311,10 @@ public final class StandIns {
                 node.kernel = Optional.empty();
                 node.interfaces.clear();
             }
+            if (node.downSince == NEVER && node.isKernelResponding() && isSuspectSince(name, now - HANG_TIME)) {
+                node.downSince = now;
+                changed.add(name);
+            }
             // Silence before the speaker is down may be a short outage, so it does not rule out a later stand-in.
             if (node.checks().filter(check -> check.conclude(now)).count() > 0 && node.active) {
                 node.failure = Optional.of(StandInChange.Kind.SILENT);
@@ -321,6 +342,11 @@ public final class StandIns {
         Set<String> taken = Set.copyOf(changed);
         changed.clear();
         return taken;
+    }
+
+    private boolean isSuspectSince(String name, long time) {
+        GroupSnapshot.Peer peer = segments.group().peers().get(name);
+        return peer != null && peer.status() == Status.SUSPECT && peer.since() <= time;
     }
 
     /** Returns the stand-ins that have begun or ended since the last call. */

@@ -48,6 +48,7 @@ public final class HoldingSync {
     private final Set<IpAddress> contested = new LinkedHashSet<>();
     private final Set<String> changedNodes = new HashSet<>();
     private Set<String> watched = Set.of();
+    private boolean isRefreshing;
     private int liveSpeakers;
     private long lastSessionId;
     private long heardAt = Session.LONG_AGO;
@@ -126,6 +127,22 @@ public final class HoldingSync {
     /** Asks every speaker that has not confirmed its holdings since the given time for a report. */
     public void pollAll(long since) {
         sessions.values().forEach(session -> session.isPolled |= session.settledAt < since);
+    }
+
+    /** Asks every speaker for a report, because this one was paused and its copies may be outdated. */
+    public void refresh() {
+        for (Session session : sessions.values()) {
+            if (session.knowledge == Knowledge.CURRENT) {
+                setKnowledge(session, Knowledge.PENDING);
+            }
+        }
+        isRefreshing = true;
+    }
+
+    /** Returns whether a report that {@link #refresh} has asked for is still on the way. */
+    public boolean isRefreshing() {
+        isRefreshing = isRefreshing && isPending();
+        return isRefreshing;
     }
 
     /** Sets the speakers to poll every second, because this one depends on hearing of their changes. */

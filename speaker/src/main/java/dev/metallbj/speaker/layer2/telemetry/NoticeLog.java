@@ -28,7 +28,7 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
             case Failover failover -> write(failover);
             case Notice.Transition transition -> write(transition);
             case Notice.PathChanged path -> write(path);
-            case Notice.FalseFailover falseFailover -> write(falseFailover);
+            case Notice.FailoverTimeRaised raised -> write(raised);
             case Unannounced(String service, IpAddress ip, String message) -> announceFailed(service, ip, message);
             case SplitBrainAvoided avoided -> write(avoided);
             case Notice.StandIn(StandInChange change) -> write(change);
@@ -76,19 +76,23 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
         events.node(EventReason.INTERFACE_UNREACHABLE, message);
     }
 
-    private void write(Notice.FalseFailover notice) {
-        String message =
-                "node \"" + node + "\" did not respond for " + notice.pause().toMillis()
-                        + "ms, so other nodes took over its IPs. Until its speaker restarts, they wait "
-                        + notice.failoverTime().toMillis()
-                        + "ms. If such pauses are normal, as during snapshots of virtual machines, raise speaker.failoverTime (--failover-time)";
-        log.atWarn()
-                .addKeyValue("event", LogEvent.FALSE_FAILOVER)
-                .addKeyValue("pauseMillis", notice.pause().toMillis())
+    private void write(Notice.FailoverTimeRaised notice) {
+        boolean isFalseFailover = notice.silence().tookOver();
+        long pauseMillis = notice.silence().length().toMillis();
+        String message = "node \"" + node + "\" did not respond for " + pauseMillis
+                + (isFalseFailover ? "ms, so other nodes took over" : "ms, and other nodes nearly took over")
+                + " its IPs. Until its speaker restarts, they wait "
+                + notice.failoverTime().toMillis()
+                + "ms. If such pauses are normal, as during snapshots of virtual machines, raise speaker.failoverTime (--failover-time)";
+        (isFalseFailover ? log.atWarn() : log.atInfo())
+                .addKeyValue("event", isFalseFailover ? LogEvent.FALSE_FAILOVER : LogEvent.FAILOVER_TIME_RAISED)
+                .addKeyValue("pauseMillis", pauseMillis)
                 .addKeyValue("failoverMillis", notice.failoverTime().toMillis())
                 .addKeyValue("node", node)
                 .log(message);
-        events.node(EventReason.FALSE_FAILOVER, message);
+        if (isFalseFailover) {
+            events.node(EventReason.FALSE_FAILOVER, message);
+        }
     }
 
     private void write(StandInChange change) {

@@ -100,7 +100,7 @@ public final class OwnershipMetrics {
                     Notice.DuplicateEnded _,
                     Notice.SpoofCheckResult _,
                     Notice.Transition _,
-                    Notice.FalseFailover _,
+                    Notice.FailoverTimeRaised _,
                     Notice.PathChanged _ -> {}
         }
     }

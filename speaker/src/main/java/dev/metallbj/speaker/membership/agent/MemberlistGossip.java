@@ -25,6 +25,7 @@ import dev.metallbj.speaker.membership.config.GossipSettings;
 import dev.metallbj.speaker.membership.meta.DirectMessage;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
 import dev.metallbj.speaker.membership.meta.MemberMetaCodec;
+import dev.metallbj.speaker.membership.meta.SilenceReport;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.HashMap;
@@ -47,6 +48,7 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
     private final IpAddress bindAddress;
     private final GossipCallbacks callbacks;
     private final Encryption encryption;
+    private final Duration defaultSilence;
     private final LongSupplier nanoTime;
     private final PauseDetector pauseDetector;
     private final MemberlistAgent agent;
@@ -87,6 +89,9 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
         this.bindAddress = bindAddress;
         this.callbacks = callbacks;
         this.encryption = settings.encryption();
+        // Members with the default failover time must not be judged by timers that were shortened for this one.
+        this.defaultSilence =
+                settings.failoverTime().compareTo(FailoverTime.DEFAULT) < 0 ? FailoverTime.DEFAULT : Duration.ZERO;
         this.agent = agentFactory.apply(
                 new AgentSettings(
                         node,
@@ -281,7 +286,12 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
 
         @Override
         public Duration allowedSilence(Bytes meta) {
-            return MemberMetaCodec.decode(meta).map(FailoverTime::of).orElse(Duration.ZERO);
+            return MemberMetaCodec.decode(meta).flatMap(FailoverTime::of).orElse(defaultSilence);
+        }
+
+        @Override
+        public void silenceEnded(String node, Duration silence) {
+            send(node, new SilenceReport(silence, false));
         }
 
         @Override

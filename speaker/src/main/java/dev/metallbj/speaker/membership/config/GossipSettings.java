@@ -20,6 +20,7 @@ import java.util.function.Consumer;
  *     accepted
  * @param handoffQueueDepth the maximum number of packets queued for the event loop; more are dropped and counted
  * @param queueCheckInterval how often to check whether the broadcast queue is long enough to log a warning
+ * @param failoverTime {@code --failover-time}. Below the default, it shortens the timers of the {@code fast} profile
  */
 public record GossipSettings(
         String profile,
@@ -27,9 +28,28 @@ public record GossipSettings(
         Encryption encryption,
         boolean enableCompression,
         int handoffQueueDepth,
-        Duration queueCheckInterval) {
+        Duration queueCheckInterval,
+        Duration failoverTime) {
     /** The same path that MetalLB uses. */
     public static final Path DEFAULT_FILE = Path.of("/etc/metallb/memberlist/config.json");
+
+    /** Creates settings with the default failover time. */
+    public GossipSettings(
+            String profile,
+            Parameters parameters,
+            Encryption encryption,
+            boolean enableCompression,
+            int handoffQueueDepth,
+            Duration queueCheckInterval) {
+        this(
+                profile,
+                parameters,
+                encryption,
+                enableCompression,
+                handoffQueueDepth,
+                queueCheckInterval,
+                FailoverTime.DEFAULT);
+    }
 
     /**
      * Reads the parameter file and the secret.
@@ -41,23 +61,26 @@ public record GossipSettings(
      *     keeps its default. If the file is not a JSON object, all fields do.
      * @throws StartupException if the configured secret cannot be read, because unencrypted gossip would be worse
      */
-    public static GossipSettings read(Path file, boolean wan, String secretDirectory, Consumer<String> problems)
+    public static GossipSettings read(
+            Path file, boolean wan, Duration failoverTime, String secretDirectory, Consumer<String> problems)
             throws StartupException {
         Optional<GossipKey> key = SecretDirectory.key(secretDirectory);
-        return ParameterFile.read(file, wan ? Profile.WAN : Profile.FAST, key, problems);
+        return ParameterFile.read(file, wan ? Profile.WAN : Profile.FAST, failoverTime, key, problems);
     }
 
     /**
-     * Like {@link #read(Path, boolean, String, Consumer)}, but takes the secret as bytes.
+     * Like {@link #read(Path, boolean, Duration, String, Consumer)}, but takes the secret as bytes.
      *
      * @param secret if empty, gossip is not encrypted
      */
-    public static GossipSettings read(Path file, boolean wan, byte[] secret, Consumer<String> problems) {
-        return ParameterFile.read(file, wan ? Profile.WAN : Profile.FAST, GossipKeyDerivation.of(secret), problems);
+    public static GossipSettings read(
+            Path file, boolean wan, Duration failoverTime, byte[] secret, Consumer<String> problems) {
+        return ParameterFile.read(
+                file, wan ? Profile.WAN : Profile.FAST, failoverTime, GossipKeyDerivation.of(secret), problems);
     }
 
     /** Returns a message if these settings cannot detect a failure within a {@code --failover-time} that a user has set. */
-    public Optional<String> contradiction(Duration failoverTime) {
+    public Optional<String> contradiction() {
         Duration detection = Duration.ofNanos(parameters.shortestDetection(1));
         return failoverTime.equals(FailoverTime.DEFAULT) || detection.compareTo(failoverTime) <= 0
                 ? Optional.empty()

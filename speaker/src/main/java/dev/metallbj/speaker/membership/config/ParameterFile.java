@@ -44,10 +44,11 @@ final class ParameterFile {
     }
 
     /** See {@link GossipSettings#read}. */
-    static GossipSettings read(Path file, Profile profile, Optional<GossipKey> key, Consumer<String> problems) {
+    static GossipSettings read(
+            Path file, Profile profile, Duration failoverTime, Optional<GossipKey> key, Consumer<String> problems) {
         ParameterFile reader = new ParameterFile(key, problem -> problems.accept(file + ": " + problem));
         JsonNode object = reader.readObject(file, profile);
-        return reader.readSettings(new FieldReader(object, reader.problems), profile);
+        return reader.readSettings(new FieldReader(object, reader.problems), profile, failoverTime);
     }
 
     /** Returns the file's content, or an empty object if the file is missing or invalid. */
@@ -84,9 +85,9 @@ final class ParameterFile {
         return where + e.getOriginalMessage().lines().findFirst().orElse("unreadable");
     }
 
-    private GossipSettings readSettings(FieldReader fields, Profile given) {
+    private GossipSettings readSettings(FieldReader fields, Profile given, Duration failoverTime) {
         Profile profile = fields.profile("Profile", given);
-        Parameters parameters = readParameters(fields, profile.parameters());
+        Parameters parameters = readParameters(fields, profile.parameters(failoverTime));
         Encryption encryption = new Encryption(
                 key, fields.bool("GossipVerifyIncoming", true), fields.bool("GossipVerifyOutgoing", true));
         GossipSettings settings = new GossipSettings(
@@ -95,7 +96,8 @@ final class ParameterFile {
                 encryption,
                 fields.bool("EnableCompression", DEFAULT_COMPRESSION),
                 fields.integer("HandoffQueueDepth", AgentSettings.HANDOFF_QUEUE_DEPTH, 1, MAX_QUEUE_DEPTH),
-                fields.duration("QueueCheckInterval", AgentSettings.QUEUE_CHECK_INTERVAL));
+                fields.duration("QueueCheckInterval", AgentSettings.QUEUE_CHECK_INTERVAL),
+                failoverTime);
         fields.reportUnknownFields();
         return settings;
     }

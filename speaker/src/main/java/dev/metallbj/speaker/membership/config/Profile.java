@@ -1,13 +1,15 @@
 package dev.metallbj.speaker.membership.config;
 
 import dev.metallbj.memberlist.state.Parameters;
+import dev.metallbj.speaker.membership.FailoverTime;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The default values for the parameters that the file omits. */
-enum Profile {
+public enum Profile {
     FAST,
     LAN,
     WAN;
@@ -24,12 +26,32 @@ enum Profile {
         return Arrays.stream(values()).map(Profile::toString).collect(Collectors.joining(", "));
     }
 
-    Parameters parameters() {
+    /** Returns the values. A {@code --failover-time} below the default shortens the timers of {@link #FAST}. */
+    public Parameters parameters(Duration failoverTime) {
         return switch (this) {
-            case FAST -> Parameters.FAST;
+            case FAST -> shorten(Parameters.FAST, failoverTime);
             case LAN -> Parameters.LAN;
             case WAN -> Parameters.WAN;
         };
+    }
+
+    private static Parameters shorten(Parameters base, Duration failoverTime) {
+        return new Parameters(
+                base.tcpTimeout(),
+                base.indirectChecks(),
+                base.retransmitMult(),
+                base.suspicionMult(),
+                base.suspicionMaxTimeoutMult(),
+                base.pushPullInterval(),
+                FailoverTime.scale(base.probeTimeout(), failoverTime),
+                FailoverTime.scale(base.probeInterval(), failoverTime),
+                base.disableTcpPings(),
+                base.awarenessMaxMultiplier(),
+                base.gossipNodes(),
+                FailoverTime.scale(base.gossipInterval(), failoverTime),
+                base.gossipToTheDeadTime(),
+                base.udpBufferSize(),
+                base.adoptVersions());
     }
 
     @Override

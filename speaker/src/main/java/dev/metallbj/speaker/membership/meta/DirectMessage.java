@@ -4,7 +4,7 @@ import dev.metallbj.memberlist.wire.Bytes;
 import java.util.Optional;
 
 /** A message from one speaker to another, which memberlist sends in one UDP packet that may be lost. Immutable. */
-public sealed interface DirectMessage permits SpoofCheckAck, HoldingReport, FalseFailover {
+public sealed interface DirectMessage permits SpoofCheckAck, HoldingReport, SilenceReport {
     /** Returns the content of the memberlist user message. */
     Bytes encode();
 
@@ -13,6 +13,6 @@ public sealed interface DirectMessage permits SpoofCheckAck, HoldingReport, Fals
         return SpoofCheckAck.decode(message)
                 .<DirectMessage>map(ack -> ack)
                 .or(() -> HoldingReport.decode(message))
-                .or(() -> FalseFailover.decode(message));
+                .or(() -> SilenceReport.decode(message));
     }
 }

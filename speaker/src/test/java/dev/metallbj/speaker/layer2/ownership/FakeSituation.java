@@ -27,6 +27,7 @@ final class FakeSituation implements Situation {
     boolean isConfirmedByAll;
     boolean usesGossip = true;
     boolean mayShareFailure;
+    boolean mayCover;
     long doubtsFailureUntil = Long.MIN_VALUE;
     Verdict standIn = Verdict.NO;
     final Map<String, Knowledge> knowledge = new HashMap<>();
@@ -134,6 +135,11 @@ final class FakeSituation implements Situation {
     @Override
     public long doubtsFailureUntil(Optional<String> owner) {
         return doubtsFailureUntil;
+    }
+
+    @Override
+    public boolean mayCover(Ownership.Owner owner) {
+        return mayCover;
     }
 
     @Override

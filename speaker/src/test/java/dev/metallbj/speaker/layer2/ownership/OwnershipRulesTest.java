@@ -66,6 +66,18 @@ final class OwnershipRulesTest {
     }
 
     @Test
+    void theNextNodeCoversAHungSpeakerWithoutHoldingItsIps() {
+        situation.ranking = OTHER_FIRST;
+        otherHolds(Standing.ELECTED, 10);
+        situation.mayCover = true;
+        assertEquals(new Ownership.Covering(OWNED_BY_OTHER.owner()), step());
+        assertEquals(List.of(new Effect.RequestStandIn(OTHER)), last.effects());
+
+        situation.mayCover = false;
+        assertEquals(OWNED_BY_OTHER, step());
+    }
+
+    @Test
     void aReleaseForAnUnreadChangeIsLeftToTheNodeThatItFavors() {
         otherHolds(Standing.RELEASING, 11);
         situation.keeping.add(OTHER);

@@ -49,22 +49,38 @@ final class GossipSettingsTest {
 
     @Test
     void usesTheFastProfileWithoutAFile() throws StartupException {
-        assertEquals(FAST, GossipSettings.read(directory.resolve("none.json"), false, "", problems::add));
+        assertEquals(
+                FAST,
+                GossipSettings.read(directory.resolve("none.json"), false, FailoverTime.DEFAULT, "", problems::add));
         assertEquals(
                 Parameters.WAN,
-                GossipSettings.read(directory.resolve("none.json"), true, "", problems::add)
+                GossipSettings.read(directory.resolve("none.json"), true, FailoverTime.DEFAULT, "", problems::add)
                         .parameters());
         assertEquals(List.of(), problems);
     }
 
     @Test
     void aFailoverTimeThatTheProfileCannotMeetIsReported() throws StartupException {
-        GossipSettings wan = GossipSettings.read(directory.resolve("none.json"), true, "", problems::add);
-        assertEquals(Optional.empty(), wan.contradiction(FailoverTime.DEFAULT));
-        assertEquals(Optional.empty(), FAST.contradiction(Duration.ofSeconds(2)));
-        assertTrue(wan.contradiction(Duration.ofSeconds(2))
+        Path none = directory.resolve("none.json");
+        assertEquals(Optional.empty(), read(none, true, FailoverTime.DEFAULT).contradiction());
+        assertEquals(Optional.empty(), read(none, false, Duration.ofSeconds(2)).contradiction());
+        assertEquals(Optional.empty(), read(none, false, FailoverTime.MIN).contradiction());
+        assertTrue(read(none, true, Duration.ofSeconds(2))
+                .contradiction()
                 .orElseThrow()
                 .startsWith("--failover-time is 2000ms, but the gossip settings (profile wan) need 35000ms"));
+    }
+
+    @Test
+    void aShortFailoverTimeShortensOnlyTheTimersThatTheFileOmits() throws IOException, StartupException {
+        GossipSettings settings = read(write("{\"ProbeInterval\": \"60ms\"}"), false, Duration.ofMillis(150));
+        assertEquals(Duration.ofMillis(20), settings.parameters().probeTimeout());
+        assertEquals(Duration.ofMillis(60), settings.parameters().probeInterval());
+        assertTrue(settings.contradiction().orElseThrow().contains("need 180ms"));
+    }
+
+    private GossipSettings read(Path file, boolean wan, Duration failoverTime) throws StartupException {
+        return GossipSettings.read(file, wan, failoverTime, "", problems::add);
     }
 
     @Test
@@ -115,7 +131,8 @@ final class GossipSettingsTest {
         Path file = write("{\"Profile\": \"lan\"}");
         assertEquals(
                 "lan",
-                GossipSettings.read(file, true, "", problems::add).profile(),
+                GossipSettings.read(file, true, FailoverTime.DEFAULT, "", problems::add)
+                        .profile(),
                 "the file overrides --ml-wan-config");
         Parameters mixed =
                 read("{\"Profile\": \"wan\", \"ProbeTimeout\": \"1s\"}").parameters();
@@ -226,7 +243,7 @@ final class GossipSettingsTest {
 
     @Test
     void aFileThatCannotBeReadKeepsAllDefaults() throws StartupException {
-        assertEquals(FAST, GossipSettings.read(directory, false, "", problems::add));
+        assertEquals(FAST, GossipSettings.read(directory, false, FailoverTime.DEFAULT, "", problems::add));
         assertEquals(1, problems.size());
         assertTrue(problems.getFirst().startsWith(directory + ": "), problems::toString);
     }
@@ -305,12 +322,12 @@ final class GossipSettingsTest {
     }
 
     private Encryption secret(String path) throws StartupException {
-        return GossipSettings.read(directory.resolve("none.json"), false, path, problems::add)
+        return GossipSettings.read(directory.resolve("none.json"), false, FailoverTime.DEFAULT, path, problems::add)
                 .encryption();
     }
 
     private GossipSettings read(String text) throws IOException, StartupException {
-        return GossipSettings.read(write(text), false, "", problems::add);
+        return GossipSettings.read(write(text), false, FailoverTime.DEFAULT, "", problems::add);
     }
 
     private Path write(String text) throws IOException {

@@ -72,7 +72,7 @@ final class HoldingReportTest {
         SpoofCheckAck ack = new SpoofCheckAck(MacAddress.parse("02:00:5e:10:02:02"));
 
         assertEquals(Optional.of(ack), DirectMessage.decode(ack.encode()));
-        FalseFailover pause = new FalseFailover(Duration.ofMillis(770));
+        SilenceReport pause = new SilenceReport(Duration.ofMillis(770), true);
         assertEquals(Optional.of(pause), DirectMessage.decode(pause.encode()));
         assertEquals(Optional.empty(), DirectMessage.decode(hex(HEADER.replace("6d6c6a02", "6d6c6a7f"))));
     }

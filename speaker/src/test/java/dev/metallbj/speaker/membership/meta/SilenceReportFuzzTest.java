@@ -9,14 +9,14 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-class FalseFailoverFuzzTest {
+class SilenceReportFuzzTest {
     private static final int INPUTS = Integer.getInteger("fuzz.inputs", 5_000);
 
     @Test
     void onlyACompleteMessageOfThisTypeIsDecoded() {
         SplittableRandom random = new SplittableRandom(1);
         for (int i = 0; i < INPUTS; i++) {
-            FalseFailover message = new FalseFailover(Duration.ofMillis(random.nextInt(65_536)));
+            SilenceReport message = new SilenceReport(Duration.ofMillis(random.nextInt(65_536)), random.nextBoolean());
             byte[] valid = message.encode().toArray();
             byte[] bytes = Arrays.copyOf(valid, random.nextInt(2 * valid.length));
             boolean isOtherType = bytes.length > 0 && random.nextBoolean();
@@ -25,7 +25,7 @@ class FalseFailoverFuzzTest {
             }
             assertEquals(
                     isOtherType || bytes.length < valid.length ? Optional.empty() : Optional.of(message),
-                    FalseFailover.decode(Bytes.of(bytes, 0, bytes.length)));
+                    SilenceReport.decode(Bytes.of(bytes, 0, bytes.length)));
         }
     }
 }
