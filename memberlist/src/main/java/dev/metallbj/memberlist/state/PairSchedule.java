@@ -42,7 +42,7 @@ final class PairSchedule {
     private long revision = -1;
     private long interval;
     private int peers;
-    private boolean hasSuspects;
+    private boolean hasWideFailure;
     private boolean isRingComplete;
     private List<Node> neighbors = List.of();
 
@@ -64,7 +64,7 @@ final class PairSchedule {
             return;
         }
         revision = nodes.revision();
-        hasSuspects = !nodes.suspects().isEmpty();
+
         peers = 0;
         List<Node> ring = new ArrayList<>();
         for (Node node : nodes.members()) {
@@ -78,7 +78,15 @@ final class PairSchedule {
             ring.add(ring.removeFirst());
         }
         ring.removeFirst();
-        isRingComplete = ring.size() == peers;
+        // One suspect is rechecked by its neighbors. If all members probed it too, each failure would cause a storm.
+        int suspects = nodes.suspects().size();
+        hasWideFailure = suspects > 1 || suspects == 1 && ring.size() <= 1;
+        isRingComplete = !hasWideFailure
+                && ring.size()
+                                + nodes.suspects().stream()
+                                        .filter(profiles::isOurs)
+                                        .count()
+                        == peers;
         neighbors = ring.size() <= 2 ? ring : List.of(ring.getFirst(), ring.getLast());
     }
 
@@ -117,7 +125,7 @@ final class PairSchedule {
         if (neighbors.contains(node)) {
             return neighbors.size() * interval;
         }
-        boolean hasOtherMonitors = !hasSuspects && profiles.isOurs(node) && !node.hasStreamTries();
+        boolean hasOtherMonitors = !hasWideFailure && profiles.isOurs(node) && !node.hasStreamTries();
         return Math.max(peers * interval, hasOtherMonitors ? SLOW_PERIOD : 0);
     }
 

@@ -124,7 +124,7 @@ public final class AnnouncementPlanner {
             context.open = current.open();
             context.segments.follow(group, current.open(), current.links().local());
             boolean isCutOff = !current.closedInterface().isEmpty() && !context.segments.leadsToNodes();
-            context.isolation.follow(before, group, isCutOff, now);
+            context.isolation.follow(before, group, predecessors, isCutOff, now);
             context.sync.follow(group);
             if (group.peers().size() == 1
                     && before.hasLive()

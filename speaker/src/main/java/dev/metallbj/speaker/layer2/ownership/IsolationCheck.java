@@ -5,7 +5,6 @@ import dev.metallbj.speaker.layer2.probe.OpenInterfaces;
 import dev.metallbj.speaker.layer2.probe.ProofTracker;
 import dev.metallbj.speaker.layer2.sync.HoldingSync;
 import dev.metallbj.speaker.layer2.sync.Knowledge;
-import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
@@ -42,14 +41,14 @@ final class IsolationCheck {
     /** One witness alone may be busy, or may have failed together with the silent node. */
     private static final int WITNESSES_PER_POLL = 2;
 
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(40);
+    private static final long POLL_INTERVAL = Duration.ofMillis(40).toNanos();
     /** Leaves room in the frame budget for proofs. */
     private static final long GATEWAY_POLL_INTERVAL = Duration.ofMillis(200).toNanos();
 
     private static final long NO_DOUBT = Long.MIN_VALUE / 2;
 
     private final String self;
-    private final long pollInterval;
+
     private final HoldingSync sync;
     private final InterfaceMonitor interfaces;
     private final ProofTracker proofs;
@@ -71,10 +70,9 @@ final class IsolationCheck {
     private long nextPoll;
     private int position;
 
-    IsolationCheck(
-            String self, HoldingSync sync, InterfaceMonitor interfaces, ProofTracker proofs, Duration failoverTime) {
+    IsolationCheck(String self, HoldingSync sync, InterfaceMonitor interfaces, ProofTracker proofs) {
         this.self = self;
-        this.pollInterval = FailoverTime.scale(POLL_INTERVAL, failoverTime).toNanos();
+
         this.sync = sync;
         this.interfaces = interfaces;
         this.proofs = proofs;
@@ -83,15 +81,18 @@ final class IsolationCheck {
     /**
      * Starts a check if a speaker has fallen silent.
      *
+     * @param watched the nodes whose IPs this speaker would take over
      * @param isCutOff whether this node has lost carrier on every interface that leads to another node
      */
-    void follow(GroupSnapshot before, GroupSnapshot after, boolean isCutOff, long now) {
+    void follow(GroupSnapshot before, GroupSnapshot after, Set<String> watched, boolean isCutOff, long now) {
         group = after;
         List<String> alive = before.aliveAfter(self);
         Optional<String> silent = alive.stream()
                 .filter(node -> after.status(node) == Status.SUSPECT || after.status(node) == Status.DEAD)
                 .findFirst();
-        if (doubtSince == NO_DOUBT && silent.isPresent()) {
+        if (doubtSince == NO_DOUBT
+                && silent.isPresent()
+                && (watched.contains(silent.get()) || !isSingleFailure(after))) {
             witnesses =
                     alive.stream().filter(node -> !node.equals(silent.get())).toList();
             unpolled = witnesses.stream()
@@ -106,6 +107,12 @@ final class IsolationCheck {
                 timeout = timeout(before, now);
             }
         }
+    }
+
+    /** Returns whether the check can wait for a second silent speaker, and would still have two witnesses then. */
+    private boolean isSingleFailure(GroupSnapshot after) {
+        int alive = after.aliveAfter(self).size();
+        return alive > WITNESSES_PER_POLL && alive == after.peers().size() - 1;
     }
 
     /** Applies a change of the open interfaces. */
@@ -159,7 +166,7 @@ final class IsolationCheck {
             nextPoll = now + GATEWAY_POLL_INTERVAL;
             interfaces.checkGateways(now);
         } else if (now >= nextPoll()) {
-            nextPoll = now + pollInterval;
+            nextPoll = now + POLL_INTERVAL;
             for (int i = 0; i < WITNESSES_PER_POLL; i++, position++) {
                 // Alternates between the nodes after and before this one, so that a large group polls evenly.
                 sync.poll(witnesses.get(

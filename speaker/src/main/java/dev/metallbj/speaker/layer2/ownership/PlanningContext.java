@@ -54,7 +54,7 @@ public final class PlanningContext {
         this.proofs = new ProofTracker(node, segments, proofKey, failoverTime);
         this.interfaces = new InterfaceMonitor(
                 node, segments, (name, hosts) -> notices.accept(new Notice.PathChanged(name, hosts)));
-        this.isolation = new IsolationCheck(node, sync, interfaces, proofs, failoverTime);
+        this.isolation = new IsolationCheck(node, sync, interfaces, proofs);
         this.standIns = new StandIns(standIn, failoverTime, segments, cluster::isReady);
         this.notices = notices;
     }

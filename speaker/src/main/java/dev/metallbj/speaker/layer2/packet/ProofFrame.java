@@ -46,6 +46,11 @@ public record ProofFrame(short sender, int counter, boolean responds, int addres
         return LOST + 1 + Math.floorMod(node.hashCode(), ALL - LOST - 1);
     }
 
+    /** Returns whether a value of {@link #addressee} asks the node to respond even if it has not lost the sender. */
+    public static boolean addresses(int addressee, String node) {
+        return addressee == ALL || addressee == addressee(node);
+    }
+
     /** Returns the tag with which the node sends this content. */
     public long tag(String node, Mac key) {
         key.update(node.getBytes(StandardCharsets.UTF_8));

@@ -59,6 +59,11 @@ public final class ProofTracker {
         long respondedAt = LostSpeaker.LONG_AGO;
         long requestedAt = LostSpeaker.LONG_AGO;
         boolean owesResponse;
+        /** When a member last sent a request. Its response is a broadcast, so this speaker need not repeat it. */
+        long overheardAt = LostSpeaker.LONG_AGO;
+
+        String overheardSender = "";
+        int overheardAddressee = ProofFrame.NO_REQUEST;
         /** The interface as the lost speakers know it from gossip. */
         Optional<Link> gossiped = Optional.empty();
 
@@ -66,6 +71,12 @@ public final class ProofTracker {
 
         Channel(long openedAt) {
             this.openedAt = openedAt;
+        }
+
+        boolean hasOverheardRequest(String node, long since) {
+            return overheardAt >= since
+                    && !overheardSender.equals(node)
+                    && ProofFrame.addresses(overheardAddressee, node);
         }
     }
 
@@ -145,10 +156,16 @@ public final class ProofTracker {
             boolean isNeeded = group.status(node) == Status.DEAD || group.isLive(node) && watched.contains(node);
             if (isNeeded && speaker.askedAt == LostSpeaker.LONG_AGO) {
                 speaker.askedAt = now;
-                boolean isOnly = now >= urgentUntil || urgentAddressee == ProofFrame.addressee(node);
-                urgentAddressee = isOnly ? ProofFrame.addressee(node) : ProofFrame.ALL;
-                urgentUntil = now + responseTimeout;
+                askUrgently(node, now);
             }
+        }
+    }
+
+    private void askUrgently(String node, long now) {
+        if (!channels.values().stream().allMatch(channel -> channel.hasOverheardRequest(node, now - responseTimeout))) {
+            boolean isOnly = now >= urgentUntil || urgentAddressee == ProofFrame.addressee(node);
+            urgentAddressee = isOnly ? ProofFrame.addressee(node) : ProofFrame.ALL;
+            urgentUntil = now + responseTimeout;
         }
     }
 
@@ -171,9 +188,13 @@ public final class ProofTracker {
         if (!speaker.isNew(frame)) {
             return;
         }
-        boolean isAddressed =
-                content.addressee() == ProofFrame.ALL || content.addressee() == ProofFrame.addressee(self);
-        if (isLost ? content.addressee() != ProofFrame.NO_REQUEST : isAddressed) {
+        boolean isRequest = content.addressee() != ProofFrame.NO_REQUEST;
+        if (isRequest && !isLost) {
+            channel.overheardAt = now;
+            channel.overheardSender = sender.get();
+            channel.overheardAddressee = content.addressee();
+        }
+        if (isLost ? isRequest : ProofFrame.addresses(content.addressee(), self)) {
             channel.requestedAt = now;
             channel.owesResponse |= channel.mayRespond && now - channel.respondedAt >= MIN_RESPONSE_INTERVAL;
         }
@@ -336,7 +357,8 @@ public final class ProofTracker {
         GroupSnapshot group = segments.group();
         boolean isSearching = lost.keySet().stream().anyMatch(node -> !group.isLive(node));
         return isSearching
-                ? channel.sentAt + Math.max(MIN_SEARCH_INTERVAL, (group.peers().size() - lost.size()) * INTERVAL)
+                ? Math.max(channel.sentAt, channel.overheardAt)
+                        + Math.max(MIN_SEARCH_INTERVAL, (group.peers().size() - lost.size()) * INTERVAL)
                 : Long.MAX_VALUE;
     }
 
