@@ -98,6 +98,8 @@ public final class MigrationRunner {
         });
         Check.equal("the Service's IP", Optional.of(ip), installation.address());
         installation.uninstall();
+        // The chart does not adopt this CRD from manifests, and MetalLB's chart could not be installed over it.
+        runShell("kubectl delete crd --ignore-not-found bgpsessionstates.frrk8s.metallb.io");
         return seen;
     }
 
