@@ -20,6 +20,9 @@ routers    frr                          vtysh                FRRouting
 routers    bird2                        birdc                BIRD 2
 routers    gobgpd                       gobgpd               GoBGP
 routers    exabgp                       exabgp               ExaBGP
+bench      keepalived                   keepalived           keepalived
+bench      vde-switch                   vde_switch           the VDE switch
+bench      vde-wirefilter               wirefilter           VDE wirefilter
 image      buildah                      buildah              Buildah
 image      jq                           jq                   jq
 image      mmdebstrap                   mmdebstrap           mmdebstrap

@@ -6,9 +6,11 @@ import dev.metallbj.lab.bench.assignment.PoolEditBenchmark;
 import dev.metallbj.lab.bench.bgp.BgpOutageBenchmark;
 import dev.metallbj.lab.bench.bgp.BgpRoutesBenchmark;
 import dev.metallbj.lab.bench.failover.FailoverBenchmark;
+import dev.metallbj.lab.bench.failover.FailoverTimeBenchmark;
 import dev.metallbj.lab.bench.failover.FalseFailoverBenchmark;
 import dev.metallbj.lab.bench.failover.FreezeBenchmark;
 import dev.metallbj.lab.bench.failover.LargeGroupFailoverBenchmark;
+import dev.metallbj.lab.bench.failover.LatencySpikeBenchmark;
 import dev.metallbj.lab.bench.failover.LoadedFailoverBenchmark;
 import dev.metallbj.lab.bench.failover.OwnershipProbeBenchmark;
 import dev.metallbj.lab.bench.failover.PausedSpeakerBenchmark;
@@ -114,10 +116,20 @@ public final class Bench {
                     "repeated node failures on 3 and 8 nodes, compared with the previous release",
                     new RepeatedFailoverBenchmark()),
             BenchmarkDefinition.of(
+                    "failover-time",
+                    "failover and idle CPU with the shortest failover time, compared with keepalived",
+                    new FailoverTimeBenchmark()),
+            BenchmarkDefinition.of(
                     "failover-large",
                     "idle CPU and node failures with 16 speakers and 200 Services",
                     new LargeGroupFailoverBenchmark()),
             BenchmarkDefinition.of("freeze", "false failovers when a node freezes repeatedly", new FreezeBenchmark()),
+            BenchmarkDefinition.of(
+                    "latency", "false failovers caused by latency spikes on one node", new LatencySpikeBenchmark()),
+            BenchmarkDefinition.of(
+                    "failover-idle",
+                    "false failovers in an idle cluster with the shortest failover time",
+                    FalseFailoverBenchmark::measureIdle),
             BenchmarkDefinition.of(
                     "failover-loaded",
                     "failover with a 100m CPU limit, 1,300 Services and an ARP storm",

@@ -2,21 +2,19 @@ package dev.metallbj.lab.bench.failover;
 
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.bench.fixture.ProbedCluster;
+import dev.metallbj.lab.bench.measure.Measure;
+import dev.metallbj.lab.bench.measure.Row;
 import dev.metallbj.lab.bench.measure.Samples;
-import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.probe.UdpProbe;
 import dev.metallbj.lab.run.Await;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/** A controller, a speaker on each node, and one Service that a client uses every 5 ms. */
+/** A controller, a daemon on each node, and one Service that a client uses every 5 ms. */
 final class FailingCluster {
     private static final Duration TIMEOUT = ProbedCluster.RECOVERY_TIMEOUT;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
@@ -26,41 +24,42 @@ final class FailingCluster {
     private static final int JITTER_MILLIS = 160;
 
     private final Lab lab;
-    private final Map<LabNode, ComponentProcess> speakers = new HashMap<>();
+    private final NodeDaemons daemons;
     private final UdpProbe probe;
     private final Random random = new Random(4);
     private final List<Duration> outages = new ArrayList<>();
 
-    FailingCluster(Lab lab) {
+    FailingCluster(Lab lab, NodeDaemons daemons) {
         this.lab = lab;
+        this.daemons = daemons;
         lab.startController();
-        lab.nodes().forEach(this::startSpeaker);
+        // One at a time, because a large group would starve the machine.
+        lab.nodes().forEach(daemons::start);
         ProbedCluster.createService(lab);
-        Await.require(
-                Duration.ofMillis(250),
-                TIMEOUT,
-                () -> speakers.values().stream().allMatch(speaker -> speaker.members("alive") == speakers.size()),
-                () -> "the speakers have not all joined the gossip group");
+        daemons.awaitGroup();
         probe = UdpProbe.start(lab.client(), ProbedCluster.IP, ProbedCluster.PORT);
         lab.run().onClose(probe);
     }
 
-    /** Speakers start one at a time, because a large group would starve the machine. */
-    private void startSpeaker(LabNode node) {
-        ComponentProcess speaker = lab.startSpeaker(node);
-        speakers.put(node, speaker);
-        speaker.awaitReady(TIMEOUT);
-    }
-
-    List<ComponentProcess> speakers() {
-        return List.copyOf(speakers.values());
-    }
-
-    /** Returns the outages since the last call. */
-    Samples takeOutages() {
-        Samples taken = new Samples(List.copyOf(outages));
+    /** Summarizes the outages since the last call. The limits are in milliseconds, or {@link Measure#NO_LIMIT}. */
+    Row takeRow(String subject, double medianLimit, double longestLimit) {
+        Samples samples = new Samples(List.copyOf(outages));
         outages.clear();
-        return taken;
+        return Row.of(
+                subject,
+                Measure.of("shortest", samples.min(), "ms"),
+                Measure.of("p50", samples.median(), "ms").below(medianLimit),
+                Measure.of("longest", samples.max(), "ms").below(longestLimit),
+                Measure.of("runs", samples.count(), ""));
+    }
+
+    /** Returns how often the client's traffic goes to another node during the next period. */
+    int countMoves(Duration period) {
+        awaitServer(lab.nodes());
+        long start = System.nanoTime();
+        Await.pause(period);
+        return Math.max(
+                0, probe.report().between(start, System.nanoTime()).owners().size() - 1);
     }
 
     /** @param count how many nodes fail together: the announcing node, and the nearest in gossip's ring */
@@ -72,9 +71,10 @@ final class FailingCluster {
                 Math.max(start, System.nanoTime() - Duration.ofMillis(50).toNanos());
         int first = lab.nodes().indexOf(owner) - count / 2;
         List<LabNode> failing = IntStream.range(first, first + count)
-                .mapToObj(i -> lab.nodes().get(Math.floorMod(i, speakers.size())))
+                .mapToObj(i -> lab.nodes().get(Math.floorMod(i, lab.nodes().size())))
                 .toList();
         failing.forEach(node -> node.host().unplug());
+        failing.forEach(daemons::pause);
         awaitServer(lab.nodes().stream().filter(node -> !failing.contains(node)).toList());
         outages.add(probe.report()
                 .between(lastServed, System.nanoTime())
@@ -82,12 +82,11 @@ final class FailingCluster {
                 .orElseThrow(() -> new IllegalStateException("no datagram was lost when " + owner + " failed"))
                 .duration());
         for (LabNode node : failing) {
-            Objects.requireNonNull(speakers.get(node)).kill();
+            daemons.stop(node);
             node.host().plugIn();
         }
-        failing.forEach(this::startSpeaker);
-        // Keeps the end of the restart from competing for the CPU with the next cluster's failover.
-        Await.pause(Duration.ofMillis(300));
+        failing.forEach(daemons::start);
+        daemons.awaitGroup();
     }
 
     /** Waits until one of these nodes serves the client steadily, and returns it. */

@@ -38,6 +38,15 @@ public final class FalseFailoverBenchmark implements Measurement {
         }
     }
 
+    /** Checks the same for an idle cluster with the shortest failover time. */
+    public static void measureIdle(Effort effort, Progress progress, Consumer<Row> rows) {
+        ProbedCluster.Settings settings =
+                new ProbedCluster.Settings(SERVICES, 0).withSpeakerFlags(FailoverTimeBenchmark.SHORTEST);
+        try (ProbedCluster cluster = ProbedCluster.start(settings, progress)) {
+            rows.accept(observe(cluster, "100ms, idle", Duration.ofMinutes(effort.of(30, 2)), progress));
+        }
+    }
+
     private static Row observe(ProbedCluster cluster, String condition, Duration time, Progress progress) {
         String subject = condition + ", " + time.toMinutes() + " min";
         progress.step(subject);

@@ -23,6 +23,9 @@ final class UnplugRunner {
     /** A random delay of up to this makes the failure hit every phase of gossip's timers. */
     private static final int JITTER_MILLIS = 500;
 
+    /** For this long after its carrier has returned, a node takes over no IPs, in case the switch has restarted. */
+    private static final Duration RECONNECT_PERIOD = Duration.ofSeconds(2);
+
     private static final Outage NO_OUTAGE = new Outage(0, 0, 0, Duration.ZERO, false);
     private static final Duration LOOKBACK = Duration.ofMillis(50);
 
@@ -58,6 +61,7 @@ final class UnplugRunner {
             owner.host().plugIn();
         }
         cluster.awaitMembers();
+        Await.pause(RECONNECT_PERIOD);
     }
 
     private void recordOutage(UdpReport report) {

@@ -40,6 +40,9 @@ public final class IdleBenchmark implements Measurement {
     /** The measurement starts this long after the last write. */
     private static final Duration QUIET_PERIOD = Duration.ofSeconds(60);
 
+    /** A speaker probes each new IP once, and the frame budget allows about two such probes per second. */
+    private static final Duration CONFLICT_PROBE_TIME = Duration.ofMillis(500);
+
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     /** What the components write in response to Services and at startup, as opposed to the periodic Lease renewals. */
@@ -101,7 +104,13 @@ public final class IdleBenchmark implements Measurement {
             for (int count : List.of(0, TYPICAL_SERVICES)) {
                 progress.step(count + " Services; waiting until nothing has been written for a minute");
                 services.grow(count);
+                long probesEnd = System.nanoTime()
+                        + CONFLICT_PROBE_TIME
+                                .multipliedBy(count)
+                                .dividedBy(NODES)
+                                .toNanos();
                 awaitQuiet(lab);
+                Await.pause(Duration.ofNanos(Math.max(0, probesEnd - System.nanoTime())));
                 progress.step("measuring for " + period.toSeconds() + " s");
                 components.forEach(MeasuredComponent::begin);
                 double before = cpuSeconds(released);
