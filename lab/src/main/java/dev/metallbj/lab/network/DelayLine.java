@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -38,13 +39,9 @@ public final class DelayLine {
                 "link set delay-switch master " + NetworkSegment.BRIDGE + " up"));
         Path hub = processes.run().directory().resolve("delay-hub");
         Path socket = processes.run().directory().resolve("delay-console");
-        List<String> hubCommand = List.of("vde_switch", "--nostdin", "--hub", "--tap=delay-host", "--sock=" + hub);
-        processes.start(Command.of("delay-hub", hubCommand).in(namespace));
+        start(processes, namespace, "vde_switch", "--hub", "--tap=delay-host", "--sock=" + hub);
         awaitFile(hub.resolve("ctl"));
-        // wirefilter exits when its standard input ends.
-        String filter = "sleep infinity | wirefilter -v \"$0\":tap://delay-switch -M \"$1\"";
-        processes.start(Command.of("delay-line", List.of("sh", "-c", filter, hub.toString(), socket.toString()))
-                .in(namespace));
+        start(processes, namespace, "wirefilter", "--vde-plug=" + hub + ":tap://delay-switch", "--mgmt=" + socket);
         awaitFile(socket);
         try {
             console = SocketChannel.open(UnixDomainSocketAddress.of(socket));
@@ -54,6 +51,14 @@ public final class DelayLine {
             throw new UncheckedIOException("cannot connect to " + socket, e);
         }
         namespace.ip("link", "set", port.bridgePort(), "master", "delay0");
+    }
+
+    /** Starts a VDE process with an open standard input, at whose end it would exit. */
+    private static void start(Processes processes, Namespace namespace, String... argv) {
+        String input = processes.run().directory().resolve(argv[0] + ".in").toString();
+        List<String> command = new ArrayList<>(List.of("sh", "-c", "mkfifo \"$0\" && exec \"$@\" <>\"$0\"", input));
+        command.addAll(List.of(argv));
+        processes.start(Command.of(argv[0], command).in(namespace));
     }
 
     private static void awaitFile(Path file) {
