@@ -42,7 +42,9 @@ final class PairSchedule {
     private long revision = -1;
     private long interval;
     private int peers;
+    /** Whether the ring alone may be too slow to find all failed members. */
     private boolean hasWideFailure;
+
     private boolean isRingComplete;
     private List<Node> neighbors = List.of();
 
@@ -81,12 +83,8 @@ final class PairSchedule {
         // One suspect is rechecked by its neighbors. If all members probed it too, each failure would cause a storm.
         int suspects = nodes.suspects().size();
         hasWideFailure = suspects > 1 || suspects == 1 && ring.size() <= 1;
-        isRingComplete = !hasWideFailure
-                && ring.size()
-                                + nodes.suspects().stream()
-                                        .filter(profiles::isOurs)
-                                        .count()
-                        == peers;
+        long rechecked = nodes.suspects().stream().filter(profiles::isOurs).count();
+        isRingComplete = !hasWideFailure && ring.size() + rechecked == peers;
         neighbors = ring.size() <= 2 ? ring : List.of(ring.getFirst(), ring.getLast());
     }
 

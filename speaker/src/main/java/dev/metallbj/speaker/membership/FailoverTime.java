@@ -23,7 +23,7 @@ public final class FailoverTime {
     /** The shortest time that a user can set. */
     public static final Duration MIN = Duration.ofMillis(100);
 
-    /** The default, which the {@code fast} gossip profile achieves by itself. */
+    /** The default, which the {@code fast} gossip profile achieves unchanged. */
     public static final Duration DEFAULT = Duration.ofMillis(300);
 
     /** The longest time that a user can set, or another speaker can ask for. */

@@ -238,7 +238,7 @@ public final class ProofTracker {
         return speaker != null && speaker.hasRead(revision);
     }
 
-    /** Returns the speakers that gossip considers dead, and that have a valid proof on the segments of all the interfaces. */
+    /** Returns the speakers that gossip considers dead, and that have a valid proof on each interface's segment. */
     public Set<String> proven(Supplier<Set<String>> interfaces) {
         if (lost.values().stream().noneMatch(LostSpeaker::isProvenAnywhere)) {
             return Set.of();
