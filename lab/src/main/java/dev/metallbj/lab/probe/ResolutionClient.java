@@ -70,11 +70,16 @@ public final class ResolutionClient implements AutoCloseable {
      *
      * @return the time from sending until the reply was read; empty if none arrived within 100 ms
      */
-    public Optional<Duration> measureLatency(byte[] question, IpAddress ip) {
+    public Optional<Duration> measureLatency(byte[] request, IpAddress ip) {
+        return measureLatency(request, ip, REPLY_TIMEOUT);
+    }
+
+    /** Sends one request, without retries. Returns the time until the reply was read; empty after the timeout. */
+    public Optional<Duration> measureLatency(byte[] request, IpAddress ip, Duration timeout) {
         try {
             long begin = System.nanoTime();
-            socket.send(question);
-            while (System.nanoTime() - begin < REPLY_TIMEOUT.toNanos()) {
+            socket.send(request);
+            while (System.nanoTime() - begin < timeout.toNanos()) {
                 if (socket.receive(buffer) > 0 && isReply() && replyIp().equals(ip)) {
                     return Optional.of(Duration.ofNanos(System.nanoTime() - begin));
                 }

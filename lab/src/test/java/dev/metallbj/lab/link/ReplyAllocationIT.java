@@ -26,6 +26,7 @@ import dev.metallbj.speaker.netlink.InterfaceExcludes;
 import dev.metallbj.speaker.netlink.LinkMonitor;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -44,6 +45,8 @@ class ReplyAllocationIT {
     private static final IpAddress IPV6 = IpAddress.parse("2001:db8::10");
     private static final int REPLIES_PER_ROUND = 1_000;
     private static final int ROUNDS = 5;
+    /** Every request must get a reply, but other tests run beside this one and can stall the JVM. */
+    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(10);
     /**
      * pcap4j 1.8.2 and JNA 5.19.1 allocate 304 bytes for ARP and 328 for NDP. The margin allows for other object
      * layouts.
@@ -114,7 +117,9 @@ class ReplyAllocationIT {
         for (int round = 0; round < ROUNDS; round++) {
             long before = allocated(thread);
             for (int i = 0; i < REPLIES_PER_ROUND; i++) {
-                assertTrue(resolver.measureLatency(request, ip).isPresent(), "no reply");
+                assertTrue(
+                        resolver.measureLatency(request, ip, REPLY_TIMEOUT).isPresent(),
+                        "no reply to request " + i + " of round " + round);
             }
             bytesPerReply[round] = (allocated(thread) - before) / REPLIES_PER_ROUND;
         }
