@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,7 @@ class CitationsTest {
                     + "|\\b(?:jvm|l2)[-](?:footprint|findings)\\b|\\bprotocol[ ]notes\\b|\\bshared[/](?!vectors|seed-manifests)");
 
     private static final Map<String, String> TEXTS = new TreeMap<>();
+    private static final Map<String, String> JOINED_TEXTS = new HashMap<>();
 
     @BeforeAll
     static void readTrackedFiles() throws Exception {
@@ -163,6 +165,8 @@ class CitationsTest {
     }
 
     private static List<MatchResult> all(Pattern pattern, String text) {
-        return pattern.matcher(LINE_END.matcher(text).replaceAll(" ")).results().toList();
+        String joined =
+                JOINED_TEXTS.computeIfAbsent(text, _ -> LINE_END.matcher(text).replaceAll(" "));
+        return pattern.matcher(joined).results().toList();
     }
 }
