@@ -4,7 +4,9 @@ import dev.metallbj.memberlist.wire.Bytes;
 import dev.metallbj.memberlist.wire.MemberStatus;
 import dev.metallbj.memberlist.wire.NodeState;
 import dev.metallbj.memberlist.wire.Versions;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The mutable state of one known node, which may be the local node. */
 final class Node {
@@ -17,6 +19,7 @@ final class Node {
     private final String name;
     private Endpoint endpoint;
     private Bytes meta;
+    private Optional<Duration> allowedSilence = Optional.empty();
     private Versions versions;
     private long incarnation;
     /** A node starts dead, so that its first alive message is a change. */
@@ -58,6 +61,14 @@ final class Node {
 
     Bytes meta() {
         return meta;
+    }
+
+    /** Returns the silence that its metadata asks for. Every probe needs that, so the metadata is read only once. */
+    Duration allowedSilence(Function<Bytes, Duration> reader) {
+        if (allowedSilence.isEmpty()) {
+            allowedSilence = Optional.of(reader.apply(meta));
+        }
+        return allowedSilence.orElseThrow();
     }
 
     Versions versions() {
@@ -181,6 +192,7 @@ final class Node {
         if (!meta.equals(newMeta)) {
             table.accountForMetadata(this, newMeta);
             meta = newMeta;
+            allowedSilence = Optional.empty();
         }
         if (!newVersions.equals(Versions.NONE)) {
             versions = newVersions;

@@ -49,6 +49,6 @@ record ParameterSelector(Parameters own, Predicate<Bytes> isOurs, Function<Bytes
     }
 
     private long allowedNanos(Node node) {
-        return isOurs(node) ? allowedSilence.apply(node.meta()).toNanos() : 0;
+        return isOurs(node) ? node.allowedSilence(allowedSilence).toNanos() : 0;
     }
 }
