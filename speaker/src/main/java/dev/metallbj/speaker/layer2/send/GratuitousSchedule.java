@@ -40,11 +40,20 @@ final class GratuitousSchedule {
     private static final int DEFENSE_ROUNDS = 4;
     private static final long DEFENSE_DELAY = 300_000_000L;
     private static final long COLLISION_WINDOW = 50_000_000L;
-    private static final RateLimit FIRST_ROUND = new RateLimit(250_000L, 5_000_000L);
+    /** A loop iteration costs far more CPU time than a frame. */
+    private static final int FRAMES_PER_WAKEUP = 4;
+    /** The slack covers the 32 IPs that one iteration takes over, so that claims do not fall behind under a CPU limit. */
+    private static final RateLimit FIRST_ROUND = new RateLimit(250_000L, 8_000_000L);
+
     private static final RateLimit LATER_ROUNDS = new RateLimit(2_000_000L, 10_000_000L);
 
     /** A rate limit of one frame per {@code interval}. A late caller may catch up by at most {@code slack}. */
-    private record RateLimit(long interval, long slack) {}
+    private record RateLimit(long interval, long slack) {
+        /** Returns when to continue with a backlog, given the time at which its next frame is allowed. */
+        long batchAt(long free) {
+            return free + (FRAMES_PER_WAKEUP - 1) * interval;
+        }
+    }
 
     private record Key(IpAddress ip, int interfaceIndex) {}
 
@@ -170,11 +179,11 @@ final class GratuitousSchedule {
         long next = NEVER;
         for (InterfaceQueues lane : lanes.values()) {
             if (!lane.firstReplies.isEmpty() || !lane.firstRequests.isEmpty()) {
-                next = Math.min(next, lane.firstFree);
+                next = Math.min(next, FIRST_ROUND.batchAt(lane.firstFree));
             }
             Burst head = lane.later.peek();
             if (head != null) {
-                next = Math.min(next, Math.max(head.due, lane.laterFree));
+                next = Math.min(next, Math.max(head.due, LATER_ROUNDS.batchAt(lane.laterFree)));
             }
         }
         return next;

@@ -75,8 +75,8 @@ class GratuitousScheduleTest {
         assertEquals(2000, sent.size());
         assertEquals(Set.of(Form.REPLY), forms(sent.subList(0, 1000)));
         assertEquals(Set.of(Form.REQUEST), forms(sent.subList(1000, 2000)));
-        assertNear(250, sent.get(999).millis(), 6);
-        assertNear(500, sent.get(1999).millis(), 6);
+        assertNear(242, sent.get(999).millis(), 1); // The first 33 frames are sent at once.
+        assertNear(492, sent.get(1999).millis(), 1);
     }
 
     @Test
@@ -104,6 +104,17 @@ class GratuitousScheduleTest {
             assertTrue(window >= 989, "500 frames in " + window + " ms");
         }
         assertNear(1100 + 8000 * 2, later.getLast().millis(), 50);
+    }
+
+    @Test
+    void aBacklogIsSentInBatches() {
+        for (int ip = 0; ip < 1000; ip++) {
+            schedule.refresh(ip(ip), ETH0, now);
+        }
+        runToEnd();
+
+        assertEquals(2000, sent.size());
+        assertEquals(500, sent.stream().map(Sent::millis).distinct().count());
     }
 
     @Test
@@ -169,7 +180,7 @@ class GratuitousScheduleTest {
         assertEquals(1500, sent.size());
         assertEquals(Set.of(Form.REPLY, Form.ADVERTISEMENT), forms(sent.subList(0, 1000)));
         assertEquals(Set.of(Form.REQUEST), forms(sent.subList(1000, 1500)));
-        assertNear(250, sent.get(999).millis(), 6);
+        assertNear(242, sent.get(999).millis(), 1); // The first 33 frames are sent at once.
         runToEnd();
         assertEquals(500 * 15, sent.size());
     }
