@@ -21,7 +21,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Builds the AOT caches of both components in {@link ProjectFiles#dist} from a realistic training run: webhook calls,
- * pools, allocation, announcement, gossip, a handover, a stand-in, a scrape and shutdown.
+ * pools, allocation, announcement, gossip, a handover, a stand-in, a failover, a scrape and shutdown.
  *
  * <p>It does nothing if the caches are up to date. The exit code is 0 on success, 1 on failure, and 2 for a missing
  * prerequisite.
@@ -65,7 +65,7 @@ public final class Training {
             System.exit(2);
         }
         try (Lab lab = Lab.builder()
-                .nodes(2)
+                .nodes(3)
                 .namespace(OPERATOR_NAMESPACE)
                 .crds(ProjectFiles.get("crds/manifests"))
                 .start()) {
@@ -117,6 +117,12 @@ public final class Training {
         exerciseStandIn(other, addresses.getLast());
         ComponentProcess next = lab.startSpeaker(lab.nodes().getLast());
         awaitReady(next);
+        ComponentProcess witness = lab.startSpeaker(lab.nodes().get(1));
+        awaitReady(witness);
+        await("three gossip members", () -> speaker.members("alive") == 3);
+        exerciseFailover(addresses.getLast());
+        await("the return of the failed member", () -> speaker.members("alive") == 3);
+        witness.stop();
         next.stop();
         lab.kubernetes()
                 .services()
@@ -133,15 +139,34 @@ public final class Training {
     private void exerciseStandIn(ComponentProcess other, String address) {
         LabNode node = lab.nodes().getLast();
         awaitReady(other);
+        moveTo(node, address);
+        Await.pause(Duration.ofSeconds(1)); // wait for the anti-spoofing check
+        other.kill();
+        await("a stand-in for " + node, () -> !lab.client().arp(address).isEmpty());
+    }
+
+    /** The classes of a failover would otherwise be loaded while clients wait. */
+    private void exerciseFailover(String address) {
+        LabNode failing = lab.nodes().getLast();
+        // The recorded speaker has to be next in line.
+        lab.nodes().get(1).setUnschedulable(true);
+        moveTo(failing, address);
+        failing.host().unplug();
+        awaitAnnouncer(lab.nodes().getFirst(), address);
+        failing.host().plugIn();
+    }
+
+    private void moveTo(LabNode node, String address) {
         ServiceHome.set(lab.kubernetes(), SERVICE_NAMESPACE, SERVICES.getLast(), node);
+        awaitAnnouncer(node, address);
+    }
+
+    private void awaitAnnouncer(LabNode node, String address) {
         MacAddress mac = MacAddress.parse(node.host().addresses().mac());
         await(
                 address + " at " + node,
                 () -> lab.client().arp(address).stream()
-                        .anyMatch(answer -> answer.mac().equals(mac)));
-        Await.pause(Duration.ofSeconds(1)); // wait for the anti-spoofing check
-        other.kill();
-        await("a stand-in for " + node, () -> !lab.client().arp(address).isEmpty());
+                        .anyMatch(reply -> reply.mac().equals(mac)));
     }
 
     private void apply(String file, String namespace) {

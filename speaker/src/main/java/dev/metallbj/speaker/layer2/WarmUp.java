@@ -60,7 +60,7 @@ import java.util.function.Consumer;
 
 /**
  * Warms up the JVM by simulating planned moves and failovers after startup, without side effects. Otherwise, with a
- * 100m CPU limit, the first real failover would take a second longer than later ones.
+ * 100m CPU limit, the first real failover would take about a third of a second longer.
  */
 final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
     private static final String NODE = "warm-up-1";
