@@ -282,7 +282,7 @@ public final class Announcer {
             components.macs().follow(inputs.group());
             change.lost().ifPresent(nodes -> {
                 nodesChanged = true;
-                components.planner().ownerships().forEachInvolving(nodes, due::addUrgent);
+                components.planner().ownerships().forEachInvolving(nodes, due::addUrgent, due::add);
             });
             if (change.hasReturned()) {
                 // More members may be about to return, and their IPs must not be claimed.
@@ -372,11 +372,11 @@ public final class Announcer {
                             nodes,
                             speakers.withoutFailures(nodes, inputs.group(), ownMetadata.visible()),
                             inputs.group());
-            components.planner().ownerships().forEachInvolving(speakers.takeGone(), due::addUrgent);
+            components.planner().ownerships().forEachInvolving(speakers.takeGone(), due::addUrgent, due::add);
             due.requestFullSync();
         }
         if (!inputs.open().equals(before.open())) {
-            components.planner().ownerships().forEachInvolving(thisNode, due::addUrgent);
+            components.planner().ownerships().forEachInvolving(thisNode, due::addUrgent, due::add);
             due.requestFullSync();
         }
         dependencies.inbox().drainServices(due::add);

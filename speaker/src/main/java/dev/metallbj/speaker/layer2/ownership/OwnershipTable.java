@@ -161,17 +161,16 @@ public final class OwnershipTable {
      */
     public void conclude(long now, Consumer<String> urgent, Consumer<String> later) {
         context.sync.drainContested(defenses::add);
-        context.sync.drainChangedIps(ip -> sharersOf(ip)
-                .forEach(service -> (service.isHeld() || service.winner.equals(context.node) ? urgent : later)
-                        .accept(service.name)));
+        context.sync.drainChangedIps(
+                ip -> sharersOf(ip).forEach(service -> (isOwn(service) ? urgent : later).accept(service.name)));
         Set<String> reporters = context.sync.takeChangedNodes();
-        forEachInvolving(reporters, later);
+        forEachInvolving(reporters, later, later);
         boolean doubtEnded = context.isolation.conclude(now);
         if (doubtEnded || !reporters.isEmpty()) {
             undecided.forEach(urgent);
         }
         if (context.interfaces.conclude(now)) {
-            forEachInvolving(Set.of(context.node), urgent);
+            forEachInvolving(Set.of(context.node), urgent, later);
         }
         if (context.proofs.conclude(now)) {
             forEachService(later);
@@ -185,7 +184,7 @@ public final class OwnershipTable {
             defendAll();
         }
         splitBrains.removeIf(context.group::isLive);
-        forEachInvolving(context.standIns.conclude(now), urgent);
+        forEachInvolving(context.standIns.conclude(now), urgent, later);
         while (!timers.isEmpty() && timers.peek().at <= now) {
             Timer timer = timers.remove();
             ServiceState service = services.get(timer.service);
@@ -227,15 +226,24 @@ public final class OwnershipTable {
         return !undecided.isEmpty();
     }
 
-    /** Passes on every Service that one of the nodes announces or is expected to announce. */
-    public void forEachInvolving(Set<String> nodes, Consumer<String> action) {
+    /**
+     * Passes on every Service that one of the nodes announces or is expected to announce.
+     *
+     * @param urgent receives those that this node holds or would take over. With a CPU limit, evaluating the rest first
+     *     would double the time of a failover
+     */
+    public void forEachInvolving(Set<String> nodes, Consumer<String> urgent, Consumer<String> later) {
         if (!nodes.isEmpty()) {
             services.forEach((name, service) -> {
                 if (service.involves(nodes, context.node)) {
-                    action.accept(name);
+                    (isOwn(service) || !service.predecessor.isEmpty() ? urgent : later).accept(name);
                 }
             });
         }
+    }
+
+    private boolean isOwn(ServiceState service) {
+        return service.isHeld() || service.winner.equals(context.node);
     }
 
     /** Passes on the name of every known Service. */

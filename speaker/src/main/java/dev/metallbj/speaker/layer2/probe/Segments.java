@@ -81,18 +81,19 @@ public final class Segments {
      * routed pool those that lead to other nodes, or else all.
      */
     public Set<String> towardsClients(List<IpAddress> ips, Interfaces allowed) {
-        List<Link> usable = links.values().stream()
-                .filter(link -> allowed.contains(link.name()))
-                .toList();
-        return Stream.<Predicate<Link>>of(
-                        link -> ips.stream().anyMatch(ip -> isInSubnet(ip, link)),
-                        link -> shared.contains(link.name()),
-                        _ -> true)
-                .map(rule ->
-                        usable.stream().filter(rule).map(Link::name).collect(Collectors.toCollection(TreeSet::new)))
-                .filter(names -> !names.isEmpty())
-                .findFirst()
-                .orElseGet(TreeSet::new);
+        Set<String> names = select(allowed, link -> ips.stream().anyMatch(ip -> isInSubnet(ip, link)));
+        names = names.isEmpty() ? select(allowed, link -> shared.contains(link.name())) : names;
+        return names.isEmpty() ? select(allowed, _ -> true) : names;
+    }
+
+    private Set<String> select(Interfaces allowed, Predicate<Link> rule) {
+        Set<String> names = new TreeSet<>();
+        for (Link link : links.values()) {
+            if (allowed.contains(link.name()) && rule.test(link)) {
+                names.add(link.name());
+            }
+        }
+        return names;
     }
 
     /** Returns the interface, and the other open ones that share a subnet with it. */

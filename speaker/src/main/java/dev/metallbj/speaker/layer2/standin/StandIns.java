@@ -74,9 +74,8 @@ public final class StandIns {
             return Stream.concat(kernel.stream(), interfaces.values().stream());
         }
 
-        boolean isKernelResponding() {
-            return kernel.filter(check -> check.state() == NodeCheck.State.RESPONDING)
-                    .isPresent();
+        NodeCheck.State kernelState() {
+            return kernel.map(NodeCheck::state).orElse(NodeCheck.State.PENDING);
         }
 
         void checkKernel(Duration failoverTime, long now) {
@@ -192,7 +191,7 @@ public final class StandIns {
      */
     public Verdict verdict(String name, Set<String> interfaces, long now) {
         AbsentNode node = absent.get(name);
-        if (node == null || !isPossible(name, now)) {
+        if (node == null || node.kernelState() == NodeCheck.State.SILENT || !isPossible(name, now)) {
             return Verdict.NO;
         }
         List<String> shared = interfaces.stream()
@@ -201,11 +200,7 @@ public final class StandIns {
         if (shared.isEmpty() || !shared.stream().allMatch(this::forwardsFrames)) {
             return Verdict.NO;
         }
-        return switch (node.kernel.map(NodeCheck::state).orElse(NodeCheck.State.PENDING)) {
-            case PENDING -> Verdict.PENDING;
-            case RESPONDING -> Verdict.YES;
-            case SILENT -> Verdict.NO;
-        };
+        return node.kernelState() == NodeCheck.State.RESPONDING ? Verdict.YES : Verdict.PENDING;
     }
 
     /** An interface without a result is used if the anti-spoofing check can run at the start of the stand-in. */
@@ -311,21 +306,24 @@ public final class StandIns {
                 node.kernel = Optional.empty();
                 node.interfaces.clear();
             }
-            if (node.downSince == NEVER && node.isKernelResponding() && isSuspectSince(name, now - HANG_TIME)) {
+            if (node.downSince == NEVER
+                    && node.kernelState() == NodeCheck.State.RESPONDING
+                    && isSuspectSince(name, now - HANG_TIME)) {
                 node.downSince = now;
                 changed.add(name);
             }
             // Silence before the speaker is down may be a short outage, so it does not rule out a later stand-in.
-            if (node.checks().filter(check -> check.conclude(now)).count() > 0 && node.active) {
+            boolean fellSilent =
+                    node.checks().filter(check -> check.conclude(now)).count() > 0;
+            if (fellSilent && node.active) {
                 node.failure = Optional.of(StandInChange.Kind.SILENT);
             }
             if (node.interfaces.keySet().stream()
                     .anyMatch(target -> spoofChecker.resultOf(target.interfaceName()) == Result.CLOSED)) {
                 node.failure = Optional.of(StandInChange.Kind.BLOCKED);
             }
-            boolean isSilent = node.checks().anyMatch(check -> check.state() == NodeCheck.State.SILENT);
             Optional<StandInChange.Kind> obstacle = obstacle(name, node, now);
-            if (!node.services.isEmpty() && (passagesChanged || isSilent || obstacle.isPresent())) {
+            if (!node.services.isEmpty() && (passagesChanged || fellSilent || obstacle.isPresent())) {
                 changed.add(name);
             }
             if (node.active && (obstacle.isPresent() || node.services.isEmpty())) {
