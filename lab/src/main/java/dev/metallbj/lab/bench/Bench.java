@@ -81,7 +81,11 @@ public final class Bench {
             BenchmarkDefinition.of(
                     "limits",
                     "startup in a typical and a ten times larger cluster, limited to 100m and 100Mi",
-                    new ResourceLimitsBenchmark()),
+                    new ResourceLimitsBenchmark(1)),
+            BenchmarkDefinition.of(
+                    "limits-nodes",
+                    "startup with 10,000 Services and 1,000 nodes, limited to 100m and 100Mi",
+                    new ResourceLimitsBenchmark(10)),
             BenchmarkDefinition.of(
                     "rest", "idle CPU and memory of one controller and three speakers", new IdleBenchmark()),
             BenchmarkDefinition.of(

@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Starts both components, limited to 100m and 100Mi, in three clusters: a large typical one, one with ten times the
- * Services, endpoints and pools, and one that also has ten times the nodes. CPU time must grow at most linearly.
+ * Starts both components, limited to 100m and 100Mi, in a large typical cluster, and in one with ten times the Services,
+ * endpoints and pools. CPU time must grow at most linearly.
  */
 public final class ResourceLimitsBenchmark implements Measurement {
     static final ClusterSize TYPICAL_SIZE = new ClusterSize(1_000, 10, 100, 100);
@@ -40,6 +40,13 @@ public final class ResourceLimitsBenchmark implements Measurement {
     /** The pause after startup and after each new pool, during which the controller writes pool statuses. */
     private static final Duration SETTLE_TIME = Duration.ofSeconds(5);
 
+    private final int nodeFactor;
+
+    /** @param nodeFactor how many times as many nodes the second cluster has */
+    public ResourceLimitsBenchmark(int nodeFactor) {
+        this.nodeFactor = nodeFactor;
+    }
+
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
         Cgroup.unavailable().ifPresent(reason -> {
@@ -50,7 +57,7 @@ public final class ResourceLimitsBenchmark implements Measurement {
             SizedCluster cluster = new SizedCluster(lab, progress);
             Map<String, Double> typicalCpu = new HashMap<>();
             ClusterSize many = TYPICAL_SIZE.times(SCALE_FACTOR);
-            for (ClusterSize size : List.of(TYPICAL_SIZE, many, many.timesNodes(SCALE_FACTOR))) {
+            for (ClusterSize size : List.of(TYPICAL_SIZE, many.timesNodes(nodeFactor))) {
                 cluster.grow(size);
                 // QUICK is enough, because the "rest" benchmark measures idle CPU usage.
                 FootprintRuns runs = new FootprintRuns(lab, cluster.nodes(), Effort.QUICK, progress);
