@@ -88,6 +88,9 @@ public final class Monitor {
         ips.forEach((ip, watched) -> {
             checker.checkSettled(observe(ip));
             watched.originalOwner = watched.owner;
+            // A client that got its entry from a kernel or a proxy would otherwise miss its first move.
+            watched.owner.ifPresent(
+                    owner -> cluster.clients().forEach(client -> watched.destinations.putIfAbsent(client, owner)));
             watched.owner.ifPresent(owner -> watched.record.placeOn(owner.name(), 0));
         });
     }
@@ -124,6 +127,11 @@ public final class Monitor {
         return ips.keySet().stream()
                 .filter(ip -> !observe(ip).soleReceiver().equals(watched(ip).originalOwner))
                 .toList();
+    }
+
+    /** Whether the replies for each IP lead to exactly one node. */
+    public boolean isEveryIpAnnounced() {
+        return ips.keySet().stream().allMatch(ip -> observe(ip).soleReceiver().isPresent());
     }
 
     /** The IPs that the node announced before the first fault. */

@@ -40,7 +40,9 @@ public final class Client {
         this.scheduler = scheduler;
         this.port = port;
         port.onFrame(this::receive);
-        scheduler.every(Scheduler.SECOND, () -> cache.forEach(this::resolve));
+        // A sample at the same instant would see every expired entry before the reply that replaces it.
+        scheduler.after(
+                Scheduler.MILLISECOND, () -> scheduler.every(Scheduler.SECOND, () -> cache.forEach(this::resolve)));
     }
 
     public Port port() {
