@@ -101,6 +101,22 @@ enum Scenario {
             "nodes=2; always DROP eth0 request unicast from_own; 15..30 ISOLATE n2",
             Limits.DEFAULT,
             failsOverWithin(1.2, 15)),
+    NEW_ENDPOINT_BESIDE_DEAD_NODE(
+            "nodes=2 local=6; 15..45 FREEZE n1; 15..23 ENDPOINTS n2", Limits.DEFAULT, failsOverWithin(1, 23)),
+    SWITCH_RETURNS_WHILE_HOME_IS_EXCLUDED(
+            "nodes=3 services=3; 15..30 LABEL n1; 16..19 SWITCH_OFF eth0", Limits.DEFAULT, isAnnouncingAt(20)),
+    PROXY_ARP_ROUTER_FAILS_ON_ISOLATED_PORTS(
+            "nodes=3 TWO_NETWORKS ISOLATED_PORTS; always PROXY_ROUTER; always PROXY n3 eth1 request broadcast; 15..21 GATEWAY_DOWN"),
+    SWITCH_STALL_THAT_ONLY_ONE_NODE_NOTICES(
+            "nodes=3 TWO_NETWORKS ISOLATED_PORTS; always PROXY n1 eth1 request unicast; 15..25 SWITCH_STALL eth1; 30..40.6 SWITCH_STALL eth1; 45..55.2 SWITCH_STALL eth1",
+            Limits.DEFAULT,
+            noMovesUntil(60)),
+    ISOLATED_NODE_RETURNS_AFTER_ANOTHER_FAILOVER("nodes=3 NO_STAND_IN; 15..17.5 KILL n3; 15.8..33 DEAD_PORT n1 eth0"),
+    SPEAKER_EXITS_WHILE_ANOTHER_IS_MUTE(
+            "nodes=4 TWO_NETWORKS ISOLATED_PORTS NO_STAND_IN; 15..22 MUTE n2 eth0; 20..30 REPLACE n1"),
+    ISOLATION_ENDS_DURING_PAUSE("nodes=4 NO_STAND_IN; 15..27 DEAD_PORT n2 eth0; 23..46 PAUSE n2"),
+    RELEASE_TO_PROVEN_SPEAKER_WITH_FROZEN_VIEW("nodes=2 SECOND_NIC; 15..35 DEAD_PORT n1 eth0; 17..38 LABEL n2"),
+    SLOW_GOSSIP_WITH_FAST_FAILOVER("nodes=5 TWO_NETWORKS FAST_FAILOVER; 14.482..23 SLOW n4 eth0 79"),
     REPEATED_LATENCY_SPIKES(
             "nodes=3; 15..16 SLOW n1 eth0 150; 20..21 SLOW n1 eth0 150; 25..26 SLOW n1 eth0 100; 30..45 SLOW n1 eth0 150",
             Limits.DEFAULT,
@@ -158,6 +174,13 @@ enum Scenario {
         return history -> {
             history.runUntil(seconds);
             history.expect(history.monitor().movedIps().isEmpty(), "every IP had replies that led to its node");
+        };
+    }
+
+    private static Consumer<History> isAnnouncingAt(double seconds) {
+        return history -> {
+            history.runUntil(seconds);
+            history.expect(history.monitor().isEveryIpAnnounced(), "every IP had replies that led to one node");
         };
     }
 

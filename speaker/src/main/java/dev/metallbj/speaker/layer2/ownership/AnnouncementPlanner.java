@@ -218,7 +218,7 @@ public final class AnnouncementPlanner {
      */
     public AnnouncementPlan plan(String name, ServiceView latest, Coverage current, long now, Consumer<String> again) {
         ServiceView view = settled(name, latest, now);
-        ServiceState service = table.services.computeIfAbsent(name, _ -> elections.newState(name, view));
+        ServiceState service = table.services.computeIfAbsent(name, _ -> elections.newState(name, latest));
         boolean isKnown = !service.placedIps.isEmpty();
         elections.prepare(service, view);
         table.sharers.put(name, view.ips()).forEach(again);
@@ -228,6 +228,12 @@ public final class AnnouncementPlanner {
         followDecidedIps(service, view, current, now);
 
         ServiceSituation situation = new ServiceSituation(context, service, view, now);
+        if (!view.equals(latest)
+                && situation.decision().winnerIfAny().filter(view::canServeFrom).isEmpty()) {
+            // The older endpoints are on nodes that cannot announce, so waiting for a new one would help no client.
+            view = latest;
+            situation = new ServiceSituation(context, service, view, now);
+        }
         String previousWinner = service.winner;
         service.winner = situation.decision().winnerIfAny().orElse("");
         service.isCandidate = situation.ranking().contains(node);

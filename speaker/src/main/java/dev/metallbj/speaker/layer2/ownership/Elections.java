@@ -31,6 +31,7 @@ final class Elections {
     private NodeSnapshot snapshot = new NodeSnapshot(List.of(), Members.EVERY_NODE, false, RuleSet.CLASSIC);
 
     private NodeSnapshot withoutFailures = snapshot;
+    private NodeSnapshot byApi = snapshot;
 
     // Every Service keeps a reference, so the object is replaced only when the nodes change.
     private Set<String> nodes = Set.of();
@@ -48,6 +49,9 @@ final class Elections {
     void follow(NodeSnapshot current, NodeSnapshot unimpaired) {
         snapshot = current;
         withoutFailures = unimpaired;
+        byApi = current.withMembers(Members.EVERY_NODE)
+                .withInterfacesUp(Map.of())
+                .withReach(Map.of());
         withExtraMembers.clear();
         if (!nodes.equals(current.nodeNames())) {
             nodes = current.nodeNames();
@@ -97,6 +101,11 @@ final class Elections {
     /** Ranks the nodes as if no interface had failed. */
     Decision decideWithoutFailures(ServiceState service, ServiceView view) {
         return decideWith(withoutFailures, service, view);
+    }
+
+    /** Ranks the nodes by their API objects alone, as if every speaker and interface were up. */
+    Decision decideByApi(ServiceState service, ServiceView view) {
+        return decideWith(byApi, service, view);
     }
 
     private static Decision decideWith(NodeSnapshot nodes, ServiceState service, ServiceView view) {

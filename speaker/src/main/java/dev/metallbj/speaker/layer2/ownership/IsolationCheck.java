@@ -54,6 +54,9 @@ final class IsolationCheck {
     private final ProofTracker proofs;
     private final Set<String> closedInterfaces = new HashSet<>();
 
+    /** The speakers that were live when the doubt began. */
+    private Set<String> members = Set.of();
+
     private List<String> witnesses = List.of();
 
     /** The witnesses that did not respond to direct messages even before the doubt began. */
@@ -66,9 +69,12 @@ final class IsolationCheck {
     private long doubtSince = NO_DOUBT;
     private long graceUntil = NO_DOUBT;
     private long reconnectedAt = NO_DOUBT;
+    private long concludedAt;
     private long timeout;
     private long nextPoll;
     private int position;
+    /** How much of the time since the doubt began this speaker had no CPU. That delay is not the network's. */
+    private long stalled;
 
     IsolationCheck(String self, HoldingSync sync, InterfaceMonitor interfaces, ProofTracker proofs) {
         this.self = self;
@@ -98,12 +104,14 @@ final class IsolationCheck {
             unpolled = witnesses.stream()
                     .filter(node -> sync.knowledge(node) == Knowledge.NONE)
                     .toList();
+            members = before.live();
             asksGateway = witnesses.isEmpty() && !isCutOff;
             if (!asksGateway || interfaces.checkGateways(now)) {
                 doubtSince = now;
                 awaitsResponse = true;
                 nextPoll = now;
                 position = 0;
+                stalled = 0;
                 timeout = timeout(before, now);
             }
         }
@@ -146,16 +154,24 @@ final class IsolationCheck {
     /** Polls a witness if that is due. Returns whether the doubt has just ended. */
     boolean conclude(long now) {
         graceUntil = now < graceUntil ? graceUntil : NO_DOUBT;
+        boolean wasPaused = now - concludedAt > RECONNECT_PERIOD;
+        concludedAt = now;
         if (doubtSince == NO_DOUBT) {
             return false;
         }
+        if (wasPaused && now > doubtSince) {
+            // The outage may have ended during the pause.
+            outageEnded(now);
+        }
+        stalled += now - Math.min(now, nextPoll());
         long gateway = asksGateway ? interfaces.gatewayRepliedAt() : NO_DOUBT;
-        long respondedAt = Math.max(sync.heardAt(), gateway);
+        long respondedAt = Math.max(sync.respondedAt(), gateway);
         long delay = Math.max(respondedAt, proofs.respondedAt()) - doubtSince;
         if (awaitsResponse && delay > 0 || respondedAt > doubtSince) {
             awaitsResponse = false;
             graceUntil = Math.max(
-                    graceUntil, now + Math.min(RECONNECT_PERIOD, GRACE_FACTOR * (delay - TIMELY_RESPONSE.toNanos())));
+                    graceUntil,
+                    now + Math.min(RECONNECT_PERIOD, GRACE_FACTOR * (delay - stalled - TIMELY_RESPONSE.toNanos())));
         }
         // A proof does not end the doubt, because it may have arrived on another network than the clients'.
         if (respondedAt > doubtSince || hasOlderWitness() && now - doubtSince >= RECONNECT_PERIOD) {
@@ -182,10 +198,19 @@ final class IsolationCheck {
      * @param hasProvenWitness whether another speaker's proofs arrive on the clients' network
      */
     long doubtsUntil(boolean hasProvenWitness) {
-        if (doubtSince == NO_DOUBT || hasProvenWitness || hasOlderWitness()) {
-            return graceUntil;
-        }
-        return Math.max(graceUntil, doubtSince + timeout);
+        return isInDoubt() && !hasProvenWitness ? Math.max(graceUntil, doubtSince + timeout) : graceUntil;
+    }
+
+    /** Returns whether no witness has responded since a speaker fell silent, however long ago that was. */
+    boolean isInDoubt() {
+        return doubtSince != NO_DOUBT && !hasOlderWitness();
+    }
+
+    /** Returns the speakers that have died during the current doubt. */
+    Set<String> lostSpeakers() {
+        Set<String> lost = new HashSet<>(isInDoubt() ? members : List.of());
+        lost.removeIf(node -> group.status(node) != Status.DEAD);
+        return lost;
     }
 
     private static long timeout(GroupSnapshot group, long now) {

@@ -179,7 +179,8 @@ final class OwnershipRules {
             return previous.tenure();
         }
         if (situation.hasFailed(previous.node())) {
-            return Tenure.FAILED_OVER;
+            // If this node is the one that is cut off, it must not keep the IPs when it returns.
+            return situation.mayBeIsolated() ? Tenure.INITIAL : Tenure.FAILED_OVER;
         }
         // While the nodes start after a power failure, an IP may pass through several of them.
         return previous.tenure() == Tenure.INITIAL && !isHome(previous.node(), situation.home())
@@ -273,7 +274,9 @@ final class OwnershipRules {
                 held instanceof Releasing releasing && releasing.successor().equals(successor)
                         ? releasing.since()
                         : now;
-        long limit = releaseLimit(successor, standsInFor.isPresent());
+        Holding holding = holding(held, Standing.RELEASING, standsInFor, tenure);
+        boolean isUnaware = situation.isProven(successor) && !situation.hasProvenToRead(successor, holding.revision());
+        long limit = releaseLimit(successor, standsInFor.isPresent(), isUnaware);
         if (now - since >= limit) {
             return Step.to(
                             new Idle(new Owner(successor, standsInFor.orElse(successor), tenure, situation.revision())),
@@ -281,15 +284,19 @@ final class OwnershipRules {
                     .with(new Effect.Withdraw(limit == 0 ? "notOwner" : "handedOverUnseen"))
                     .until(now);
         }
-        Holding holding = holding(held, Standing.RELEASING, standsInFor, tenure);
         long next = now - since < RECLAIM_DELAY ? Math.min(limit, RECLAIM_DELAY) : limit;
+        next = isUnaware ? Math.min(next, now - since + UNCONFIRMED_RELEASE_LIMIT) : next;
         return Step.to(new Releasing(holding, situation.home(), successor, since), "another node should take over")
                 .with(new Effect.Watch(successor))
                 .until(next == Step.NEVER ? next : since + next);
     }
 
-    /** Returns how long to reply without a confirmation. A successor with an outdated view may never take over. */
-    private long releaseLimit(String successor, boolean standsIn) {
+    /**
+     * Returns how long to reply without a confirmation. A successor with an outdated view may never take over.
+     *
+     * @param isUnaware whether the successor's proofs show that it has not read the reason for the move
+     */
+    private long releaseLimit(String successor, boolean standsIn, boolean isUnaware) {
         if (!situation.usesGossip()) {
             return 0;
         }
@@ -300,7 +307,7 @@ final class OwnershipRules {
             case REPLACED -> STAND_IN_RELEASE_LIMIT;
             case LEAVING -> LEAVING_RELEASE_LIMIT;
             case NONE ->
-                situation.knowledge(successor) != Knowledge.NONE
+                isUnaware || situation.knowledge(successor) != Knowledge.NONE
                         ? Step.NEVER
                         : standsIn ? STAND_IN_RELEASE_LIMIT : UNCONFIRMED_RELEASE_LIMIT;
         };

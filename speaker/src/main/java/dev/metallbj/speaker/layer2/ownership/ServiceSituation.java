@@ -42,6 +42,10 @@ final class ServiceSituation implements Situation {
                 ? proven
                 : proven.stream().filter(context.proofs::hasSameView).collect(Collectors.toSet());
         Decision elected = context.elections.decide(service, view, provenMembers);
+        if (elected instanceof Decision.Unannounced && service.isHeld()) {
+            // A speaker with an older view does not know that it has to take over, so this one continues to reply.
+            elected = context.elections.decide(service, view, proven);
+        }
         // A stand-in needs no local endpoint.
         this.decision = elected instanceof Decision.Unannounced && needsStandIn()
                 ? context.elections.decide(service, view.withClusterPolicy(), provenMembers)
@@ -67,11 +71,11 @@ final class ServiceSituation implements Situation {
 
     /** Returns whether this node would rank first if gossip alone decided. */
     boolean winsWithoutProofs() {
-        return context.elections
-                .decide(service, view, Set.of())
-                .winnerIfAny()
-                .filter(self()::equals)
-                .isPresent();
+        return wins(context.elections.decide(service, view, Set.of()));
+    }
+
+    private boolean wins(Decision election) {
+        return election.winnerIfAny().filter(self()::equals).isPresent();
     }
 
     @Override
@@ -151,8 +155,8 @@ final class ServiceSituation implements Situation {
         return context.elections.isLive(node) || provenMembers.contains(node);
     }
 
-    /** Returns whether gossip has lost the node's speaker, but that has proven that it runs. */
-    boolean isProven(String node) {
+    @Override
+    public boolean isProven(String node) {
         return proven.contains(node);
     }
 
@@ -210,20 +214,30 @@ final class ServiceSituation implements Situation {
         if (context.sync.isRefreshing()) {
             return now + REFRESH_POLL_INTERVAL;
         }
-        boolean isOfAnotherNode = home().map(HomeNode::name)
-                .or(() -> owner)
-                .filter(node -> !node.equals(self()))
-                .isPresent();
+        boolean isOffered =
+                holder().filter(holder -> holder.holding().isReleasing()).isPresent();
         if (now < context.isolation.reconnectsUntil()
-                && isOfAnotherNode
-                && holder().filter(holder -> holder.holding().isReleasing()).isEmpty()) {
+                && !isOffered
+                && !home().map(HomeNode::name).or(() -> owner).orElse(self()).equals(self())
+                && !wins(context.elections.decideByApi(service, view))) {
             return context.isolation.reconnectsUntil();
         }
-        if (owner.filter(node -> context.group.status(node) != Status.DEAD).isPresent()) {
-            return Long.MIN_VALUE;
-        }
         long proofs = context.proofs.pendingUntil(node -> owner.orElse(node).equals(node) && !proven.contains(node));
-        return owner.isPresent() ? Math.max(proofs, context.isolation.doubtsUntil(!proven.isEmpty())) : proofs;
+        return reliesOnDeaths(owner) ? Math.max(proofs, context.isolation.doubtsUntil(!proven.isEmpty())) : proofs;
+    }
+
+    /** A node that is cut off ranks first for everything, including new IPs and those of an exiting speaker. */
+    private boolean reliesOnDeaths(Optional<String> owner) {
+        if (owner.filter(node -> !context.group.isLive(node)).isPresent()) {
+            return true;
+        }
+        Set<String> lost = context.isolation.lostSpeakers();
+        return !lost.isEmpty() && (owner.isPresent() || !wins(context.elections.decide(service, view, lost)));
+    }
+
+    @Override
+    public boolean mayBeIsolated() {
+        return proven.isEmpty() && context.isolation.isInDoubt();
     }
 
     @Override
@@ -241,8 +255,8 @@ final class ServiceSituation implements Situation {
 
     @Override
     public StandIns.Verdict standIn(String node, Tenure tenure) {
-        return mayHaveStandIn(node) && keeps(node, tenure)
-                ? context.standIns.verdict(node, clientInterfaces(), now)
-                : StandIns.Verdict.NO;
+        StandIns.Verdict verdict =
+                mayHaveStandIn(node) ? context.standIns.verdict(node, clientInterfaces(), now) : StandIns.Verdict.NO;
+        return verdict != StandIns.Verdict.NO && keeps(node, tenure) ? verdict : StandIns.Verdict.NO;
     }
 }

@@ -62,6 +62,9 @@ interface Situation {
     /** Returns whether gossip has lost the node's speaker, but that has proven that it has read the resourceVersion. */
     boolean hasProvenToRead(String node, long revision);
 
+    /** Returns whether gossip has lost the node's speaker, but that has proven that it runs. */
+    boolean isProven(String node);
+
     /** Returns whether the node's speaker is gone or exiting, or the node has reported a failed interface. */
     boolean hasFailed(String node);
 
@@ -77,6 +80,9 @@ interface Situation {
      * @param owner empty if any speaker that gossip has lost may be the owner
      */
     long doubtsFailureUntil(Optional<String> owner);
+
+    /** Returns whether nothing has responded to this speaker since it lost the other speakers. */
+    boolean mayBeIsolated();
 
     /** Returns whether this node is the best candidate apart from the given one. */
     default boolean isNextAfter(String node) {

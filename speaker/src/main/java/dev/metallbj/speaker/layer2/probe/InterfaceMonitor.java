@@ -73,6 +73,22 @@ public final class InterfaceMonitor {
             return replied.size() > 1 || hasOnePeer && replied.stream().anyMatch(host -> !host.name.equals(GATEWAY));
         }
 
+        /** A router with proxy ARP also replies for the nodes, but is only one witness. */
+        boolean isProxiedByGateway(Host host, MacAddress replier) {
+            Host first = hosts.getFirst();
+            return first.name.equals(GATEWAY)
+                    && replier.equals(known.get(first.address))
+                    && !host.mac.orElse(replier).equals(replier);
+        }
+
+        /** Returns whether a reply that arrives now ends an outage. Only a conclusive check retries quickly. */
+        boolean wasSilent() {
+            if (known.isEmpty()) {
+                return position > 1;
+            }
+            return isConclusive() ? round.probesSent() > PACE.probes() / 2 : unanswered >= UNICAST_PERIOD;
+        }
+
         List<Host> knownHosts() {
             return hosts.stream()
                     .filter(host -> known.containsKey(host.address))
@@ -186,12 +202,10 @@ public final class InterfaceMonitor {
             return;
         }
         for (Host host : check.hosts) {
-            if (host.address.equals(reply.ip())) {
+            if (host.address.equals(reply.ip()) && !check.isProxiedByGateway(host, reply.mac())) {
                 // An outage that other nodes report is no failure here if it began before this speaker started, or is
                 // shorter than its failover time.
-                boolean wasSilent =
-                        check.known.isEmpty() ? check.position > 1 : check.round.probesSent() > PACE.probes() / 2;
-                check.recoveredAt = wasSilent ? now : check.recoveredAt;
+                check.recoveredAt = check.wasSilent() ? now : check.recoveredAt;
                 check.known.put(host.address, reply.mac());
                 check.repliedAt = now;
                 check.unanswered = 0;

@@ -59,6 +59,17 @@ final class LostSpeaker {
         return validUntil.put(interfaceName, now + (isSuspect ? VALIDITY_WHILE_SUSPECT : VALIDITY)) == null;
     }
 
+    /** Returns what still counts once gossip has found the speaker. On a slow network, it is soon lost again. */
+    LostSpeaker found() {
+        LostSpeaker member = new LostSpeaker();
+        member.heardAt = heardAt;
+        member.provenSince = heardAt;
+        member.readUpTo = readUpTo;
+        validUntil.forEach(
+                (name, until) -> member.validUntil.put(name, Math.min(until, heardAt + VALIDITY_WHILE_SUSPECT)));
+        return member;
+    }
+
     /** Returns whether {@link #isLasting} has just become true. */
     boolean becomesLasting(long now) {
         boolean before = isLasting;

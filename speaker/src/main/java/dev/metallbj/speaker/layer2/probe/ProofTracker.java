@@ -139,6 +139,11 @@ public final class ProofTracker {
                 .anyMatch(entry -> !missing.contains(entry.getKey())
                         && !group.isLive(entry.getKey())
                         && entry.getValue().isProvenAnywhere());
+        lost.forEach((node, speaker) -> {
+            if (group.status(node) == Status.ALIVE) {
+                overheard.put(node, speaker.found());
+            }
+        });
         lost.keySet().retainAll(missing);
         boolean isOutdated = missing.stream().anyMatch(node -> group.meta(node).isPresent());
         channels.forEach((name, channel) -> {

@@ -51,7 +51,7 @@ public final class HoldingSync {
     private boolean isRefreshing;
     private int liveSpeakers;
     private long lastSessionId;
-    private long heardAt = Session.LONG_AGO;
+    private long respondedAt = Session.LONG_AGO;
 
     /**
      * @param enabled false only for a speaker that emulates an older version in tests
@@ -114,9 +114,9 @@ public final class HoldingSync {
         return session != null && session.changedAt < from && session.heardAt > until;
     }
 
-    /** Returns when any speaker last sent a valid report. */
-    public long heardAt() {
-        return heardAt;
+    /** Returns when any speaker last responded. Its own requests do not show that it can hear this one. */
+    public long respondedAt() {
+        return respondedAt;
     }
 
     /** Asks the speaker for a report. */
@@ -173,7 +173,7 @@ public final class HoldingSync {
         if (report.receiverSession() != session.id) {
             return;
         }
-        heardAt = now;
+        respondedAt = report.wantsReply() ? respondedAt : now;
         session.changedAt =
                 session.heardAt == Session.LONG_AGO || report.page().end() > session.received ? now : session.changedAt;
         session.heardAt = now;
@@ -267,11 +267,13 @@ public final class HoldingSync {
         log.compact(acknowledgedByAll);
         due.sort(Comparator.comparingLong(session -> session.requestedAt));
         for (Session session : due) {
-            if (nextRequest(session) <= now && (session.owesReply || requests.tryAcquire(now))) {
+            boolean isRequestDue = nextRequest(session) <= now;
+            // A request also serves as the reply, unless both speakers may be checking whether they are cut off.
+            if (session.owesReply && (!isRequestDue || session.isPolled)) {
+                out.accept(session.node, report(session, false, isSettled, page(session, session.acknowledged)));
+            }
+            if (isRequestDue && (session.owesReply || requests.tryAcquire(now))) {
                 request(session, isSettled, now, out);
-            } else if (session.owesReply) {
-                HoldingReport.Page page = page(session, session.acknowledged);
-                out.accept(session.node, report(session, false, isSettled, page));
             }
             session.owesReply = false;
         }

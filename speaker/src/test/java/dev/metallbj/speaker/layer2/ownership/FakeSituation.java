@@ -28,6 +28,7 @@ final class FakeSituation implements Situation {
     boolean usesGossip = true;
     boolean mayShareFailure;
     boolean mayCover;
+    boolean mayBeIsolated;
     long doubtsFailureUntil = Long.MIN_VALUE;
     Verdict standIn = Verdict.NO;
     final Map<String, Knowledge> knowledge = new HashMap<>();
@@ -115,6 +116,16 @@ final class FakeSituation implements Situation {
     @Override
     public boolean hasProvenToRead(String node, long wanted) {
         return proven.containsKey(node) && proven.get(node) >= wanted;
+    }
+
+    @Override
+    public boolean isProven(String node) {
+        return proven.containsKey(node);
+    }
+
+    @Override
+    public boolean mayBeIsolated() {
+        return mayBeIsolated;
     }
 
     @Override

@@ -1,0 +1,109 @@
+package dev.metallbj.speaker.layer2.ownership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.speaker.layer2.probe.InterfaceMonitor;
+import dev.metallbj.speaker.layer2.probe.ProofTracker;
+import dev.metallbj.speaker.layer2.probe.Segments;
+import dev.metallbj.speaker.layer2.sync.HoldingSync;
+import dev.metallbj.speaker.membership.FailoverTime;
+import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
+import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests which responses of a witness allow a takeover, and when (behaviour 7.5). */
+final class IsolationCheckTest {
+    private static final long MILLI = 1_000_000;
+    private static final long SILENT_AT = 1_000 * MILLI;
+    private static final long RESPONSE_AT = SILENT_AT + 275 * MILLI;
+
+    private final HoldingSync sync = new HoldingSync("self", true, 0, 0);
+    private final HoldingSync witness = new HoldingSync("witness", true, 0, 0);
+    private final Segments segments = new Segments(_ -> List.of());
+    private final IsolationCheck check = new IsolationCheck(
+            "self",
+            sync,
+            new InterfaceMonitor("self", segments, (_, _) -> {}),
+            new ProofTracker("self", segments, new byte[16], FailoverTime.DEFAULT));
+
+    @BeforeEach
+    void loseTheOwner() {
+        sync.follow(group(Map.of("witness", peer(Status.ALIVE))));
+        witness.follow(group(Map.of("self", peer(Status.ALIVE))));
+        for (int i = 0; i < 3; i++) {
+            roundTrip(0);
+        }
+        check.follow(withOwner(Status.ALIVE), withOwner(Status.DEAD), Set.of("owner"), false, SILENT_AT);
+        check.conclude(SILENT_AT);
+    }
+
+    @Test
+    void aSlowNetworkDelaysTheTakeover() {
+        while (check.nextDue() < RESPONSE_AT) {
+            check.conclude(check.nextDue());
+        }
+        roundTrip(RESPONSE_AT);
+
+        assertTrue(check.conclude(RESPONSE_AT));
+        assertEquals(RESPONSE_AT + 800 * MILLI, check.doubtsUntil(false));
+    }
+
+    @Test
+    void timeWithoutCpuDoesNotDelayTheTakeover() {
+        roundTrip(RESPONSE_AT);
+
+        assertTrue(check.conclude(RESPONSE_AT));
+        assertTrue(check.doubtsUntil(false) <= RESPONSE_AT);
+    }
+
+    @Test
+    void aRequestFromTheWitnessDoesNotShowThatThisNodeCanSend() {
+        pollFromWitness();
+
+        assertFalse(check.conclude(RESPONSE_AT));
+        assertTrue(check.isInDoubt());
+    }
+
+    @Test
+    void speakersThatPollEachOtherBothGetAResponse() {
+        pollFromWitness();
+        check.conclude(RESPONSE_AT);
+        roundTrip(RESPONSE_AT);
+
+        assertEquals(RESPONSE_AT, witness.respondedAt());
+        assertTrue(check.conclude(RESPONSE_AT));
+    }
+
+    private void pollFromWitness() {
+        witness.poll("self");
+        witness.send(true, true, RESPONSE_AT, (_, report) -> sync.received(report, RESPONSE_AT));
+    }
+
+    private void roundTrip(long now) {
+        sync.send(true, true, now, (_, report) -> witness.received(report, now));
+        witness.send(true, true, now, (_, report) -> sync.received(report, now));
+    }
+
+    private static GroupSnapshot withOwner(Status status) {
+        return group(Map.of("witness", peer(Status.ALIVE), "owner", peer(status)));
+    }
+
+    private static GroupSnapshot group(Map<String, Peer> peers) {
+        return new GroupSnapshot(Phase.JOINED, 0, peers, 0, Long.MAX_VALUE);
+    }
+
+    private static Peer peer(Status status) {
+        int rules = MemberMeta.FIRST_RULE_SET_WITH_HOLDINGS;
+        return new Peer(status, Optional.of(new MemberMeta(rules, rules, false, List.of(), false)), 0, 0);
+    }
+}
