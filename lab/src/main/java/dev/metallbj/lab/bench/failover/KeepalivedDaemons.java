@@ -31,25 +31,6 @@ final class KeepalivedDaemons implements NodeDaemons {
     /** Priorities that are close together make two backups take over at once. This one suits up to three nodes. */
     private static final int PRIORITY_STEP = 100;
 
-    private static final String CONFIGURATION = """
-            vrrp_instance probed {
-                version 3
-                state BACKUP
-                nopreempt
-                interface %s
-                virtual_router_id 1
-                priority %d
-                advert_int %s
-                unicast_src_ip %s
-                unicast_peer {
-            %s
-                }
-                virtual_ipaddress {
-                    %s
-                }
-            }
-            """;
-
     private final Lab lab;
     private final Duration interval;
     private final Map<LabNode, Child> daemons = new HashMap<>();
@@ -93,13 +74,30 @@ final class KeepalivedDaemons implements NodeDaemons {
                 .filter(other -> !other.equals(node))
                 .map(other -> other.addresses().ip())
                 .collect(Collectors.joining("\n"));
-        return CONFIGURATION.formatted(
-                node.host().port().interfaceName(),
-                HIGHEST_PRIORITY - PRIORITY_STEP * lab.nodes().indexOf(node),
-                interval.toMillis() / 1e3,
-                node.addresses().ip(),
-                peers,
-                ProbedCluster.IP);
+        return """
+                vrrp_instance probed {
+                    version 3
+                    state BACKUP
+                    nopreempt
+                    interface %s
+                    virtual_router_id 1
+                    priority %d
+                    advert_int %s
+                    unicast_src_ip %s
+                    unicast_peer {
+                %s
+                    }
+                    virtual_ipaddress {
+                        %s
+                    }
+                }
+                """.formatted(
+                        node.host().port().interfaceName(),
+                        HIGHEST_PRIORITY - PRIORITY_STEP * lab.nodes().indexOf(node),
+                        interval.toMillis() / 1e3,
+                        node.addresses().ip(),
+                        peers,
+                        ProbedCluster.IP);
     }
 
     /** Does nothing, because keepalived has to remove the IP, which a loss of power would do. */
