@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Keeps a speaker that has lost all contact from taking the IPs of healthy nodes (behaviour 7.5).
@@ -91,7 +92,15 @@ final class IsolationCheck {
      * @param isCutOff whether this node has lost carrier on every interface that leads to another node
      */
     void follow(GroupSnapshot before, GroupSnapshot after, Set<String> watched, boolean isCutOff, long now) {
+        // No poll was overdue while there was no witness to poll.
+        nextPoll = nextPoll() == Long.MAX_VALUE ? now : nextPoll;
         group = after;
+        if (doubtSince != NO_DOUBT) {
+            // The speaker that fell silent first may recover, and then be the only witness.
+            witnesses = Stream.concat(witnesses.stream(), after.aliveAfter(self).stream())
+                    .distinct()
+                    .toList();
+        }
         List<String> alive = before.aliveAfter(self);
         Optional<String> silent = alive.stream()
                 .filter(node -> after.status(node) == Status.SUSPECT || after.status(node) == Status.DEAD)

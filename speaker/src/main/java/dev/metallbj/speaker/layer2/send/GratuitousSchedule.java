@@ -42,7 +42,7 @@ final class GratuitousSchedule {
     private static final long COLLISION_WINDOW = 50_000_000L;
     /** A loop iteration costs far more CPU time than a frame. */
     private static final int FRAMES_PER_WAKEUP = 4;
-    /** The slack covers the 32 IPs that one iteration takes over, so that claims do not fall behind under a CPU limit. */
+    /** The slack covers the 32 IPs that one iteration takes over, so that claims keep up under a CPU limit. */
     private static final RateLimit FIRST_ROUND = new RateLimit(250_000L, 8_000_000L);
 
     private static final RateLimit LATER_ROUNDS = new RateLimit(2_000_000L, 10_000_000L);

@@ -173,7 +173,8 @@ public final class HoldingSync {
         if (report.receiverSession() != session.id) {
             return;
         }
-        respondedAt = report.wantsReply() ? respondedAt : now;
+        // A session's first report is a response too, because it repeats the id that this speaker has just sent.
+        respondedAt = !report.wantsReply() || session.heardAt == Session.LONG_AGO ? now : respondedAt;
         session.changedAt =
                 session.heardAt == Session.LONG_AGO || report.page().end() > session.received ? now : session.changedAt;
         session.heardAt = now;

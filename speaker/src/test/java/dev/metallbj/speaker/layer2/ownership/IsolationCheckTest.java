@@ -37,18 +37,22 @@ final class IsolationCheckTest {
             new ProofTracker("self", segments, new byte[16], FailoverTime.DEFAULT));
 
     @BeforeEach
-    void loseTheOwner() {
+    void startSessions() {
         sync.follow(group(Map.of("witness", peer(Status.ALIVE))));
         witness.follow(group(Map.of("self", peer(Status.ALIVE))));
         for (int i = 0; i < 3; i++) {
             roundTrip(0);
         }
+    }
+
+    private void loseTheOwner() {
         check.follow(withOwner(Status.ALIVE), withOwner(Status.DEAD), Set.of("owner"), false, SILENT_AT);
         check.conclude(SILENT_AT);
     }
 
     @Test
     void aSlowNetworkDelaysTheTakeover() {
+        loseTheOwner();
         while (check.nextDue() < RESPONSE_AT) {
             check.conclude(check.nextDue());
         }
@@ -60,6 +64,7 @@ final class IsolationCheckTest {
 
     @Test
     void timeWithoutCpuDoesNotDelayTheTakeover() {
+        loseTheOwner();
         roundTrip(RESPONSE_AT);
 
         assertTrue(check.conclude(RESPONSE_AT));
@@ -67,7 +72,30 @@ final class IsolationCheckTest {
     }
 
     @Test
+    void timeWithoutLiveWitnessesDelaysTheTakeover() {
+        loseTheOwner();
+        GroupSnapshot alone = group(Map.of("witness", peer(Status.DEAD), "owner", peer(Status.DEAD)));
+        check.follow(withOwner(Status.DEAD), alone, Set.of("owner"), false, SILENT_AT);
+        check.follow(alone, withOwner(Status.DEAD), Set.of("owner"), false, RESPONSE_AT);
+        roundTrip(RESPONSE_AT);
+
+        assertTrue(check.conclude(RESPONSE_AT));
+        assertEquals(RESPONSE_AT + 800 * MILLI, check.doubtsUntil(false));
+    }
+
+    @Test
+    void aNewSessionEndsTheDoubt() {
+        loseTheOwner();
+        sync.follow(group(Map.of()));
+        sync.follow(group(Map.of("witness", peer(Status.ALIVE))));
+        roundTrip(RESPONSE_AT);
+
+        assertTrue(check.conclude(RESPONSE_AT));
+    }
+
+    @Test
     void aRequestFromTheWitnessDoesNotShowThatThisNodeCanSend() {
+        loseTheOwner();
         pollFromWitness();
 
         assertFalse(check.conclude(RESPONSE_AT));
@@ -76,11 +104,23 @@ final class IsolationCheckTest {
 
     @Test
     void speakersThatPollEachOtherBothGetAResponse() {
+        loseTheOwner();
         pollFromWitness();
         check.conclude(RESPONSE_AT);
         roundTrip(RESPONSE_AT);
 
         assertEquals(RESPONSE_AT, witness.respondedAt());
+        assertTrue(check.conclude(RESPONSE_AT));
+    }
+
+    @Test
+    void aSuspectThatRecoversBecomesAWitness() {
+        GroupSnapshot mistaken = group(Map.of("witness", peer(Status.SUSPECT), "owner", peer(Status.ALIVE)));
+        check.follow(withOwner(Status.ALIVE), mistaken, Set.of("owner"), false, SILENT_AT);
+        check.follow(mistaken, withOwner(Status.DEAD), Set.of("owner"), false, SILENT_AT);
+        check.conclude(SILENT_AT);
+        roundTrip(RESPONSE_AT);
+
         assertTrue(check.conclude(RESPONSE_AT));
     }
 
