@@ -44,7 +44,7 @@ public final class LatencySpikeBenchmark implements Measurement {
                     .orElseThrow();
             rows.accept(Row.of(
                     "spikes of 100 to 300 ms, " + time.toMinutes() + " min",
-                    Measure.of("spikes", spikes, ""),
+                    Measure.of("spikes", (double) spikes, ""),
                     Measure.of("false failovers", failovers, "").below(2),
                     Measure.of("failover time afterwards", 1e3 * learned, "ms")));
         }
