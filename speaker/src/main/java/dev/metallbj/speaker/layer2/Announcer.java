@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
@@ -180,14 +181,17 @@ public final class Announcer {
         inputs = observe(group, now);
         applyChanges(before);
         processInbox();
-        IterationResult result = decide(before);
+        OptionalLong begun = decide(before);
         long written = dependencies.nanoTime().getAsLong();
-        if (fence.isOpen(written)) {
+        boolean isOpen = fence.isOpen(written);
+        IterationResult result = new IterationResult(
+                begun.isPresent(), begun.orElse(0), isOpen ? components.table().takeChanges() : List.of());
+        if (isOpen) {
             publisher.apply(result, due.isEmpty(), before, inputs, written);
             reportHoldings(written);
         }
-        // A fenced speaker sends nothing, because other nodes may have taken over its IPs. It publishes and claims
-        // everything when the fence opens.
+        // A fenced speaker sends nothing, because other nodes may have taken over its IPs. Its changes stay in the
+        // table until the fence opens.
         report(result);
         iterationDueAt = nextIteration();
         return iterationDueAt;
@@ -334,9 +338,10 @@ public final class Announcer {
         components.context().sync().send(isEvaluated, isSettled, now, dependencies.gossip()::send);
     }
 
-    private IterationResult decide(IterationInputs before) {
+    /** Returns when the evaluation began; empty if no Service was due. */
+    private OptionalLong decide(IterationInputs before) {
         if (withdrawn || !isSynced) {
-            return new IterationResult(false, 0, components.table().takeChanges());
+            return OptionalLong.empty();
         }
         queueChangedServices(before);
         boolean isAny = !due.isEmpty();
@@ -355,7 +360,7 @@ public final class Announcer {
             refreshAt = Long.MAX_VALUE;
             components.sender().refresh(inputs.now());
         }
-        return new IterationResult(isAny, begun, components.table().takeChanges());
+        return isAny ? OptionalLong.of(begun) : OptionalLong.empty();
     }
 
     private void queueChangedServices(IterationInputs before) {
