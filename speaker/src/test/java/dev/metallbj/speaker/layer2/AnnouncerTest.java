@@ -12,6 +12,7 @@ import dev.metallbj.speaker.layer2.packet.AnnouncedAddresses.Presence;
 import dev.metallbj.speaker.layer2.packet.ArpPacket;
 import dev.metallbj.speaker.layer2.packet.LivenessProbe;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.speaker.netlink.Links;
 import java.io.ByteArrayOutputStream;
@@ -41,6 +42,24 @@ class AnnouncerTest {
         bench.clusterChanged();
         bench.advance(Duration.ofSeconds(1));
         assertEquals(300, bench.statusUpdates.size());
+    }
+
+    @Test
+    void aDecisionThatAPauseInterruptsIsPublishedAfterwards() {
+        bench.gossip.speaker(2, Status.ALIVE, bench.now);
+        bench.advance(Duration.ofSeconds(10));
+        bench.cluster.service("web", WEB_IP);
+        bench.inbox.serviceChanged("default/web");
+        long iterationStart = bench.now;
+        bench.now += 2 * FakeGossip.FENCE_THRESHOLD;
+        bench.announcer.iterate(iterationStart);
+        assertFalse(bench.announces(WEB_IP));
+
+        bench.gossip.confirmed(bench.now);
+        bench.iterate();
+
+        assertTrue(bench.announces(WEB_IP));
+        assertEquals(2, bench.sent.size(), "the first round of claims");
     }
 
     @Test
