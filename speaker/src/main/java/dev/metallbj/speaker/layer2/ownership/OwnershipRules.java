@@ -121,9 +121,10 @@ final class OwnershipRules {
                 .filter(home -> home.revision() > holding.revision())
                 .isPresent();
         Tenure tenure = isHomeNewer && holding.tenure() == Tenure.FAILED_OVER ? Tenure.MOVED : holding.tenure();
-        // A holder that has read more may be releasing the IPs to another node than this one.
+        // A holder may be releasing the IPs to another node if it has read more, or already counts a new endpoint.
+        boolean isSuccessor = situation.readUpTo() >= holding.revision() && !situation.lacksReadyEndpoint(self);
         boolean shouldMove = !situation.isMember(holder.speaker())
-                || holding.isReleasing() && situation.readUpTo() >= holding.revision()
+                || holding.isReleasing() && isSuccessor
                 || (holding.isReleasing() || situation.revision() > holding.revision())
                         && !situation.keeps(holder.node(), tenure);
         return shouldMove && !situation.mayShareFailure(Owner.of(holder));
@@ -181,6 +182,10 @@ final class OwnershipRules {
         if (situation.hasFailed(previous.node())) {
             // If this node is the one that is cut off, it must not keep the IPs when it returns.
             return situation.mayBeIsolated() ? Tenure.INITIAL : Tenure.FAILED_OVER;
+        }
+        if (situation.lacksReadyEndpoint(previous.node())) {
+            // Otherwise a rolling update would move the IPs back to each new Pod on the home node.
+            return Tenure.FAILED_OVER;
         }
         // While the nodes start after a power failure, an IP may pass through several of them.
         return previous.tenure() == Tenure.INITIAL && !isHome(previous.node(), situation.home())

@@ -124,6 +124,12 @@ final class ServiceSituation implements Situation {
     }
 
     @Override
+    public boolean lacksReadyEndpoint(String node) {
+        return view.trafficPolicy() == ServiceView.TrafficPolicy.LOCAL
+                && !view.endpoints().readyNodes().contains(node);
+    }
+
+    @Override
     public Optional<Holder> holder() {
         return service.decidedIps.stream()
                 .flatMap(ip -> context.sync.holders(ip).stream())

@@ -43,6 +43,9 @@ interface Situation {
     /** Returns whether traffic that reaches this node finds an endpoint. */
     boolean canServe();
 
+    /** Returns whether the Service needs a local endpoint, and the node has no ready one. */
+    boolean lacksReadyEndpoint(String node);
+
     /** Returns the strongest of the other speakers that report a holding. */
     Optional<Holder> holder();
 

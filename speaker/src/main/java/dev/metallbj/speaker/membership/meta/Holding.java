@@ -28,7 +28,7 @@ public record Holding(Standing standing, Tenure tenure, long revision, Optional<
         INITIAL,
         /** It came in a planned move. It goes to the home node, but not to a node that only wins the hash. */
         MOVED,
-        /** It came from a failed node. It does not go to the home node until that is set again. */
+        /** Its node failed or lost its local endpoint. It does not go to the home node until that is set again. */
         FAILED_OVER
     }
 

@@ -79,6 +79,11 @@ final class FakeSituation implements Situation {
     }
 
     @Override
+    public boolean lacksReadyEndpoint(String node) {
+        return false;
+    }
+
+    @Override
     public boolean canServe() {
         return canServe;
     }
