@@ -285,8 +285,20 @@
                   <goal>verify</goal>
                 </goals>
                 <configuration>
-                  <groups>release | lifecycle</groups>
+                  <groups>release &amp; !alone &amp; !e2e</groups>
+                  <forkCount>${integration.forks}</forkCount>
                   <summaryFile>${project.build.directory}/failsafe-reports/summary-release.xml</summaryFile>
+                </configuration>
+              </execution>
+              <execution>
+                <id>release-alone</id>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <groups>(release | lifecycle) &amp; (alone | e2e)</groups>
+                  <summaryFile>${project.build.directory}/failsafe-reports/summary-release-alone.xml</summaryFile>
                 </configuration>
               </execution>
             </executions>
