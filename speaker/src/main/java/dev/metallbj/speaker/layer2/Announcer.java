@@ -350,7 +350,10 @@ public final class Announcer {
             dependencies.cluster().forEachService(due::add);
             components.planner().ownerships().forEachService(due::add);
         }
-        due.take(this::decide);
+        // A late reply delays another speaker's takeover. Changes stay in large batches, because publishing is slow.
+        due.take(
+                this::decide,
+                () -> dependencies.inbox().hasUpdates() && !components.table().hasChanges());
         components.planner().tick(inputs.now(), due::add);
         components.services().tick(inputs.now());
         if (inputs.now() >= refreshAt

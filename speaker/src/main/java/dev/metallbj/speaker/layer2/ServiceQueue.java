@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** A FIFO queue, without duplicates, of the Services to evaluate. Owned by the announcer's loop thread. */
@@ -45,11 +46,15 @@ final class ServiceQueue {
         return taken;
     }
 
-    /** Passes one iteration's batch to the reader, which may queue more Services. */
-    void take(Consumer<String> reader) {
+    /**
+     * Passes one iteration's batch to the reader, which may queue more Services.
+     *
+     * @param isInterrupted whether other work waits, which shortens the batch to the size of an urgent one
+     */
+    void take(Consumer<String> reader, BooleanSupplier isInterrupted) {
         Set<String> due = urgent.isEmpty() ? others : urgent;
         int limit = urgent.isEmpty() ? BATCH_SIZE : URGENT_BATCH_SIZE;
-        for (int i = 0; i < limit && !due.isEmpty(); i++) {
+        for (int i = 0; i < limit && !due.isEmpty() && (i < URGENT_BATCH_SIZE || !isInterrupted.getAsBoolean()); i++) {
             Iterator<String> first = due.iterator();
             String service = first.next();
             first.remove();

@@ -39,7 +39,8 @@ class ApplicationRolloutTest {
 
         for (int time = 0; time < END_MILLIS; time += STEP_MILLIS) {
             segment.speakers().setApiReachable(lagging, false);
-            if (List.of(0, interval, TERMINATION_MILLIS, interval + TERMINATION_MILLIS).contains(time)) {
+            if (List.of(0, interval, TERMINATION_MILLIS, interval + TERMINATION_MILLIS)
+                    .contains(time)) {
                 writeEndpoints(interval, time);
             }
             segment.run(WATCH_LAG_MILLIS);

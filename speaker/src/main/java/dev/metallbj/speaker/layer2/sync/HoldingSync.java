@@ -268,12 +268,11 @@ public final class HoldingSync {
         log.compact(acknowledgedByAll);
         due.sort(Comparator.comparingLong(session -> session.requestedAt));
         for (Session session : due) {
-            boolean isRequestDue = nextRequest(session) <= now;
-            // A request also serves as the reply, unless both speakers may be checking whether they are cut off.
-            if (session.owesReply && (!isRequestDue || session.isPolled)) {
+            // A request cannot replace the reply, because only a reply ends the other speaker's isolation check.
+            if (session.owesReply) {
                 out.accept(session.node, report(session, false, isSettled, page(session, session.acknowledged)));
             }
-            if (isRequestDue && (session.owesReply || requests.tryAcquire(now))) {
+            if (nextRequest(session) <= now && (session.owesReply || requests.tryAcquire(now))) {
                 request(session, isSettled, now, out);
             }
             session.owesReply = false;

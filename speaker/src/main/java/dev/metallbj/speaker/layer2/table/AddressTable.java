@@ -130,6 +130,11 @@ public final class AddressTable {
         return changes;
     }
 
+    /** Returns whether {@link #takeChanges} may have a result. */
+    public boolean hasChanges() {
+        return !before.isEmpty();
+    }
+
     /** Returns the announcement of every held IP. */
     public List<Announcement> announcements() {
         return entries.values().stream().map(entry -> entry.announcement).toList();

@@ -107,6 +107,19 @@ final class HoldingSyncTest {
     }
 
     @Test
+    void aSpeakerThatHasChangesToReportStillRepliesToAPoll() {
+        group.run(SECOND);
+        HoldingSync b = group.speaker("b");
+        a.poll("b");
+        a.send(true, true, group.now, (_, report) -> b.received(report, group.now));
+
+        b.hold(IP, Optional.of(ELECTED));
+        b.send(true, true, group.now, (_, report) -> a.received(report, group.now));
+
+        assertEquals(group.now, a.respondedAt());
+    }
+
+    @Test
     void aLostReportIsRepeated() {
         group.run(MOMENT);
         group.network = _ -> List.of();
