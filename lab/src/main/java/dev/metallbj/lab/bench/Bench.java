@@ -117,8 +117,12 @@ public final class Bench {
                     "failover", "outage after the announcing node's cable is pulled", 50, new FailoverBenchmark()),
             BenchmarkDefinition.of(
                     "failover-repeated",
+                    "repeated node failures on 3 and 8 nodes",
+                    new RepeatedFailoverBenchmark(false)),
+            BenchmarkDefinition.of(
+                    "failover-releases",
                     "repeated node failures on 3 and 8 nodes, compared with the previous release",
-                    new RepeatedFailoverBenchmark()),
+                    new RepeatedFailoverBenchmark(true)),
             BenchmarkDefinition.of(
                     "failover-time",
                     "failover and idle CPU with the shortest failover time, compared with keepalived",

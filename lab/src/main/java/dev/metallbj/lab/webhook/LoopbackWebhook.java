@@ -2,6 +2,7 @@ package dev.metallbj.lab.webhook;
 
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.component.ComponentProcess;
+import dev.metallbj.lab.run.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,9 @@ import java.util.function.Consumer;
 public final class LoopbackWebhook {
     private static final int PORT = 9443;
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+    /** The API server reads its webhook configurations through a watch. */
+    private static final Duration UNREGISTER_DELAY = Duration.ofSeconds(2);
 
     private static final String MANIFEST = """
             apiVersion: v1
@@ -55,6 +59,18 @@ public final class LoopbackWebhook {
      */
     public static void withCertificate(Lab lab) {
         withCertificate(lab, controller -> controller.awaitReady(TIMEOUT));
+    }
+
+    /** Runs the writes while no webhook is registered, and then registers it as {@link #withCertificate(Lab)} does. */
+    public static void afterUnvalidated(Lab lab, Runnable writes) {
+        lab.kubernetes()
+                .admissionRegistration()
+                .v1()
+                .validatingWebhookConfigurations()
+                .delete();
+        Await.pause(UNREGISTER_DELAY);
+        writes.run();
+        withCertificate(lab);
     }
 
     /** Like {@link #withCertificate(Lab)}, with another way to wait until the controller is ready. */

@@ -215,7 +215,9 @@ class ClusterE2eIT {
         DisruptionReport seen = local.restartApplication();
         System.out.println("application restarted, Local: " + seen);
         assertTrue(seen.lostOnlyResetsDuringMoves(), seen.toString());
-        assertTrue(seen.moves() <= APPLICATION_REPLICAS, "more than one move per replaced Pod: " + seen.arp().owners());
+        assertTrue(
+                seen.moves() <= APPLICATION_REPLICAS,
+                "more than one move per replaced Pod: " + seen.arp().owners());
     }
 
     @Test

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 
 /**
  * Measures the outage when the announcing node loses power and then reboots, again and again, so that the node that
- * takes over may have only just started. Compares this build with the previous release.
+ * takes over may have only just started.
  *
  * <p>Each build has its own cluster, and the clusters fail in turn. Background load therefore affects all builds alike.
  */
@@ -26,10 +26,19 @@ public final class RepeatedFailoverBenchmark implements Measurement {
     private static final double MEDIAN_LIMIT_MILLIS = 330;
     private static final double LONGEST_LIMIT_MILLIS = 400;
 
+    private final boolean comparesReleases;
+
+    /** @param comparesReleases whether to also build and measure the previous release */
+    public RepeatedFailoverBenchmark(boolean comparesReleases) {
+        this.comparesReleases = comparesReleases;
+    }
+
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
         try (Run run = Run.begin()) {
-            List<Build> builds = List.of(Build.current(), Build.release(Build.PREVIOUS_RELEASE, run));
+            List<Build> builds = comparesReleases
+                    ? List.of(Build.current(), Build.release(Build.PREVIOUS_RELEASE, run))
+                    : List.of(Build.current());
             for (int nodes : CLUSTER_SIZES) {
                 compare(builds, nodes, effort.of(20, 8), progress, rows);
             }

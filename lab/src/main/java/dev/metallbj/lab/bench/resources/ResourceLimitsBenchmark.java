@@ -53,7 +53,6 @@ public final class ResourceLimitsBenchmark implements Measurement {
             throw new IllegalStateException("cannot apply resource limits: " + reason);
         });
         try (Lab lab = BenchLab.startWithoutPools(1, progress)) {
-            LoopbackWebhook.withCertificate(lab);
             SizedCluster cluster = new SizedCluster(lab, progress);
             Map<String, Double> typicalCpu = new HashMap<>();
             ClusterSize many = TYPICAL_SIZE.times(SCALE_FACTOR);
@@ -93,7 +92,7 @@ public final class ResourceLimitsBenchmark implements Measurement {
         ComponentProcess controller = lab.startController(LoopbackWebhook.FLAGS, Map.of(), Optional.of(limits));
         controller.awaitReady(TIMEOUT);
         List<Duration> times = new ArrayList<>();
-        for (int i = effort.of(10, 3); i > 0; i--) {
+        for (int i = effort.of(5, 3); i > 0; i--) {
             Await.pause(SETTLE_TIME);
             times.add(cluster.applyOneMore());
         }

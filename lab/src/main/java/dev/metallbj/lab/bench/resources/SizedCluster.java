@@ -43,7 +43,7 @@ final class SizedCluster {
     private int pools;
     private Optional<ManyServices> services = Optional.empty();
 
-    /** Uses a lab that has the webhook certificate and no pools. */
+    /** Uses a lab that has no pools. */
     SizedCluster(Lab lab, Progress progress) {
         this.lab = lab;
         this.progress = progress;
@@ -59,11 +59,12 @@ final class SizedCluster {
     void grow(ClusterSize size) {
         progress.step("registering nodes up to " + size.nodes());
         register(size.nodes());
+        progress.step("applying pools up to " + size.pools());
+        // The webhook compares each pool with all others, which would take minutes.
+        LoopbackWebhook.afterUnvalidated(lab, () -> ParallelWrites.forEach(pools, size.pools(), this::apply));
+        pools = size.pools();
         ComponentProcess controller = lab.startController(LoopbackWebhook.FLAGS, Map.of(), Optional.empty());
         controller.awaitReady(TIMEOUT);
-        progress.step("applying pools up to " + size.pools());
-        ParallelWrites.forEach(pools, size.pools(), this::apply);
-        pools = size.pools();
         progress.step("creating Services up to " + size.services());
         ManyServices all = services.orElseGet(() -> ManyServices.empty(lab, nodes, size.endpoints()));
         services = Optional.of(all);
