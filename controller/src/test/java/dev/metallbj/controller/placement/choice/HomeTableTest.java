@@ -1,12 +1,9 @@
 package dev.metallbj.controller.placement.choice;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,6 +16,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HomeTableTest {
     private static final int ADDRESSES = 1_000;
@@ -29,34 +28,28 @@ class HomeTableTest {
 
     private final HomeTable table = new HomeTable();
 
-    /**
-     * Checks the table in docs/reference/performance.md: the most IPs on one node, with home nodes and with the
-     * election hash alone. In both cases, the hash distributes the IPs of a failed node; with home nodes they stay
-     * there.
-     */
-    @Test
-    void ipsAreSpreadEvenly() throws Exception {
-        String page = Files.readString(Path.of("../docs/reference/performance.md"));
-        for (int count : new int[] {3, 10, 100}) {
-            List<String> nodes = nodes(count);
-            List<String> left = nodes.subList(1, count);
-            HomeTable given = new HomeTable();
-            List<String> homes = new ArrayList<>();
-            List<String> newHomes = new ArrayList<>();
-            List<String> hashed = new ArrayList<>();
-            List<String> rehashed = new ArrayList<>();
-            for (int i = 0; i < ADDRESSES; i++) {
-                IpAddress address = IpAddress.ofV4(0xC0000200 + i);
-                homes.add(give(given, nodes, address));
-                hashed.add(first(nodes, address));
-                rehashed.add(first(left, address));
-                newHomes.add(left.contains(homes.getLast()) ? homes.getLast() : rehashed.getLast());
-            }
-            assertEquals(Math.ceilDiv(ADDRESSES, count), largest(homes));
-            String row = "| %1$d | %2$d / %3$d | %4$d / %5$d | %4$d / %3$d |"
-                    .formatted(count, largest(homes), largest(hashed), largest(newHomes), largest(rehashed));
-            assertTrue(page.contains(row), "docs/reference/performance.md lacks " + row);
+    /** The hash distributes the IPs of a failed node, with and without home nodes. */
+    @ParameterizedTest
+    @CsvSource({"3, 345, 507, 525", "10, 109, 115, 122", "100, 22, 11, 22"})
+    void ipsAreSpreadMoreEvenlyThanByTheHash(int count, int byHash, int afterFailure, int byHashAfterFailure)
+            throws Exception {
+        List<String> nodes = nodes(count);
+        List<String> left = nodes.subList(1, count);
+        List<String> homes = new ArrayList<>();
+        List<String> newHomes = new ArrayList<>();
+        List<String> hashed = new ArrayList<>();
+        List<String> rehashed = new ArrayList<>();
+        for (int i = 0; i < ADDRESSES; i++) {
+            IpAddress address = IpAddress.ofV4(0xC0000200 + i);
+            homes.add(give(table, nodes, address));
+            hashed.add(first(nodes, address));
+            rehashed.add(first(left, address));
+            newHomes.add(left.contains(homes.getLast()) ? homes.getLast() : rehashed.getLast());
         }
+        assertEquals(Math.ceilDiv(ADDRESSES, count), largest(homes));
+        assertEquals(byHash, largest(hashed));
+        assertEquals(afterFailure, largest(newHomes));
+        assertEquals(byHashAfterFailure, largest(rehashed));
     }
 
     private static int largest(List<String> places) {
