@@ -285,7 +285,7 @@
                   <goal>verify</goal>
                 </goals>
                 <configuration>
-                  <groups>release &amp; !alone &amp; !e2e</groups>
+                  <groups>(release | lifecycle) &amp; !alone &amp; !e2e</groups>
                   <forkCount>${integration.forks}</forkCount>
                   <summaryFile>${project.build.directory}/failsafe-reports/summary-release.xml</summaryFile>
                 </configuration>
