@@ -338,7 +338,7 @@ final class TestCluster implements StatusSource {
                         ? new OnDemandState(
                                 true,
                                 announcements,
-                                key -> Optional.ofNullable(endpoints.get(key)),
+                                key -> Optional.of(endpoints.getOrDefault(key, EndpointInfo.NONE)),
                                 new BgpState(peers, bgpAdvertisements, sessions, routes, START),
                                 events,
                                 polled,

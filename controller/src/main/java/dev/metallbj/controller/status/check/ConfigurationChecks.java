@@ -5,7 +5,6 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.Pool;
 import dev.metallbj.config.PoolSelection;
-import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.status.problem.Cause;
 import dev.metallbj.controller.status.problem.Level;
 import dev.metallbj.controller.status.problem.ObjectName;
@@ -81,7 +80,7 @@ final class ConfigurationChecks {
                 .filter(ip ->
                         pool.contains(ip) && !context.nodes.runningReports().isEmpty())
                 .findFirst()
-                .flatMap(ip -> layer2.find(ServiceInfo.of(new ServiceKey("", ""), List.of("" + ip), pool.name())))
+                .flatMap(ip -> layer2.find(ServiceInfo.of(ServiceInfo.HYPOTHETICAL, List.of("" + ip), pool.name())))
                 .filter(cause -> Layer2Causes.CONFIGURATION_CODES.contains(cause.code()))
                 .filter(cause -> cause.code() != ProblemCode.EXCLUDED || context.election.hasReportedSettings());
     }

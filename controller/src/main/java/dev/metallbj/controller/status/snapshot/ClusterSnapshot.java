@@ -79,7 +79,9 @@ public record ClusterSnapshot(
 
     /** Returns the endpoints of a Service, or null if they are unknown. */
     public @Nullable EndpointInfo endpointInfo(ServiceKey key) {
-        return onDemand.endpoints().apply(key).orElse(null);
+        return key.equals(ServiceInfo.HYPOTHETICAL)
+                ? null
+                : onDemand.endpoints().apply(key).orElse(null);
     }
 
     /** Returns the serving endpoints of a Service, or null if they are unknown. */

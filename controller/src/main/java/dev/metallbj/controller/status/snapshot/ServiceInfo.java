@@ -35,6 +35,9 @@ public record ServiceInfo(
         Optional<AllocationFailure> allocationFailure) {
     public static final Comparator<ServiceInfo> ORDER = Comparator.comparing(ServiceInfo::key);
 
+    /** The key of a Service that does not exist yet. Its endpoints are unknown, rather than missing. */
+    public static final ServiceKey HYPOTHETICAL = new ServiceKey("", "");
+
     /**
      * Why a Service lacks an IP: its condition {@code metallb.io/Assigned}, or the API server's rejection of it.
      *
