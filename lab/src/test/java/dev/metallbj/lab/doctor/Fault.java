@@ -31,6 +31,10 @@ final class Fault {
     boolean affectsBystander;
     Set<String> speakers = Set.of();
     Duration recoveryTimeout = DEFAULT_TIMEOUT;
+
+    /** The views are healthy only when every Service has a status, and a speaker writes at most 25 per second. */
+    Duration recoveryPerService = Duration.ofMillis(100);
+
     Consumer<FaultCluster> cause = _ -> {};
     Consumer<FaultCluster> fix = _ -> {};
     Consumer<FaultCluster> cleanup = _ -> {};
@@ -96,6 +100,12 @@ final class Fault {
 
     Fault clearedWithin(int seconds) {
         recoveryTimeout = Duration.ofSeconds(seconds);
+        return this;
+    }
+
+    /** Sets how much longer the recovery takes for each additional Service. */
+    Fault clearedPerService(Duration time) {
+        recoveryPerService = time;
         return this;
     }
 

@@ -25,9 +25,6 @@ final class FaultRunner implements AutoCloseable {
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(200);
 
-    /** The views are healthy only when every Service has a status, and a speaker writes at most 25 per second. */
-    private static final Duration STATUS_TIME = Duration.ofMillis(100);
-
     /** Longer than the five seconds by which a speaker may delay its report. */
     static final Duration LATE_REPORT_PERIOD = Duration.ofSeconds(6);
 
@@ -57,11 +54,11 @@ final class FaultRunner implements AutoCloseable {
                         Duration.ofNanos(deadline - System.nanoTime()), () -> views.assertReports(fault, faults)));
             }
             steps.add(() -> assertScriptOnce(views, StatusViews.ExitCodes.of(faults)));
-            Duration recoveryTimeout = Collections.max(
-                    faults.stream().map(fault -> fault.recoveryTimeout).toList());
+            Duration recoveryTimeout = Collections.max(faults.stream()
+                    .map(fault -> fault.recoveryTimeout.plus(fault.recoveryPerService.multipliedBy(serviceCount - 1)))
+                    .toList());
             steps.add(() -> faults.forEach(fault -> fault.fix.accept(cluster)));
-            steps.add(() -> StatusViews.await(
-                    recoveryTimeout.plus(STATUS_TIME.multipliedBy(serviceCount)), views::assertHealthy));
+            steps.add(() -> StatusViews.await(recoveryTimeout, views::assertHealthy));
             steps.add(() -> assertScriptOnce(views, StatusViews.ExitCodes.of(List.of())));
             steps.add(() -> faults.forEach(fault -> fault.cleanup.accept(cluster)));
             assertAll(steps); // Continues after a failure, so that the next scenario can use the cluster.

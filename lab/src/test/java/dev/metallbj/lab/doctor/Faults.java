@@ -17,6 +17,7 @@ import dev.metallbj.lab.GossipSetup;
 import dev.metallbj.lab.network.AddressPlan;
 import dev.metallbj.runtime.report.StatusPatch;
 import io.fabric8.kubernetes.api.model.Taint;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -471,6 +472,8 @@ final class Faults {
                         .impact(OUTAGE)
                         .mentions(AddressPlan.client(1).mac())
                         .fix(c -> c.intruder().ipBatch(mainPoolAddresses("del")))
+                        // Each IP needs two probes, and the frame budget allows about two per second.
+                        .clearedPerService(Duration.ofSeconds(1))
                         .clearedWithin(25), // A conflict ends after 14 s without a reply.
                 error("ipvs-without-strict-arp", "ipvs-without-strict-arp")
                         .cause(c -> {
