@@ -253,7 +253,10 @@ class PostPortTest {
     @Test
     void largeAndPipelinedRequestsAreServedCompletely() throws Exception {
         String body = "0123456789".repeat(1_000_000);
-        try (SSLSocket socket = connectWithTls()) {
+        try (SSLSocket socket = (SSLSocket)
+                TrustsAnyone.context().getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port.port())) {
+            // Without the C2 compiler, AES-GCM would use most of the five seconds that a request may take.
+            socket.setEnabledCipherSuites(new String[] {"TLS_CHACHA20_POLY1305_SHA256"});
             write(
                     socket,
                     "POST /echo HTTP/1.1\r\nContent-Length: " + body.length() + "\r\n\r\n" + body
