@@ -99,6 +99,17 @@ class StandInTest {
         assertEquals(0, overlapMillis, "ms with two hardware addresses");
     }
 
+    /** A speaker of rule set 1 gossips no subnets, so its MAC address on the segment cannot be looked up. */
+    @Test
+    void rollbackToTheOldestVersionMovesNoIp() {
+        segment.kill(NODE);
+        run(3_000);
+        segment.start(NODE, 1);
+        run(5_000);
+        assertEquals(0, overlapMillis, "ms with two hardware addresses");
+        assertEquals(0, moves);
+    }
+
     @Test
     void speakerCrashMovesNoIp() {
         segment.kill(NODE);

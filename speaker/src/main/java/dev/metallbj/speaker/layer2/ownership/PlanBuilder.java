@@ -67,7 +67,7 @@ final class PlanBuilder {
                     ? new AnnouncementPlan.Unable(unanswerable, service.allowed)
                     : new AnnouncementPlan.Withdraw(withdrawalReason(service, situation, states));
         }
-        Coverage coverage = coverage(service, held, owner, situation.now());
+        Coverage coverage = coverage(service, held, owner, current, situation.now());
         if (coverage.ips().isEmpty()) {
             return new AnnouncementPlan.Withdraw("addressConflict");
         }
@@ -134,7 +134,8 @@ final class PlanBuilder {
         return service.decidedIps.isEmpty() ? "announcedForAnotherService" : service.withdrawalReason;
     }
 
-    private Coverage coverage(ServiceState service, Map<IpAddress, Ownership.Held> held, String owner, long now) {
+    private Coverage coverage(
+            ServiceState service, Map<IpAddress, Ownership.Held> held, String owner, Coverage current, long now) {
         List<IpAddress> ips = new ArrayList<>(2);
         Set<IpAddress> releasing = new HashSet<>();
         held.forEach((ip, state) -> {
@@ -146,8 +147,12 @@ final class PlanBuilder {
                 }
             }
         });
-        Optional<StandIn> standIn =
-                owner.equals(node) ? Optional.empty() : Optional.of(context.standIns.identity(owner));
+        // The replies stay the same during a handover. After a rollback, the new speaker may gossip no subnets.
+        Optional<StandIn> standIn = owner.equals(node)
+                ? Optional.empty()
+                : current.standIn()
+                        .filter(last -> last.node().equals(owner) && !releasing.isEmpty())
+                        .or(() -> Optional.of(context.standIns.identity(owner)));
         return new Coverage(
                 ips.equals(service.placedIps) ? service.placedIps : ips, service.allowed, releasing, standIn);
     }
