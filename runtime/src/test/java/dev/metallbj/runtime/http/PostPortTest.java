@@ -241,8 +241,7 @@ class PostPortTest {
 
     @Test
     void aClientWithAnOldTlsVersionGetsAnAlert() throws Exception {
-        try (SSLSocket socket = (SSLSocket)
-                TrustsAnyone.context().getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port.port())) {
+        try (SSLSocket socket = connectWithoutHandshake(port)) {
             socket.setEnabledProtocols(new String[] {"TLSv1.2"});
             IOException rejected = assertThrows(IOException.class, socket::startHandshake);
             assertTrue(String.valueOf(rejected.getMessage()).contains("protocol_version"), rejected.getMessage());
@@ -253,8 +252,7 @@ class PostPortTest {
     @Test
     void largeAndPipelinedRequestsAreServedCompletely() throws Exception {
         String body = "0123456789".repeat(1_000_000);
-        try (SSLSocket socket = (SSLSocket)
-                TrustsAnyone.context().getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port.port())) {
+        try (SSLSocket socket = connectWithoutHandshake(port)) {
             // Without the C2 compiler, AES-GCM would use most of the five seconds that a request may take.
             socket.setEnabledCipherSuites(new String[] {"TLS_CHACHA20_POLY1305_SHA256"});
             write(
@@ -348,9 +346,13 @@ class PostPortTest {
         return connectWithTls(port);
     }
 
-    private static SSLSocket connectWithTls(HttpPort port) throws Exception {
-        SSLSocket socket = (SSLSocket)
+    private static SSLSocket connectWithoutHandshake(HttpPort port) throws Exception {
+        return (SSLSocket)
                 TrustsAnyone.context().getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port.port());
+    }
+
+    private static SSLSocket connectWithTls(HttpPort port) throws Exception {
+        SSLSocket socket = connectWithoutHandshake(port);
         socket.startHandshake();
         return socket;
     }
