@@ -50,12 +50,12 @@ check: lint ## Run the linters and the unit tests. Needs only a JDK and Maven.
 
 test: toolchain apiserver helm ## Run the unit tests and the integration tests in lab/quick-tests.txt. The network namespace tests need root.
 	@$(PACKAGES) --optional network browser routers lint
-	@$(VERIFY) -Pintegration -Dtraining.skip=false -Dfailsafe.includesFile='$(QUICK_TESTS)'
+	@$(VERIFY) -Pintegration -Dtraining.skip=false -Dfailsafe.includesFile='$(QUICK_TESTS)' '-Dunit.groups=!long'
 
-test-remaining: toolchain apiserver helm ## Run the integration tests that make test omits.
+test-remaining: toolchain apiserver helm ## Run the long simulations and the integration tests that make test omits.
 	@$(PACKAGES) --optional network gossip monitoring browser routers proxy lint
 	@$(VERIFY) -Pintegration -Dtraining.skip=false -Dfailsafe.excludesFile='$(QUICK_TESTS)' \
-		-DskipUnitTests -Djapicmp.skip=true
+		-Dunit.groups=long -Djapicmp.skip=true
 
 test-all: lint test test-remaining ## Run the linters, the unit tests and the integration tests.
 

@@ -65,6 +65,8 @@
     <!-- -DskipUnitTests skips Surefire only; -DskipTests skips Failsafe too. -->
     <skipTests>false</skipTests>
     <skipUnitTests>${skipTests}</skipUnitTests>
+    <!-- A tag expression that selects unit tests. -->
+    <unit.groups>any() | none()</unit.groups>
     <!-- Versions before 3.6 do not report a class that an assumption in @BeforeAll skips. -->
     <surefire.version>3.6.1</surefire.version>
     <logback.test.configuration>${maven.multiModuleProjectDirectory}/lab/src/main/resources/logback.xml</logback.test.configuration>
@@ -461,6 +463,7 @@
         <version>${surefire.version}</version>
         <configuration>
           <skipTests>${skipUnitTests}</skipTests>
+          <groups>${unit.groups}</groups>
           <!-- So that -Dtest=NAME works with -am, where only one module has the test. -->
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           <argLine>${test.jvm.flags}</argLine>

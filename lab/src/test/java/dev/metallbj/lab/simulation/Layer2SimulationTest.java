@@ -8,11 +8,13 @@ import dev.metallbj.lab.simulation.fault.FaultKind;
 import dev.metallbj.lab.simulation.fault.Plan;
 import dev.metallbj.lab.simulation.fault.RandomPlan;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The part of the layer 2 simulation that {@code make check} runs: the scenarios and the first seeds. */
+@Tag("long")
 class Layer2SimulationTest {
 
     private static final int RANDOM_SEEDS = 50;

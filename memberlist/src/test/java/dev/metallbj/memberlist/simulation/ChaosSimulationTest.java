@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.memberlist.state.Parameters;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Checks the invariants under random faults: the views converge, no dead member is resurrected, and the queues stay
  * bounded. {@code -Dsimulation.chaos=N} sets the number of seeds.
  */
+@Tag("long")
 final class ChaosSimulationTest {
     private static final int SEEDS = Integer.getInteger("simulation.chaos", 5);
     private static final long FIRST_SEED = Long.getLong("simulation.seed", 1);

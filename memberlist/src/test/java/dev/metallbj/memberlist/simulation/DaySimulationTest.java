@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.memberlist.state.Parameters;
 import java.time.Duration;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
  * {@code make test} runs minutes of virtual time. {@code make soak} runs days, with {@code -Dsimulation.minutes=N},
  * {@code -Dsimulation.members=N,N} and {@code -Dsimulation.seed=N}.
  */
+@Tag("long")
 final class DaySimulationTest {
     private static final int MINUTES = Integer.getInteger("simulation.minutes", 0);
     private static final String MEMBERS = System.getProperty("simulation.members", "3,10,100");
