@@ -12,13 +12,13 @@ import java.util.Optional;
  * {@link Candidates} has the shared criteria.
  */
 final class Precedence {
-    private final Endpoints endpoints;
+    private final ServiceView service;
     private final boolean readyEndpointsFirst;
     private final Optional<HomeNode> home;
 
     Precedence(ServiceView service, NodeSnapshot snapshot) {
         RuleSet rules = snapshot.rules();
-        this.endpoints = service.endpoints();
+        this.service = service;
         this.readyEndpointsFirst = rules.readyEndpointsFirst() && service.trafficPolicy() == TrafficPolicy.LOCAL;
         this.home = rules.homes() ? service.home() : Optional.empty();
     }
@@ -41,7 +41,7 @@ final class Precedence {
     List<String> leading(List<String> names) {
         List<String> leading = new ArrayList<>(names);
         if (readyEndpointsFirst) {
-            leading.removeIf(this::hasOnlyTerminatingEndpoints);
+            leading.removeIf(service::lacksReadyEndpoint);
         }
         moveHomeToFront(leading);
         return leading;
@@ -54,7 +54,7 @@ final class Precedence {
         moveHomeToFront(ranking);
         candidates.sort(ranking);
         if (readyEndpointsFirst) {
-            ranking.sort(Comparator.comparing(this::hasOnlyTerminatingEndpoints));
+            ranking.sort(Comparator.comparing(service::lacksReadyEndpoint));
         }
         return ranking;
     }
@@ -63,9 +63,5 @@ final class Precedence {
         if (home.isPresent() && names.remove(home.get().name())) {
             names.addFirst(home.get().name());
         }
-    }
-
-    private boolean hasOnlyTerminatingEndpoints(String node) {
-        return readyEndpointsFirst && !endpoints.readyNodes().contains(node);
     }
 }

@@ -80,4 +80,9 @@ public record ServiceView(
         return trafficPolicy == TrafficPolicy.CLUSTER
                 || endpoints.servingNodes().contains(node);
     }
+
+    /** Returns whether the Service needs a local endpoint, and the node has no ready one. */
+    public boolean lacksReadyEndpoint(String node) {
+        return trafficPolicy == TrafficPolicy.LOCAL && !endpoints.readyNodes().contains(node);
+    }
 }

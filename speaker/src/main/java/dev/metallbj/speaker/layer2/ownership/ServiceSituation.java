@@ -125,8 +125,7 @@ final class ServiceSituation implements Situation {
 
     @Override
     public boolean lacksReadyEndpoint(String node) {
-        return view.trafficPolicy() == ServiceView.TrafficPolicy.LOCAL
-                && !view.endpoints().readyNodes().contains(node);
+        return view.lacksReadyEndpoint(node);
     }
 
     @Override
