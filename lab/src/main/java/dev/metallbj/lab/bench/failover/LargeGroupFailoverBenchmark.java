@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
 public final class LargeGroupFailoverBenchmark implements Measurement {
     private static final int NODES = 16;
     private static final int SERVICES = 200;
+    private static final int BATCH_SIZE = 20;
 
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
@@ -27,8 +28,12 @@ public final class LargeGroupFailoverBenchmark implements Measurement {
             SpeakerDaemons speakers = new SpeakerDaemons(lab);
             FailingCluster cluster = new FailingCluster(lab, speakers);
             AnnouncementCounter.await(1, ProbedCluster.RECOVERY_TIMEOUT, speakers.speakers());
-            ManyServices.create(lab, SERVICES - 1);
-            AnnouncementCounter.await(SERVICES, ProbedCluster.RECOVERY_TIMEOUT, speakers.speakers());
+            ManyServices others = ManyServices.empty(lab);
+            // In batches, because 16 busy speakers would starve the API server.
+            for (int count = BATCH_SIZE; count <= SERVICES; count += BATCH_SIZE) {
+                others.grow(count - 1);
+                AnnouncementCounter.await(count, ProbedCluster.RECOVERY_TIMEOUT, speakers.speakers());
+            }
             progress.step("idle");
             Duration period = Duration.ofSeconds(effort.of(60, 20));
             Await.pause(period);
