@@ -10,6 +10,9 @@ final class Fault {
     /** The time within which every view must report a fault, and by default also its end. */
     static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(15);
 
+    /** The views are healthy only when every Service has a status, and a speaker writes at most 25 per second. */
+    static final Duration TIME_PER_STATUS = Duration.ofMillis(100);
+
     /** How a fault affects the cluster's Services. */
     enum Impact {
         /** They keep working, and the problem does not have to list them. */
@@ -32,9 +35,7 @@ final class Fault {
     Set<String> speakers = Set.of();
     Duration recoveryTimeout = DEFAULT_TIMEOUT;
 
-    /** The views are healthy only when every Service has a status, and a speaker writes at most 25 per second. */
-    Duration recoveryPerService = Duration.ofMillis(100);
-
+    Duration recoveryPerService = TIME_PER_STATUS;
     Consumer<FaultCluster> cause = _ -> {};
     Consumer<FaultCluster> fix = _ -> {};
     Consumer<FaultCluster> cleanup = _ -> {};

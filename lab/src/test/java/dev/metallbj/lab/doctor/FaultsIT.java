@@ -119,7 +119,7 @@ class FaultsIT {
         Fault fault = Faults.taintedNode();
         try {
             fault.cause.accept(cluster);
-            Await.pause(Fault.DEFAULT_TIMEOUT.plusMillis(100L * cluster.services.size()));
+            Await.pause(statusTimeout(cluster));
             views.assertText("doctor?", 1, "gpu=true:NoSchedule", "speaker.tolerations");
         } finally {
             fault.fix.andThen(fault.cleanup).accept(cluster);
@@ -133,7 +133,7 @@ class FaultsIT {
         try {
             cluster.node("node-b").label(NodeView.EXCLUDE_LABEL, "");
             StatusViews.await(
-                    Fault.DEFAULT_TIMEOUT.plusMillis(100L * cluster.services.size()),
+                    statusTimeout(cluster),
                     () -> assertEquals(
                             "[]",
                             views.json("services?node=node-b", 0).path("items").toString()));
@@ -177,7 +177,7 @@ class FaultsIT {
         String ip = views.json("why?service=default/" + service, 0)
                 .at("/service/addresses/0")
                 .asText();
-        Duration timeout = Fault.DEFAULT_TIMEOUT.plusMillis(100L * cluster.services.size());
+        Duration timeout = statusTimeout(cluster);
         try {
             cluster.manifests.peer(router, "");
             cluster.manifests.apply("BGPAdvertisement", "main", "ipAddressPools: [main]");
@@ -207,7 +207,7 @@ class FaultsIT {
     /** The only node with a route fails. Neither a NotReady node alone nor another node's failure causes a Warning. */
     private static void loseLastBgpNode(FaultCluster cluster, StatusViews views) {
         String service = cluster.services.getFirst();
-        Duration timeout = Fault.DEFAULT_TIMEOUT.multipliedBy(2).plusMillis(100L * cluster.services.size());
+        Duration timeout = Fault.DEFAULT_TIMEOUT.plus(statusTimeout(cluster));
         LabNode last = cluster.node("node-b");
         LabNode other = cluster.node("node-c");
         try {
@@ -241,6 +241,10 @@ class FaultsIT {
             }
             Faults.removeBgp(cluster);
         }
+    }
+
+    private static Duration statusTimeout(FaultCluster cluster) {
+        return Fault.DEFAULT_TIMEOUT.plus(Fault.TIME_PER_STATUS.multipliedBy(cluster.services.size()));
     }
 
     private static long bgpEvents(FaultCluster cluster, String service, String reason) {
