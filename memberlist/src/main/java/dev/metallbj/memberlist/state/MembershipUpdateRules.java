@@ -5,6 +5,7 @@ import dev.metallbj.memberlist.wire.MemberStatus;
 import dev.metallbj.memberlist.wire.Message;
 import dev.metallbj.memberlist.wire.Versions;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -148,7 +149,17 @@ final class MembershipUpdateRules {
 
     /** Applies another node's suspicion. */
     void suspect(Message.Suspect update, long now) {
+        if (isAboutSelf(update) && update.incarnation() < self.node().incarnation()) {
+            repeatRefutation(nodes.find(update.from()));
+        }
         suspect(update, FailureEvidence.SECOND_HAND, now);
+    }
+
+    /** With a short gossip interval, an outage of 0.1 s can lose every broadcast of a refutation. */
+    private void repeatRefutation(@Nullable Node accuser) {
+        if (accuser != null && !nodes.isSelf(accuser) && profiles.isOurs(accuser) && !self.isLeaving()) {
+            outbox.sendExactly(accuser, List.of(self.alive()));
+        }
     }
 
     /** Suspects a node after a failed local probe. */

@@ -67,6 +67,23 @@ final class MembershipUpdatesTest {
     }
 
     @Test
+    void aRefutationIsRepeatedToAMemberThatMissedIt() {
+        Membership fast = new Membership(
+                new Self("self", endpoint(OWN_IP), Bytes.EMPTY, USUAL),
+                Parameters.FAST,
+                _ -> true,
+                0,
+                new Random(1),
+                0);
+        fast.step(0, new Input.Received(endpoint(PEER_IP), alive("peer", PEER_IP, 5)));
+        Input suspicion = new Input.Received(endpoint(PEER_IP), new Message.Suspect(1, "self", "peer"));
+        fast.step(0, suspicion);
+
+        assertEquals(
+                List.of(alive("self", OWN_IP, 2)), SentMessages.sentTo(endpoint(PEER_IP), fast.step(0, suspicion)));
+    }
+
+    @Test
     void portZeroMeansTheLocalPort() {
         receive(new Message.Alive(1, "other", address(OTHER_IP), 0, Bytes.EMPTY, USUAL));
         assertEquals(endpoint(OTHER_IP), node("other").endpoint());
