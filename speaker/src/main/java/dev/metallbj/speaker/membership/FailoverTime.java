@@ -90,11 +90,12 @@ public final class FailoverTime {
     /**
      * Passes on a message for each node that has returned soon after this one took over from it.
      *
-     * @param isJoining whether this speaker is starting or has lost carrier. Its silence is then not a pause
+     * @param isJoining whether this speaker is starting or has lost carrier. Neither its own silence nor that of
+     *     another node is then a pause
      */
     public void follow(GroupSnapshot group, boolean isJoining, long now, BiConsumer<String, SilenceReport> out) {
         joiningAt = isJoining ? now : joiningAt;
-        silentSince.values().removeIf(since -> now - since > MAX_PAUSE.toNanos());
+        silentSince.values().removeIf(since -> isJoining || now - since > MAX_PAUSE.toNanos());
         for (String node : List.copyOf(silentSince.keySet())) {
             if (group.isLive(node)) {
                 Duration silence = Duration.ofNanos(now - Objects.requireNonNull(silentSince.remove(node)));

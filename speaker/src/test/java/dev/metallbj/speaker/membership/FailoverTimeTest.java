@@ -43,6 +43,14 @@ class FailoverTimeTest {
     }
 
     @Test
+    void aSpeakerThatHasLostCarrierBlamesNoOtherNode() {
+        time.tookOver("b", 10 * SECOND);
+        time.follow(group(Status.DEAD), true, 11 * SECOND, sent::put);
+        time.follow(group(Status.ALIVE), false, 12 * SECOND, sent::put);
+        assertEquals(Map.of(), sent);
+    }
+
+    @Test
     void aLongOutageIsNoSilenceReport() {
         time.tookOver("b", 10 * SECOND);
         time.follow(group(Status.ALIVE), false, 16 * SECOND, sent::put);
