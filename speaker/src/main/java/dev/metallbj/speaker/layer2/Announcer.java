@@ -65,6 +65,9 @@ public final class Announcer {
     /** After an outage, gossip finds all members within this time. */
     private static final long RETURN_PERIOD = Duration.ofMillis(800).toNanos();
 
+    /** After a death, the other nodes' Services wait this long, so that the takeover gets the CPU. */
+    private static final long TAKEOVER_PERIOD = Duration.ofMillis(200).toNanos();
+
     private final AnnouncerDependencies dependencies;
     private final Set<String> thisNode;
     private final boolean sendsProbes;
@@ -344,9 +347,9 @@ public final class Announcer {
             return OptionalLong.empty();
         }
         queueChangedServices(before);
-        boolean isAny = !due.isEmpty();
+        boolean isAny = due.nextDue(inputs.now()) <= inputs.now();
         long begun = isAny ? dependencies.nanoTime().getAsLong() : 0;
-        if (due.takeFullSync()) {
+        if (due.takeFullSync(inputs.now())) {
             dependencies.cluster().forEachService(due::add);
             components.planner().ownerships().forEachService(due::add);
         }
@@ -381,11 +384,12 @@ public final class Announcer {
                             speakers.withoutFailures(nodes, inputs.group(), ownMetadata.visible()),
                             inputs.group());
             components.planner().ownerships().forEachInvolving(speakers.takeGone(), due::addUrgent, due::add);
-            due.requestFullSync();
+            boolean isFailover = !leaving && new GroupChange(before.group(), inputs.group()).hasDeath();
+            due.requestFullSync(inputs.now() + (isFailover ? TAKEOVER_PERIOD : 0));
         }
         if (!inputs.open().equals(before.open())) {
             components.planner().ownerships().forEachInvolving(thisNode, due::addUrgent, due::add);
-            due.requestFullSync();
+            due.requestFullSync(inputs.now());
         }
         dependencies.inbox().drainServices(due::add);
     }
@@ -465,11 +469,10 @@ public final class Announcer {
 
     private long nextIteration() {
         long now = inputs.now();
-        boolean decides = started && !withdrawn && !due.isEmpty();
-        if (decides || !log.isFlushed() && !components.sender().hasFirstRounds()) {
+        if (!log.isFlushed() && !components.sender().hasFirstRounds()) {
             return now;
         }
-        long next = now + MAX_IDLE_TIME;
+        long next = Math.min(now + MAX_IDLE_TIME, started && !withdrawn ? due.nextDue(now) : Long.MAX_VALUE);
         next = Math.min(next, Math.min(inputs.retryAt(), components.sender().nextDue()));
         next = Math.min(next, Math.min(components.probes().nextDue(now), speakers.nextRuleCheck()));
         next = Math.min(next, components.context().sync().nextDue(now));

@@ -17,9 +17,11 @@ final class ServiceQueue {
      */
     private static final int URGENT_BATCH_SIZE = 32;
 
+    private static final long NEVER = Long.MAX_VALUE;
+
     private final Set<String> urgent = new LinkedHashSet<>();
     private final Set<String> others = new LinkedHashSet<>();
-    private boolean fullSyncRequested;
+    private long fullSyncAt = NEVER;
 
     void add(String service) {
         others.add(service);
@@ -34,15 +36,15 @@ final class ServiceQueue {
         urgent.add(service);
     }
 
-    /** Queues all Services. */
-    void requestFullSync() {
-        fullSyncRequested = true;
+    /** Queues all Services, at the given monotonic time at the latest. */
+    void requestFullSync(long at) {
+        fullSyncAt = Math.min(fullSyncAt, at);
     }
 
     /** Returns whether to list all Services now. Listing thousands is slow, so the urgent ones are evaluated first. */
-    boolean takeFullSync() {
-        boolean taken = fullSyncRequested && urgent.isEmpty();
-        fullSyncRequested &= !taken;
+    boolean takeFullSync(long now) {
+        boolean taken = urgent.isEmpty() && now >= fullSyncAt;
+        fullSyncAt = taken ? NEVER : fullSyncAt;
         return taken;
     }
 
@@ -62,17 +64,22 @@ final class ServiceQueue {
         }
     }
 
+    /** Returns when there are Services to evaluate next, in monotonic nanoseconds. */
+    long nextDue(long now) {
+        return urgent.isEmpty() && others.isEmpty() ? fullSyncAt : now;
+    }
+
     boolean hasUrgent() {
         return !urgent.isEmpty();
     }
 
     boolean isEmpty() {
-        return urgent.isEmpty() && others.isEmpty() && !fullSyncRequested;
+        return urgent.isEmpty() && others.isEmpty() && fullSyncAt == NEVER;
     }
 
     /** Describes the queue's length. */
     @Override
     public String toString() {
-        return fullSyncRequested ? "all" : String.valueOf(others.size() + urgent.size());
+        return fullSyncAt != NEVER ? "all" : String.valueOf(others.size() + urgent.size());
     }
 }

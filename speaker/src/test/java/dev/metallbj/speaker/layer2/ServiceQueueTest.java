@@ -1,7 +1,10 @@
 package dev.metallbj.speaker.layer2;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -21,5 +24,21 @@ class ServiceQueueTest {
 
         queue.take(taken::add, () -> false);
         assertEquals(services, taken);
+    }
+
+    @Test
+    void theEarliestRequestForAFullSyncApplies() {
+        long deadline = Duration.ofMillis(200).toNanos();
+        ServiceQueue queue = new ServiceQueue();
+        queue.requestFullSync(deadline);
+        queue.requestFullSync(2 * deadline);
+
+        assertFalse(queue.takeFullSync(deadline - 1));
+        assertFalse(queue.isEmpty());
+        assertEquals(deadline, queue.nextDue(0));
+
+        queue.add("default/web");
+        assertEquals(0, queue.nextDue(0), "a single Service does not wait");
+        assertTrue(queue.takeFullSync(deadline));
     }
 }

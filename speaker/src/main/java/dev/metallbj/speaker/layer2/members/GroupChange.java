@@ -45,6 +45,11 @@ public record GroupChange(GroupSnapshot before, GroupSnapshot after) {
         return before.phase() == Phase.ALONE && after.phase() == Phase.JOINED;
     }
 
+    /** Returns whether a member has been declared dead. */
+    public boolean hasDeath() {
+        return before.live().stream().anyMatch(node -> after.status(node) == Status.DEAD);
+    }
+
     private Set<String> withChangedMetadata() {
         Set<String> changed = new HashSet<>(after.live());
         changed.removeIf(node -> liveMeta(before, node)
