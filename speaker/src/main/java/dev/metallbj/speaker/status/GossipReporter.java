@@ -99,12 +99,15 @@ public final class GossipReporter {
 
     private void schedule() {
         if (scheduled.compareAndSet(false, true)) {
-            machine.timer().after(REPORT_DELAY, this::report);
+            machine.timer().after(REPORT_DELAY, () -> {
+                scheduled.set(false);
+                report();
+            });
         }
     }
 
-    private void report() {
-        scheduled.set(false);
+    /** Reports the current state without delay. Runs on the reporting thread. */
+    void report() {
         Optional<Inputs> current = inputs;
         if (current.isEmpty()) {
             reports.election(ElectionReport.withoutGossip(ignoreExcludeLabel), List.of());

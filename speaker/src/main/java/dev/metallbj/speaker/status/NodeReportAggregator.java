@@ -59,15 +59,18 @@ final class NodeReportAggregator {
             long wait = notBefore - machine.nanos().getAsLong();
             if (wait > 0) {
                 scheduled = true;
-                machine.timer().after(Duration.ofNanos(wait), this::publish);
+                machine.timer().after(Duration.ofNanos(wait), () -> {
+                    scheduled = false;
+                    publish();
+                });
             } else {
                 publish();
             }
         }
     }
 
-    private void publish() {
-        scheduled = false;
+    /** Publishes any change regardless of the rate limit. */
+    void publish() {
         List<Problem> all = new ArrayList<>();
         problems.values().forEach(all::addAll);
         NodeReport now = new NodeReport(version, links, all, election);

@@ -221,6 +221,9 @@ public final class StatusReporter implements AnnouncedServices {
     private void startConfigurationReport() {
         if (!configurationStarted) {
             configurationStarted = true;
+            // A report from before the speaker found itself isolated would erase the previous speaker's heartbeat.
+            gossip.ifPresent(GossipReporter::report);
+            nodeReports.publish();
             configuration.begin(WritePermission.always(client));
         }
     }
