@@ -83,6 +83,14 @@ class BgpCommandsTest {
     }
 
     @Test
+    void aLeftoverLayer2StatusDoesNotHideAnOutage() {
+        web.on("a");
+        session("Idle", WRONG_ASN, "a", "b", "c");
+        assertEquals(List.of("error session-down/tor"), cluster.problems());
+        cluster.run(WHY).assertHas(1, WRONG_ASN);
+    }
+
+    @Test
     void aFirstAttemptIsAProblemOnlyIfItLasts() {
         session("Connect", "", "b");
         assertEquals(List.of(), cluster.problems());

@@ -139,6 +139,10 @@ final class ServiceChecks {
 
     /** Returns the newest status of a live node. A dead node's status remains until another node takes over. */
     private Optional<Announcement> announcement(ServiceInfo service) {
+        if (context.bgp.isOnlyProtocol(service) && !anySpeakerRejectsConfiguration()) {
+            // After a switch to BGP, speakers delete only a few dozen statuses per second.
+            return Optional.empty();
+        }
         Announcement newest = null;
         for (Announcement status : snapshot.onDemand().announcements().getOrDefault(service.key(), List.of())) {
             if (isCurrent(service, status.node())
