@@ -33,6 +33,7 @@ final class Fault {
     boolean perNode;
     boolean affectsBystander;
     Set<String> speakers = Set.of();
+    Duration detectionPerService = Duration.ZERO;
     Duration recoveryTimeout = DEFAULT_TIMEOUT;
 
     Duration recoveryPerService = TIME_PER_STATUS;
@@ -104,9 +105,10 @@ final class Fault {
         return this;
     }
 
-    /** Sets how much longer the recovery takes for each additional Service. */
-    Fault clearedPerService(Duration time) {
-        recoveryPerService = time;
+    /** Sets how much longer the complete report and the recovery take for each additional Service. */
+    Fault perService(Duration detection, Duration recovery) {
+        detectionPerService = detection;
+        recoveryPerService = recovery;
         return this;
     }
 

@@ -44,7 +44,8 @@ final class FaultRunner implements AutoCloseable {
             List<Long> deadlines = new ArrayList<>();
             for (Fault fault : faults) {
                 fault.cause.accept(cluster);
-                deadlines.add(System.nanoTime() + Fault.DEFAULT_TIMEOUT.toNanos());
+                Duration timeout = Fault.DEFAULT_TIMEOUT.plus(fault.detectionPerService.multipliedBy(serviceCount - 1));
+                deadlines.add(System.nanoTime() + timeout.toNanos());
             }
             List<Executable> steps = new ArrayList<>();
             for (int i = 0; i < faults.size(); i++) {

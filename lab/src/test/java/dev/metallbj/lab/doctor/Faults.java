@@ -472,8 +472,8 @@ final class Faults {
                         .impact(OUTAGE)
                         .mentions(AddressPlan.client(1).mac())
                         .fix(c -> c.intruder().ipBatch(mainPoolAddresses("del")))
-                        // Each IP needs two probes, and the frame budget allows about two per second.
-                        .clearedPerService(Duration.ofSeconds(1))
+                        // The frame budget allows about two probes per second. A report needs one, and its end two.
+                        .perService(Duration.ofMillis(500), Duration.ofSeconds(1))
                         .clearedWithin(25), // A conflict ends after 14 s without a reply.
                 error("ipvs-without-strict-arp", "ipvs-without-strict-arp")
                         .cause(c -> {
