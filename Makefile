@@ -106,7 +106,7 @@ soak: toolchain ## Run the tests in lab/soak/list.txt, which take hours. ONLY=na
 
 # As with kubeadm. Otherwise a watch on a resource that never changes gets no bookmarks, and is restarted as idle.
 bench: export ETCD_EXPERIMENTAL_WATCH_PROGRESS_NOTIFY_INTERVAL = 5s
-bench: network routers apiserver dist ## Run the published benchmarks (about an hour). ONLY=name,name selects any benchmarks; QUICK=1 takes fewer samples; DOCS=1 updates the manual.
+bench: network routers apiserver dist ## Run the published benchmarks (50 minutes). ONLY=name,name selects any benchmarks; QUICK=1 takes fewer samples; DOCS=1 updates the manual.
 	@$(PACKAGES) image bench
 	@image/build.sh --components
 	@$(PACKAGE) -Pbench -Dbench.dist='$(CURDIR)/target/image/installed/components' \
