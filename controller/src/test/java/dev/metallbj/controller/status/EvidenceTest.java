@@ -81,6 +81,18 @@ class EvidenceTest {
     }
 
     @Test
+    void aReportedStandInCountsForANodeThatGetsNoNewSpeakerPod() {
+        cluster.speakers.remove("a");
+        cluster.report("b").standInFor = Optional.of(Set.of("a"));
+        cluster.waitForGracePeriod();
+        cluster.run(WHY).assertHas(0, "is announced by");
+
+        cluster.report("b").standInFor = Optional.of(Set.of());
+        cluster.waitForGracePeriod();
+        assertNoViewIsGreen(Level.ERROR, "0 of 1 IP announced");
+    }
+
+    @Test
     void theStatusOfACrashedSpeakerDoesNotOutliveItsAdvertisement() {
         cluster.crash("a", "Error");
         cluster.advertisements = List.of();

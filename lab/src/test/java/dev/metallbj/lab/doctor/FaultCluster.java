@@ -228,10 +228,10 @@ final class FaultCluster implements AutoCloseable {
         lab.kubernetes().nodes().withName(name).accept(node -> node.getSpec().setTaints(List.of(taints)));
     }
 
-    /** Stops a node's speaker and deletes its Pod. */
+    /** Stops a node's speaker and then deletes its Pod. A speaker that saw the deletion would ask for a stand-in. */
     void removeSpeaker(String name) {
-        node(name).deleteSpeakerPod(NAMESPACE);
         Optional.ofNullable(speakers.remove(node(name))).ifPresent(ComponentProcess::stop);
+        node(name).deleteSpeakerPod(NAMESPACE);
     }
 
     private void forEachService(Consumer<String> action) {

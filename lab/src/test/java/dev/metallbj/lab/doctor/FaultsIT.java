@@ -83,6 +83,7 @@ class FaultsIT {
                         runner.test("bgp-last-route", FaultsIT::loseBgpRoutes),
                         runner.test("bgp-last-node", FaultsIT::loseLastBgpNode),
                         runner.test("firewalled-idle-node", FaultsIT::firewallIdleNode),
+                        runner.test("unreplaced-speaker", FaultsIT::deleteSpeakerWithoutReplacement),
                         runner.test("repeated-doctor", FaultsIT::repeatDoctor))
                 .filter(test -> isSelected(test.getDisplayName()))
                 .forEach(tests::add);
@@ -112,6 +113,23 @@ class FaultsIT {
                         views.json("services?node=" + node, 0).path("items").toString()));
         cluster.node(node).setUnschedulable(false);
         cluster.runPodsOn("node-a", "node-b", "node-c");
+    }
+
+    /** The stand-in keeps the node's IPs announced, although the DaemonSet creates no new Pod there. */
+    private static void deleteSpeakerWithoutReplacement(FaultCluster cluster, StatusViews views) {
+        String node = views.announcingNode();
+        Runnable isAnnounced = () -> {
+            assertEquals(List.of(), views.page().path("findings").findValuesAsText("id"));
+            assertFalse(views.json("services?node=" + node, 0).path("items").isEmpty());
+        };
+        try {
+            cluster.node(node).terminateSpeakerPod(cluster.lab.namespace());
+            cluster.removeSpeaker(node);
+            StatusViews.await(Fault.DEFAULT_TIMEOUT, isAnnounced);
+            StatusViews.assertThroughout(Fault.DEFAULT_TIMEOUT, isAnnounced);
+        } finally {
+            cluster.restartSpeaker(node, Map.of());
+        }
     }
 
     /** A single call must outwait the grace period, even if earlier calls opened the watches long ago. */

@@ -80,6 +80,11 @@ public final class NodeHealth {
                     .filter(speaker -> needsStandIn(speaker) && !isKnownToLackStandIn(speaker))
                     .forEach(speaker -> withStandIn.add(speaker.node()));
         }
+        // A stand-in also begins if the deleted Pod is not replaced, for example because of a new taint.
+        runningReports.values().stream()
+                .flatMap(report -> report.standInFor().orElse(Set.of()).stream())
+                .filter(node -> state(node) == State.NO_SPEAKER)
+                .forEach(withStandIn::add);
     }
 
     /** The versions that report no settings have no stand-ins. */
