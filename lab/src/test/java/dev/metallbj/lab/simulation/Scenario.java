@@ -177,7 +177,7 @@ enum Scenario {
         };
     }
 
-    private static Consumer<History> isAnnouncingAt(double seconds) {
+    static Consumer<History> isAnnouncingAt(double seconds) {
         return history -> {
             history.runUntil(seconds);
             history.expect(history.monitor().isEveryIpAnnounced(), "every IP had replies that led to one node");

@@ -37,7 +37,9 @@ final class OwnershipRules {
     /** Without an endpoint, traffic is lost. But a client that gets no reply at all retries only after a second. */
     private static final long NO_ENDPOINT_RELEASE_LIMIT = Duration.ofMillis(50).toNanos();
 
-    private static final long UNCONFIRMED_RELEASE_LIMIT = Duration.ofMillis(300).toNanos();
+    /** The usual time of a takeover. A client that gets this node's reply after it would lose its connections. */
+    private static final long UNCONFIRMED_RELEASE_LIMIT = Duration.ofMillis(150).toNanos();
+
     private static final long LEAVING_RELEASE_LIMIT = Duration.ofSeconds(1).toNanos();
     /** Both speakers reply with the same MAC address, so a long overlap is harmless. */
     private static final long STAND_IN_RELEASE_LIMIT = Duration.ofSeconds(2).toNanos();
@@ -308,13 +310,13 @@ final class OwnershipRules {
         if (!standsIn && !situation.canServe()) {
             return NO_ENDPOINT_RELEASE_LIMIT;
         }
+        boolean mayWait = isUnaware || situation.knowledge(successor) != Knowledge.NONE;
         return switch (situation.exit()) {
             case REPLACED -> STAND_IN_RELEASE_LIMIT;
-            case LEAVING -> LEAVING_RELEASE_LIMIT;
-            case NONE ->
-                isUnaware || situation.knowledge(successor) != Knowledge.NONE
-                        ? Step.NEVER
-                        : standsIn ? STAND_IN_RELEASE_LIMIT : UNCONFIRMED_RELEASE_LIMIT;
+            // A proven successor learns of the exit only when the proofs end.
+            case LEAVING ->
+                mayWait || situation.isProven(successor) ? LEAVING_RELEASE_LIMIT : UNCONFIRMED_RELEASE_LIMIT;
+            case NONE -> mayWait ? Step.NEVER : standsIn ? STAND_IN_RELEASE_LIMIT : UNCONFIRMED_RELEASE_LIMIT;
         };
     }
 

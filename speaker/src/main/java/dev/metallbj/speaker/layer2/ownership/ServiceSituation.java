@@ -137,7 +137,9 @@ final class ServiceSituation implements Situation {
 
     @Override
     public Knowledge knowledge(String speaker) {
-        return context.sync.knowledge(speaker);
+        // Under older rules, an exiting speaker leaves the group at once, and then gets no more reports.
+        boolean hasLeft = context.exit == Exit.LEAVING && !context.rules().reportsHoldings();
+        return hasLeft ? Knowledge.NONE : context.sync.knowledge(speaker);
     }
 
     @Override

@@ -204,7 +204,7 @@ final class OwnershipRulesTest {
         assertEquals(Standing.KEPT, stepToHolding().standing());
 
         situation.knowledge.put(OTHER, Knowledge.NONE);
-        assertReleaseEndsAfter(Duration.ofMillis(300));
+        assertReleaseEndsAfter(Duration.ofMillis(150));
     }
 
     @Test
