@@ -143,21 +143,21 @@ class HandoverTest {
     }
 
     @Test
-    void handoverToAnOlderSpeakerTakes300Milliseconds() {
+    void handoverToAnOlderSpeakerTakes150Milliseconds() {
         loseOurs();
-        bench.advance(Duration.ofMillis(290));
+        bench.advance(Duration.ofMillis(140));
         assertTrue(bench.announces(OURS));
         bench.advance(Duration.ofMillis(20));
         assertFalse(bench.announces(OURS));
     }
 
     @Test
-    void handoverToAMetalLbSpeakerTakes300Milliseconds() {
+    void handoverToAMetalLbSpeakerTakes150Milliseconds() {
         bench.gossip.peer("node-2", new Peer(Status.ALIVE, Optional.empty(), 0, 0));
         bench.iterate();
         loseOurs();
         bench.sent.clear();
-        bench.advance(Duration.ofMillis(290));
+        bench.advance(Duration.ofMillis(140));
         assertTrue(bench.announces(OURS));
         bench.advance(Duration.ofMillis(20));
         assertFalse(bench.announces(OURS));
@@ -209,9 +209,9 @@ class HandoverTest {
     }
 
     @Test
-    void shutdownWaitsAtMostOneSecond() {
+    void shutdownAmongOlderSpeakersTakes150Milliseconds() {
         bench.announcer.leave(false);
-        bench.advance(Duration.ofMillis(990));
+        bench.advance(Duration.ofMillis(140));
         assertTrue(bench.gossip.left, "older speakers take over only from a member that has left");
         assertFalse(bench.announcer.isDone());
         bench.advance(Duration.ofMillis(20));
