@@ -41,8 +41,8 @@ public interface Delegate {
     }
 
     /**
-     * Returns how long a member with this metadata may be silent before it is declared dead, if that is longer than the
-     * {@link Parameters} allow. A member whose port refuses connections is still declared dead at once.
+     * Returns about how long a member with this metadata may be silent before it is declared dead, if that is longer
+     * than the {@link Parameters} allow. A member whose port refuses connections is still declared dead at once.
      */
     default Duration allowedSilence(Bytes meta) {
         return Duration.ZERO;

@@ -75,19 +75,13 @@ final class StreamHandler implements StreamListener {
 
     @Override
     public void onFailure(Stream stream, Failure failure) {
-        switch (stream.task) {
-            case Stream.Task.TcpPing(Message.Ping ping) -> {
-                if (failure == Failure.REFUSED) {
-                    membership.step(new Input.StreamRefused(ping.sequence()));
-                }
-            }
-            case Stream.Task.KernelCheck(String node) -> {
-                if (failure == Failure.REFUSED) {
-                    membership.reportKernelResponse(node);
-                }
-            }
-            case Stream.Task.PushPullSync exchange -> membership.recordSyncFailure(stream, failure);
-            case Stream.Task.Serve() -> {}
+        // A pattern switch would generate a class on its first use, which is during the first failover.
+        if (stream.task instanceof Stream.Task.PushPullSync) {
+            membership.recordSyncFailure(stream, failure);
+        } else if (failure == Failure.REFUSED && stream.task instanceof Stream.Task.TcpPing(Message.Ping ping)) {
+            membership.step(new Input.StreamRefused(ping.sequence()));
+        } else if (failure == Failure.REFUSED && stream.task instanceof Stream.Task.KernelCheck(String node)) {
+            membership.reportKernelResponse(node);
         }
     }
 

@@ -34,7 +34,7 @@ final class PairSchedule {
     private static final int SMALL_GROUP_SIZE = 8;
 
     /** How many probe intervals apart the turns are while the ring monitors every member. */
-    private static final int SLOW_TURN_INTERVALS = 4;
+    private static final int SLOW_TURN_INTERVALS = 12;
 
     private final NodeTable nodes;
     private final ParameterSelector profiles;

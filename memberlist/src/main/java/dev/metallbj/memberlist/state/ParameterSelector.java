@@ -41,6 +41,17 @@ record ParameterSelector(Parameters own, Predicate<Bytes> isOurs, Function<Bytes
     }
 
     /**
+     * Returns how much of a failed probe counts towards the suspicion, in nanoseconds: the time by which it exceeded the
+     * probe interval. The last recheck keeps at least half of its timeout.
+     */
+    long probeExcess(Node node) {
+        Parameters parameters = of(node);
+        return Math.min(
+                probeDuration(node) - parameters.probeInterval().toNanos(),
+                parameters.probeTimeout().toNanos() / 2);
+    }
+
+    /**
      * Returns the shortest suspicion that the member has asked for, in nanoseconds. A probe has failed before it, which
      * on average began half an interval after the failure.
      */

@@ -269,7 +269,7 @@ final class Prober {
         rules.suspect(node, probe.silence(), now);
         node.suspicion().ifPresent(suspicion -> {
             if (probe.isRegular()) {
-                suspicion.firstHand(now);
+                suspicion.firstHand(now - profiles.probeExcess(node));
             }
             if (probe.silence() == FailureEvidence.NO_RESPONSE) {
                 suspicion.observe(FailureEvidence.NO_RESPONSE, now);

@@ -36,7 +36,7 @@ final class Suspicion {
     private final long recheckInterval;
     private final long min;
     private final long max;
-    private final long startedAt;
+    private long startedAt;
     private final List<String> from = new ArrayList<>();
     private FailureEvidence silence = FailureEvidence.SECOND_HAND;
     /** When the suspect's kernel last accepted a connection. */
@@ -142,9 +142,10 @@ final class Suspicion {
         }
     }
 
-    /** Records that this node's own probe failed. */
-    void firstHand(long now) {
-        firstHandAt = isFirstHand() ? firstHandAt : now;
+    /** Records that this node's own probe failed. The suspicion counts from the given time at the latest. */
+    void firstHand(long since) {
+        firstHandAt = isFirstHand() ? firstHandAt : since;
+        startedAt = Math.min(startedAt, since);
     }
 
     boolean isFirstHand() {
