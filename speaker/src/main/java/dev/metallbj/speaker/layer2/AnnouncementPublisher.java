@@ -68,7 +68,7 @@ final class AnnouncementPublisher {
         published.set(next);
         claim(result.changes(), next, before, inputs);
         components.probes().send(dependencies.cluster(), now);
-        components.context().standIns().collectKernelChecks(now, dependencies.gossip()::checkKernel);
+        components.context().collectKernelChecks(now, dependencies.gossip()::checkKernel);
     }
 
     /** Publishes the final state when the speaker exits. */

@@ -65,8 +65,8 @@ public final class Announcer {
     /** After an outage, gossip finds all members within this time. */
     private static final long RETURN_PERIOD = Duration.ofMillis(800).toNanos();
 
-    /** After a death, the other nodes' Services wait this long, so that the takeover gets the CPU. */
-    private static final long TAKEOVER_PERIOD = Duration.ofMillis(200).toNanos();
+    /** After a death, unaffected Services wait this long, which covers the takeovers from nodes that fail together. */
+    private static final long TAKEOVER_PERIOD = Duration.ofMillis(800).toNanos();
 
     private final AnnouncerDependencies dependencies;
     private final Set<String> thisNode;
@@ -280,7 +280,11 @@ public final class Announcer {
                 .follow(
                         inputs.group(),
                         new AnnouncementPlanner.Network(
-                                inputs.links(), inputs.open(), inputs.closedInterface(), gateways),
+                                inputs.links(),
+                                inputs.open(),
+                                inputs.closedInterface(),
+                                carrier.interfaceName(),
+                                gateways),
                         inputs.mayTakeOver(),
                         inputs.now());
         nodesChanged |= inputs.mayTakeOver() != before.mayTakeOver();
@@ -324,7 +328,7 @@ public final class Announcer {
             ownershipMetrics.failoverTime(FailoverTime.effective(failoverTime.current(), inputs.group())
                     .toNanos());
         }
-        dependencies.inbox().drainKernelResponses(node -> context.standIns().kernelResponded(node, now));
+        dependencies.inbox().drainKernelResponses(node -> context.kernelResponded(node, now));
         dependencies.inbox().drainFrames(frame -> components.listener().process(frame, inputs.links(), now));
         components.listener().conclude(now, due::addUrgent, due::add);
         nodesChanged |= ownMetadata.update(

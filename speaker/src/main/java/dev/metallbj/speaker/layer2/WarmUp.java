@@ -21,6 +21,7 @@ import dev.metallbj.speaker.layer2.listen.CaptureFilter;
 import dev.metallbj.speaker.layer2.ownership.AnnouncementPlanner;
 import dev.metallbj.speaker.layer2.ownership.ClusterView;
 import dev.metallbj.speaker.layer2.ownership.ClusterView.Lookup;
+import dev.metallbj.speaker.layer2.ownership.PlanningContext;
 import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.probe.OpenInterfaces;
@@ -207,7 +208,7 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
         GroupSnapshot group = group(PEER, other, since);
         NodeSnapshot nodes = new NodeSnapshot(nodes(), Members.of(group.live()).with(NODE), false, RuleSet.newest());
         components.macs().follow(group);
-        components.planner().follow(group, new AnnouncementPlanner.Network(LINKS, OPEN, "", Map.of()), true, now);
+        components.planner().follow(group, new AnnouncementPlanner.Network(LINKS, OPEN, "", "", Map.of()), true, now);
         components.planner().follow(nodes, nodes, group);
         components.listener().conclude(now, _ -> {}, _ -> {});
         for (int i = 0; i < SERVICES; i++) {
@@ -233,11 +234,8 @@ final class WarmUp implements ClusterView, OpenLinks, ServiceEvents {
             long time = now + i * PROBE_INTERVAL;
             components.listener().conclude(time, _ -> {}, _ -> {});
             components.probes().send(this, time);
-            components
-                    .context()
-                    .standIns()
-                    .collectKernelChecks(
-                            time, node -> components.context().standIns().kernelResponded(node, time));
+            PlanningContext context = components.context();
+            context.collectKernelChecks(time, node -> context.kernelResponded(node, time));
             components
                     .listener()
                     .process(new Claim(PEER_ADDRESS, PEER_MAC, Claim.Form.REPLY, LINK.name()), LINKS, time);

@@ -29,6 +29,9 @@ public final class FailoverTime {
     /** The longest time that a user can set, or another speaker can ask for. */
     public static final Duration MAX = Duration.ofSeconds(10);
 
+    /** The part of a failover that follows the detection, and that shorter timers do not shorten. */
+    private static final long TAKEOVER_MILLIS = 15;
+
     /** MetalLB does not tolerate a longer pause either. */
     private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
 
@@ -61,10 +64,15 @@ public final class FailoverTime {
                 : Optional.of(Duration.ofMillis(Math.clamp(millis, MIN.toMillis(), MAX.toMillis())));
     }
 
-    /** Shortens a detection timer in proportion, if the configured failover time is below the default. */
+    /** Shortens a detection timer, if the configured failover time is below the default. */
     public static Duration scale(Duration timer, Duration configured) {
-        return timer.multipliedBy(Math.min(configured.toMillis(), DEFAULT.toMillis()))
-                .dividedBy(DEFAULT.toMillis());
+        return timer.multipliedBy(Math.min(configured.toMillis(), DEFAULT.toMillis()) - TAKEOVER_MILLIS)
+                .dividedBy(DEFAULT.toMillis() - TAKEOVER_MILLIS);
+    }
+
+    /** Returns how long gossip waits for a silent node that has this failover time. */
+    public static Duration allowedSilence(Duration failoverTime) {
+        return failoverTime.compareTo(DEFAULT) < 0 ? scale(DEFAULT, failoverTime) : failoverTime;
     }
 
     /** Returns the time that applies, which is longer than the requested one with a slower gossip profile. */

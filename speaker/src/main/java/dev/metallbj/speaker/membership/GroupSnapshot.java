@@ -56,6 +56,11 @@ public record GroupSnapshot(Phase phase, long joinedAt, Map<String, Peer> peers,
             return status == Status.ALIVE || status == Status.SUSPECT;
         }
 
+        /** Returns whether it has reported an interface on which no host replies. */
+        public boolean hasFailedInterface() {
+            return meta.filter(MemberMeta::hasFailedInterface).isPresent();
+        }
+
         /** Returns whether it is a MetalLB speaker, which supports none of this project's extensions. */
         public boolean isMetalLb() {
             return meta.isEmpty();

@@ -71,6 +71,18 @@ class LostSpeakerTest {
     }
 
     @Test
+    void aSuspicionThatIsNoticedLateDoesNotDelayTheTakeover() {
+        second.status(Status.SUSPECT);
+        bench.now += Duration.ofMillis(40).toNanos();
+        bench.iterate();
+        bench.now++;
+        bench.advance(Duration.ofMillis(100));
+        status(Status.DEAD);
+
+        assertTrue(bench.announces(THEIRS));
+    }
+
+    @Test
     void probesBeforeTakingOverFromANodeThatWasNotSuspected() {
         status(Status.DEAD);
         assertFalse(bench.announces(THEIRS));

@@ -47,7 +47,12 @@ public final class GossipCarrier {
 
     /** Returns the gossip interface while the speaker must not reply on it, otherwise the empty string. */
     public String closedInterface() {
-        return carrierLost || joinAwaited ? seen.map(Carrier::interfaceName).orElse("") : "";
+        return carrierLost || joinAwaited ? interfaceName() : "";
+    }
+
+    /** Returns the interface that has the gossip address, or the empty string if it is not known. */
+    public String interfaceName() {
+        return seen.map(Carrier::interfaceName).orElse("");
     }
 
     private void update(Carrier present, long now) {

@@ -8,6 +8,7 @@ import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.speaker.layer2.ownership.ClusterView;
 import dev.metallbj.speaker.layer2.telemetry.AnnouncementLog;
 import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
 import java.util.ArrayList;
@@ -82,7 +83,9 @@ public final class LiveSpeakers {
 
     /** Returns a copy of the last {@link #snapshot} in which no interface has failed. */
     public NodeSnapshot withoutFailures(NodeSnapshot snapshot, GroupSnapshot group, MemberMeta own) {
-        return group.phase() == Phase.OFF ? snapshot : snapshot.withReach(reach(group, own, false));
+        boolean hasFailures =
+                own.hasFailedInterface() || group.peers().values().stream().anyMatch(Peer::hasFailedInterface);
+        return hasFailures ? snapshot.withReach(reach(group, own, false)) : snapshot;
     }
 
     private Map<String, NodeReachability> reach(GroupSnapshot group, MemberMeta own, boolean countsFailures) {

@@ -40,11 +40,17 @@ public final class AnnouncementPlanner {
      * This node's network, as the planner needs it.
      *
      * @param closedInterface the gossip interface while it is down or this speaker rejoins; otherwise empty
+     * @param gossipInterface the interface that has the gossip address; empty if it is not known
      * @param gateways the gateway of each interface that has one
      */
-    public record Network(Links links, OpenInterfaces open, String closedInterface, Map<String, IpAddress> gateways) {
+    public record Network(
+            Links links,
+            OpenInterfaces open,
+            String closedInterface,
+            String gossipInterface,
+            Map<String, IpAddress> gateways) {
         /** The value before the interfaces have been read. */
-        public static final Network NONE = new Network(Links.NONE, OpenInterfaces.NONE, "", Map.of());
+        public static final Network NONE = new Network(Links.NONE, OpenInterfaces.NONE, "", "", Map.of());
     }
 
     /** Everything on which the probes depend. */
@@ -150,7 +156,7 @@ public final class AnnouncementPlanner {
         ProbeInputs current = new ProbeInputs(context.group, network, interfaces, speakerNodes, announces);
         if (!probeInputs.equals(Optional.of(current))) {
             probeInputs = Optional.of(current);
-            context.interfaces.follow(interfaces, network.gateways(), now);
+            context.interfaces.follow(interfaces, network.gossipInterface(), network.gateways(), now);
             context.proofs.follow(interfaces, speakerNodes, predecessors, announces, now);
         }
     }

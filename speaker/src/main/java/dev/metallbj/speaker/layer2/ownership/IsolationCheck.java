@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -62,6 +63,12 @@ final class IsolationCheck {
 
     /** The witnesses that did not respond to direct messages even before the doubt began. */
     private List<String> unpolled = List.of();
+
+    /** The witnesses to connect to, because their speakers are late. A connection is tried only once. */
+    private List<String> kernelChecks = List.of();
+
+    /** Whether such a connection has shown that there was no outage, and the witnesses are only busy or far. */
+    private boolean hasConnected;
 
     private boolean asksGateway;
     private boolean awaitsResponse;
@@ -121,6 +128,7 @@ final class IsolationCheck {
                 nextPoll = now;
                 position = 0;
                 stalled = 0;
+                hasConnected = false;
                 timeout = timeout(before, now);
             }
         }
@@ -160,6 +168,15 @@ final class IsolationCheck {
         return graceUntil != NO_DOUBT && group.live().size() < group.peers().size();
     }
 
+    void collectKernelChecks(Consumer<String> out) {
+        kernelChecks.forEach(out);
+        kernelChecks = List.of();
+    }
+
+    void kernelResponded(String node) {
+        hasConnected |= group.status(node) == Status.ALIVE;
+    }
+
     /** Polls a witness if that is due. Returns whether the doubt has just ended. */
     boolean conclude(long now) {
         graceUntil = now < graceUntil ? graceUntil : NO_DOUBT;
@@ -178,9 +195,9 @@ final class IsolationCheck {
         long delay = Math.max(respondedAt, proofs.respondedAt()) - doubtSince;
         if (awaitsResponse && delay > 0 || respondedAt > doubtSince) {
             awaitsResponse = false;
-            graceUntil = Math.max(
-                    graceUntil,
-                    now + Math.min(RECONNECT_PERIOD, GRACE_FACTOR * (delay - stalled - TIMELY_RESPONSE.toNanos())));
+            long excess = delay - stalled - TIMELY_RESPONSE.toNanos();
+            long grace = Math.min(RECONNECT_PERIOD, hasConnected ? excess : GRACE_FACTOR * excess);
+            graceUntil = Math.max(graceUntil, now + grace);
         }
         // A proof does not end the doubt, because it may have arrived on another network than the clients'.
         if (respondedAt > doubtSince || hasOlderWitness() && now - doubtSince >= RECONNECT_PERIOD) {
@@ -192,6 +209,9 @@ final class IsolationCheck {
             interfaces.checkGateways(now);
         } else if (now >= nextPoll()) {
             nextPoll = now + POLL_INTERVAL;
+            if (position == WITNESSES_PER_POLL && witnesses.size() > WITNESSES_PER_POLL) {
+                kernelChecks = List.of(witnesses.getFirst(), witnesses.get(witnesses.size() / 2));
+            }
             for (int i = 0; i < WITNESSES_PER_POLL; i++, position++) {
                 // Alternates between the nodes after and before this one, so that a large group polls evenly.
                 sync.poll(witnesses.get(

@@ -7,7 +7,6 @@ import dev.metallbj.speaker.layer2.plan.Origin.Cause;
 import dev.metallbj.speaker.layer2.probe.InterfaceMonitor;
 import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
-import dev.metallbj.speaker.membership.meta.MemberMeta;
 
 /** Works out why a Service has moved to this node, for logs and Events. Owned by the announcer's loop thread. */
 final class MoveTracker {
@@ -41,10 +40,7 @@ final class MoveTracker {
         }
         Peer peer = context.group.peers().get(previous);
         boolean isDead = peer != null && peer.status() == Status.DEAD;
-        if (peer != null
-                && (isDead
-                        || peer.meta().filter(MemberMeta::hasFailedInterface).isPresent()
-                                && plannedCause(service, previous) == Cause.RULES)) {
+        if (peer != null && (isDead || peer.hasFailedInterface() && plannedCause(service, previous) == Cause.RULES)) {
             long silence = isDead
                     ? Math.max(0, now - Math.max(peer.heardAt(), context.standIns.heardAt(previous)))
                     : InterfaceMonitor.DETECTION_TIME;

@@ -79,6 +79,18 @@ public final class PlanningContext {
         return standIns;
     }
 
+    /** Passes on the nodes to which a TCP connection is due now. */
+    public void collectKernelChecks(long now, Consumer<String> out) {
+        standIns.collectKernelChecks(now, out);
+        isolation.collectKernelChecks(out);
+    }
+
+    /** Records that the node has accepted or refused a TCP connection. */
+    public void kernelResponded(String other, long now) {
+        standIns.kernelResponded(other, now);
+        isolation.kernelResponded(other);
+    }
+
     public RuleSet rules() {
         return elections.rules();
     }

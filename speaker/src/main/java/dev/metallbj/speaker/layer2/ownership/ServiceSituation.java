@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 
 /** Derives the {@link Situation} of one Service from the planner's state. An instance is used for one evaluation. */
 final class ServiceSituation implements Situation {
-    private static final long REFRESH_POLL_INTERVAL = Duration.ofMillis(50).toNanos();
+    private static final long POLL_INTERVAL = Duration.ofMillis(50).toNanos();
 
     private final PlanningContext context;
     private final ServiceState service;
@@ -219,7 +219,7 @@ final class ServiceSituation implements Situation {
     @Override
     public long doubtsFailureUntil(Optional<String> owner) {
         if (context.sync.isRefreshing()) {
-            return now + REFRESH_POLL_INTERVAL;
+            return now + POLL_INTERVAL;
         }
         boolean isOffered =
                 holder().filter(holder -> holder.holding().isReleasing()).isPresent();
@@ -230,7 +230,13 @@ final class ServiceSituation implements Situation {
             return context.isolation.reconnectsUntil();
         }
         long proofs = context.proofs.pendingUntil(node -> owner.orElse(node).equals(node) && !proven.contains(node));
-        return reliesOnDeaths(owner) ? Math.max(proofs, context.isolation.doubtsUntil(!proven.isEmpty())) : proofs;
+        if (!reliesOnDeaths(owner)) {
+            return proofs;
+        }
+        // Proofs expire one by one. If this node has just been cut off, those that remain show nothing.
+        boolean isWitnessSilent = !proven.isEmpty() && context.isolation.isInDoubt() && context.proofs.isSilent(now);
+        return Math.max(
+                proofs, isWitnessSilent ? now + POLL_INTERVAL : context.isolation.doubtsUntil(!proven.isEmpty()));
     }
 
     /** A node that is cut off ranks first for everything, including new IPs and those of an exiting speaker. */

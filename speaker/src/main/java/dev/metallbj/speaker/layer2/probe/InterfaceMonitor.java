@@ -32,6 +32,9 @@ public final class InterfaceMonitor {
 
     private static final long LONG_AGO = Long.MIN_VALUE / 2;
     private static final long CHECK_INTERVAL = Duration.ofMillis(600).toNanos();
+    /** Where gossip would notice a failure first, the check only has to keep track of the hosts that reply. */
+    private static final long SLOW_CHECK_INTERVAL = Duration.ofSeconds(5).toNanos();
+
     /** With 20% loss, about five rounds in a million are silent. */
     private static final ProbeRound.Pace PACE = new ProbeRound.Pace(12, 150);
 
@@ -57,6 +60,7 @@ public final class InterfaceMonitor {
         int unanswered;
 
         boolean hasOnePeer;
+        boolean isMonitoredByGossip;
         boolean hasFailed;
         boolean isSound;
         long repliedAt = LONG_AGO;
@@ -120,9 +124,10 @@ public final class InterfaceMonitor {
      * Applies a change of the {@link Segments} or the gateways.
      *
      * @param interfaces those to check
+     * @param gossipInterface the one that has the gossip address
      * @param gateways the gateway of each interface that has one
      */
-    public void follow(Set<String> interfaces, Map<String, IpAddress> gateways, long now) {
+    public void follow(Set<String> interfaces, String gossipInterface, Map<String, IpAddress> gateways, long now) {
         for (String name : List.copyOf(checks.keySet())) {
             if (!interfaces.contains(name)) {
                 Check closed = Objects.requireNonNull(checks.remove(name));
@@ -150,6 +155,8 @@ public final class InterfaceMonitor {
                     .limit(MAX_NODES);
             check.hosts = Stream.concat(gateway, others).toList();
             check.hasOnePeer = group.peers().size() == 1;
+            check.isMonitoredByGossip =
+                    name.equals(gossipInterface) && segments.onSameSegment(name).size() == 1;
             if (!check.isConclusive()) {
                 recover(name, check, now);
                 check.round = pace.startAt(Math.max(now, check.round.nextDue()));
@@ -210,7 +217,8 @@ public final class InterfaceMonitor {
                 check.repliedAt = now;
                 check.unanswered = 0;
                 recover(reply.interfaceName(), check, now);
-                check.round = pace.startAt(now + CHECK_INTERVAL);
+                boolean isSlow = check.isMonitoredByGossip && check.isConclusive();
+                check.round = pace.startAt(now + (isSlow ? SLOW_CHECK_INTERVAL : CHECK_INTERVAL));
                 if (host.name.equals(GATEWAY)) {
                     gatewayRepliedAt = now;
                 } else {

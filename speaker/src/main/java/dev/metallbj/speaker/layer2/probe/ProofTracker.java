@@ -160,7 +160,11 @@ public final class ProofTracker {
                     node, _ -> Objects.requireNonNullElseGet(overheard.remove(node), LostSpeaker::new));
             boolean isNeeded = group.status(node) == Status.DEAD || group.isLive(node) && watched.contains(node);
             if (isNeeded && speaker.askedAt == LostSpeaker.LONG_AGO) {
-                speaker.askedAt = now;
+                // A busy loop notices a suspicion late. That must not extend the wait beyond the suspect's death.
+                speaker.askedAt = group.isLive(node)
+                        ? Math.clamp(
+                                Objects.requireNonNull(group.peers().get(node)).since(), now - urgentInterval, now)
+                        : now;
                 askUrgently(node, now);
             }
         }
@@ -219,6 +223,11 @@ public final class ProofTracker {
     /** Returns when any speaker last responded. */
     public long respondedAt() {
         return respondedAt;
+    }
+
+    /** Returns whether no speaker has responded to the last two requests. */
+    public boolean isSilent(long now) {
+        return now - respondedAt > REQUEST_VALIDITY;
     }
 
     /** Returns the interfaces on which no proof arrives, although proofs have arrived on another for a while. */

@@ -26,10 +26,7 @@ final class NodeCheck {
         this.round = first.startAt(now);
     }
 
-    /**
-     * Returns a check by TCP connections, which no proxy can answer. The first round ends before gossip declares a
-     * suspect dead, so it does not delay a failover.
-     */
+    /** Returns a check by TCP connections, which no proxy can answer. */
     static NodeCheck ofKernel(Duration failoverTime, long now) {
         int interval =
                 (int) FailoverTime.scale(Duration.ofMillis(50), failoverTime).toMillis();
@@ -55,6 +52,11 @@ final class NodeCheck {
     /** Ends a round that has timed out. Returns whether the state changed. */
     boolean conclude(long now) {
         return round.isOver(now) && moveTo(State.SILENT);
+    }
+
+    /** Ends the first round early if one of its probes has timed out. */
+    void cutShort() {
+        state = state == State.PENDING && round.probesSent() > 1 ? State.SILENT : state;
     }
 
     private boolean moveTo(State next) {

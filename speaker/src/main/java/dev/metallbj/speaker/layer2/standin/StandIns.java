@@ -136,6 +136,10 @@ public final class StandIns {
             if (replaced || peer.status() == Status.DEAD) {
                 node.downSince = Math.min(node.downSince, replaced ? now : peer.since());
             }
+            if (peer.status() == Status.DEAD && before.status(name) == Status.SUSPECT) {
+                // Gossip's own connections have failed too, so the takeover need not wait for the rest of the round.
+                node.kernel.ifPresent(NodeCheck::cutShort);
+            }
             if (watched.contains(name) && before.status(name) != peer.status()) {
                 // Check now, so that the result is known when the IPs have to be taken over.
                 node.prepareUntil = now + PREPARE_DURATION;

@@ -286,7 +286,10 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
 
         @Override
         public Duration allowedSilence(Bytes meta) {
-            return MemberMetaCodec.decode(meta).flatMap(FailoverTime::of).orElse(defaultSilence);
+            return MemberMetaCodec.decode(meta)
+                    .flatMap(FailoverTime::of)
+                    .map(FailoverTime::allowedSilence)
+                    .orElse(defaultSilence);
         }
 
         @Override

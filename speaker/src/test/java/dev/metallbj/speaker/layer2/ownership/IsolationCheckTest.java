@@ -14,12 +14,15 @@ import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests which responses of a witness allow a takeover, and when (behaviour 7.5). */
 final class IsolationCheckTest {
@@ -60,6 +63,25 @@ final class IsolationCheckTest {
 
         assertTrue(check.conclude(RESPONSE_AT));
         assertEquals(RESPONSE_AT + 800 * MILLI, check.doubtsUntil(false));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 200", "false, 800"})
+    void busyWitnessesDelayTheTakeoverLessThanAnOutage(boolean kernelsRespond, long graceMillis) {
+        Map<String, Peer> peers = new HashMap<>();
+        List.of("a", "b", "owner", "witness").forEach(node -> peers.put(node, peer(Status.ALIVE)));
+        GroupSnapshot before = group(peers);
+        peers.put("owner", peer(Status.DEAD));
+        check.follow(before, group(peers), Set.of("owner"), false, SILENT_AT);
+        check.conclude(SILENT_AT);
+        while (check.nextDue() < RESPONSE_AT) {
+            assertFalse(check.conclude(check.nextDue()));
+            check.collectKernelChecks(kernelsRespond ? check::kernelResponded : _ -> {});
+        }
+        roundTrip(RESPONSE_AT);
+
+        assertTrue(check.conclude(RESPONSE_AT));
+        assertEquals(RESPONSE_AT + graceMillis * MILLI, check.doubtsUntil(false));
     }
 
     @Test

@@ -44,6 +44,7 @@ final class InterfaceMonitorTest {
     private final Map<String, Peer> peers = new HashMap<>();
     private final List<ProbeRequest> sent = new ArrayList<>();
     private Predicate<ProbeRequest> replies = _ -> true;
+    private String gossipInterface = "eth1";
     private long now;
 
     @Test
@@ -76,6 +77,19 @@ final class InterfaceMonitorTest {
         assertEquals(List.of(), reports.getLast());
         assertTrue(monitor.takeRecovered());
         assertFalse(monitor.takeRecovered());
+    }
+
+    @Test
+    void checksTheGossipInterfaceRarelyButStillDetectsItsFailure() {
+        gossipInterface = ETH0;
+        learn(1, 2);
+        sent.clear();
+        run(LONG_PERIOD);
+        assertEquals(LONG_PERIOD.toSeconds() / 5, sent.size());
+
+        replies = _ -> false;
+        run(Duration.ofSeconds(7));
+        assertEquals(Set.of(ETH0), monitor.failed());
     }
 
     @Test
@@ -137,7 +151,7 @@ final class InterfaceMonitorTest {
         replies = _ -> false;
         run(DETECTION_LIMIT);
 
-        monitor.follow(Set.of(), Map.of(), now);
+        monitor.follow(Set.of(), gossipInterface, Map.of(), now);
 
         assertEquals(List.of(List.of("the gateway", "node-1"), List.of()), reports);
         assertEquals(Long.MAX_VALUE, monitor.nextDue());
@@ -208,7 +222,7 @@ final class InterfaceMonitorTest {
                 new GroupSnapshot(GroupSnapshot.Phase.JOINED, 0, peers, 0, 0),
                 new OpenInterfaces(Map.of(IpFamily.IPV4, List.of(link))),
                 Map.of(ip(3), ETH0));
-        monitor.follow(Set.of(ETH0), Map.of(ETH0, GATEWAY), now);
+        monitor.follow(Set.of(ETH0), gossipInterface, Map.of(ETH0, GATEWAY), now);
     }
 
     private void run(Duration period) {

@@ -73,8 +73,8 @@ final class GossipSettingsTest {
 
     @Test
     void aShortFailoverTimeShortensOnlyTheTimersThatTheFileOmits() throws IOException, StartupException {
-        GossipSettings settings = read(write("{\"ProbeInterval\": \"60ms\"}"), false, Duration.ofMillis(150));
-        assertEquals(Duration.ofMillis(20), settings.parameters().probeTimeout());
+        GossipSettings settings = read(write("{\"ProbeInterval\": \"60ms\"}"), false, Duration.ofMillis(129));
+        assertEquals(Duration.ofMillis(16), settings.parameters().probeTimeout());
         assertEquals(Duration.ofMillis(60), settings.parameters().probeInterval());
         assertTrue(settings.contradiction().orElseThrow().contains("need 180ms"));
     }
