@@ -85,7 +85,10 @@ public final class FrameHandler {
             dependencies.metrics().dropped(verdict);
         }
         if (current.isForeignClaim(frame, length, announced)) {
-            Claim.read(frame, length, current.interfaceName()).ifPresent(this::report);
+            // A stand-in's claim from the time of a pause would look like the reply to a later probe for conflicts.
+            Claim.read(frame, length, current.interfaceName())
+                    .filter(claim -> !claim.form().isGratuitous() || !isFromPause(announced, capturedMillis, startedAt))
+                    .ifPresent(this::report);
         }
         if (verdict == FrameVerdict.NOT_ANNOUNCED) {
             // No method reference, because creating one for each frame would allocate.
@@ -105,8 +108,7 @@ public final class FrameHandler {
         AddressCounters counters = isAudit ? Announcements.UNCOUNTED : announced.counters(high, low);
         counters.requests().increment();
         long now = dependencies.nanoTime().getAsLong();
-        if (dependencies.pauseDetector().pausedSince(announced.iterationNanos(), now)
-                || announced.needsFrameTime() && !announced.mayAnswerFrameOf(capturedMillis.getAsLong())) {
+        if (isFromPause(announced, capturedMillis, now)) {
             dependencies.metrics().fenced();
         } else if (now - dependencies.gossipDueAt().getAsLong() > GOSSIP_LATE_NANOS && !allowance.take(now)) {
             dependencies.metrics().shed();
@@ -118,6 +120,11 @@ public final class FrameHandler {
                             isArp ? Protocol.ARP : Protocol.NDP,
                             dependencies.nanoTime().getAsLong() - startedAt);
         }
+    }
+
+    private boolean isFromPause(Announcements announced, LongSupplier capturedMillis, long now) {
+        return dependencies.pauseDetector().pausedSince(announced.iterationNanos(), now)
+                || announced.needsFrameTime() && !announced.mayAnswerFrameOf(capturedMillis.getAsLong());
     }
 
     private void report(ReceivedFrame frame) {

@@ -227,7 +227,9 @@ final class IsolationCheck {
      * @param hasProvenWitness whether another speaker's proofs arrive on the clients' network
      */
     long doubtsUntil(boolean hasProvenWitness) {
-        return isInDoubt() && !hasProvenWitness ? Math.max(graceUntil, doubtSince + timeout) : graceUntil;
+        // A proof shows that only gossip has failed, so the other speakers' first proofs have probably been lost.
+        long wait = hasProvenWitness ? RECONNECT_PERIOD : timeout;
+        return isInDoubt() ? Math.max(graceUntil, doubtSince + wait) : graceUntil;
     }
 
     /** Returns whether no witness has responded since a speaker fell silent, however long ago that was. */

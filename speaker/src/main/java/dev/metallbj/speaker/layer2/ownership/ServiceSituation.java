@@ -221,10 +221,11 @@ final class ServiceSituation implements Situation {
         if (context.sync.isRefreshing()) {
             return now + POLL_INTERVAL;
         }
-        boolean isOffered =
-                holder().filter(holder -> holder.holding().isReleasing()).isPresent();
+        // A member may be releasing its IPs only because it has not yet recovered from the same loss of carrier.
+        boolean isOwnerExiting =
+                holder().filter(holder -> !isMember(holder.speaker())).isPresent();
         if (now < context.isolation.reconnectsUntil()
-                && !isOffered
+                && !isOwnerExiting
                 && !home().map(HomeNode::name).or(() -> owner).orElse(self()).equals(self())
                 && !wins(context.elections.decideByApi(service, view))) {
             return context.isolation.reconnectsUntil();

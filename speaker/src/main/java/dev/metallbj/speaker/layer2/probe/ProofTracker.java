@@ -207,6 +207,8 @@ public final class ProofTracker {
             channel.requestedAt = now;
             channel.owesResponse |= channel.mayRespond && now - channel.respondedAt >= MIN_RESPONSE_INTERVAL;
         }
+        // A speaker that cannot receive is never proven, but may have misdirected clients while it was out of reach.
+        boolean endsSilence = lost.values().stream().noneMatch(other -> other.isAudible(now));
         speaker.heardAt = now;
         segments.heardNode(frame.interfaceName());
         if (senders.size() < MAX_MACS) {
@@ -217,7 +219,7 @@ public final class ProofTracker {
         boolean isProven = content.responds() && speaker.responded(frame.interfaceName(), !isDead, now);
         boolean viewChanged = speaker.compareViews(content, (int) revision, (int) readUpTo, now);
         changed |= (speaker.becomesLasting(now) || isProven || viewChanged) && isDead;
-        reconnected |= isProven && isDead;
+        reconnected |= isDead && (isProven || endsSilence && segments.group().hasLive());
     }
 
     /** Returns when any speaker last responded. */
@@ -319,7 +321,7 @@ public final class ProofTracker {
         return result;
     }
 
-    /** Returns whether a speaker that may have announced this node's IPs has been proven since the last call. */
+    /** Returns whether a speaker that may have announced this node's IPs has reappeared since the last call. */
     public boolean takeReconnected() {
         boolean taken = reconnected;
         reconnected = false;

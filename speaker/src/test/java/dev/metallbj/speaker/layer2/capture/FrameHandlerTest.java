@@ -228,6 +228,10 @@ class FrameHandlerTest {
         assertEquals(CLIENT, advertised.getFirst().destination());
         ndp.accept(solicitation("2001:db8::2"), () -> captured);
         ndp.accept(Arrays.copyOf(solicitation(ip), 60), () -> captured);
+        byte[] claim = new byte[NdpWriter.LENGTH];
+        IpAddress ours = IpAddress.parse(ip);
+        NdpWriter.unsolicitedAdvertisement(claim, CLIENT.bits(), local.high(), local.low(), ours.high(), ours.low());
+        ndp.accept(claim, () -> captured);
         now = 201;
         ndp.accept(solicitation(ip), () -> captured);
         assertEquals(1, advertised.size(), "after a pause, another node may have taken over");
@@ -236,9 +240,7 @@ class FrameHandlerTest {
         assertCounted("metallb_layer2_frames_dropped{reason=\"not_announced\"} 1");
         assertCounted("metallb_layer2_frames_dropped{reason=\"truncated\"} 1");
         assertCounted("metallb_layer2_frames_dropped{reason=\"fenced\"} 1");
-        byte[] claim = new byte[NdpWriter.LENGTH];
-        IpAddress ours = IpAddress.parse(ip);
-        NdpWriter.unsolicitedAdvertisement(claim, CLIENT.bits(), local.high(), local.low(), ours.high(), ours.low());
+        // A claim from the time of the pause is outdated, so only the first is reported.
         ndp.accept(claim, () -> captured);
         assertEquals(List.of(new Claim(ours, CLIENT, Claim.Form.UNSOLICITED_ADVERTISEMENT, "eth0")), claims);
     }

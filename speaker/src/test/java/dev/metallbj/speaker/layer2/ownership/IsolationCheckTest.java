@@ -106,6 +106,13 @@ final class IsolationCheckTest {
     }
 
     @Test
+    void aProvenWitnessLeavesTheOwnerTimeForItsOwnProof() {
+        loseTheOwner();
+
+        assertEquals(SILENT_AT + 2_000 * MILLI, check.doubtsUntil(true));
+    }
+
+    @Test
     void aNewSessionEndsTheDoubt() {
         loseTheOwner();
         sync.follow(group(Map.of()));
