@@ -263,6 +263,11 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     }
 
     @Override
+    public void unconfirmed(StatusChange change) {
+        reporter.unconfirmed(change);
+    }
+
+    @Override
     public void outdated(Service latest) {
         services.recordResponse(latest);
     }

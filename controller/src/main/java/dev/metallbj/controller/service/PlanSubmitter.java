@@ -95,6 +95,7 @@ final class PlanSubmitter {
         }
         // The write succeeded, but its response was lost.
         earlier.filter(change -> change.isAppliedTo(service)).ifPresent(reporter::written);
+        reporter.confirm(plan.service(), service);
         if (firstPass) {
             reporter.unchangedInFirstPass(service, plan.events());
         } else {

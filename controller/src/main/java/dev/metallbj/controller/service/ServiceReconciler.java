@@ -94,7 +94,6 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
     private final ConfigSource<Service> configuration;
     private final SpeakerWatch speakers;
     private final LegacyConfigMap legacyConfigMap;
-    private final EventRecorder events;
     private final ClientMetrics clientMetrics;
     private final ThreadPoolExecutor requests;
     private final ServiceEventSource serviceSource;
@@ -110,6 +109,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
     private Optional<Map<IpAddress, String>> nodes = Optional.empty();
     private Optional<AssignmentLoop> loop = Optional.empty();
     private Optional<HomeMoveScheduler> homeMoves = Optional.empty();
+    private AssignmentReporter reporter;
     private boolean countScheduled;
 
     /**
@@ -145,7 +145,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         this.configuration = configuration;
         this.speakers = speakers;
         this.legacyConfigMap = legacyConfigMap;
-        this.events = events;
+        this.reporter = new AssignmentReporter(events::record);
         this.clientMetrics = clientMetrics;
         this.requests = WorkThreads.onDemand("status-write", StatusWriteQueue.MAX_IN_FLIGHT + 1);
         this.serviceSource = new ServiceEventSource(this::deleted, this::changedWhileDeleted);
@@ -236,8 +236,8 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
             thread.after(CATCH_UP_POLL_INTERVAL, () -> beginWhenCaughtUp(term, lastWrite, deadline));
             return;
         }
-        AssignmentReporter report = new AssignmentReporter(events::record);
-        rejectedWrites = report.rejectedWrites();
+        reporter = reporter.forNextTerm();
+        rejectedWrites = reporter.rejectedWrites();
         // Each term gets a new loop, because the state of an earlier term is outdated.
         AssignmentLoop begun = new AssignmentLoop(
                 lbClass,
@@ -250,7 +250,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
                 thread,
                 requests,
                 new ApiStatusWriter(term),
-                report,
+                reporter,
                 () -> ThreadLocalRandom.current().nextDouble(),
                 this::scheduleCount);
         loop = Optional.of(begun);

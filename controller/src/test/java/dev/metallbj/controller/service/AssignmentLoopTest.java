@@ -17,14 +17,18 @@ import dev.metallbj.controller.service.state.HomePlanner;
 import dev.metallbj.controller.service.thread.ReconcilerThread;
 import dev.metallbj.controller.service.write.StatusChange;
 import dev.metallbj.controller.service.write.StatusWriteQueue;
+import dev.metallbj.controller.service.write.StatusWriter;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import dev.metallbj.runtime.metrics.Metrics;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
@@ -44,9 +48,15 @@ class AssignmentLoopTest {
     private final ConcurrentLinkedQueue<String> events = new ConcurrentLinkedQueue<>();
     private final ReconcilerThread thread = new ReconcilerThread();
     private final ExecutorService requests = Executors.newFixedThreadPool(StatusWriteQueue.MAX_IN_FLIGHT);
+    private final AssignmentReporter reporter = new AssignmentReporter((about, type, reason, message) ->
+            events.add(about.name() + " " + type.text() + " " + reason + ": " + message));
     private AssignmentLoop loop = loop();
 
     private AssignmentLoop loop() {
+        return loop(services, requests);
+    }
+
+    private AssignmentLoop loop(StatusWriter writer, Executor requests) {
         return new AssignmentLoop(
                 "",
                 ServicePlanner.GRACE_PERIOD,
@@ -56,9 +66,8 @@ class AssignmentLoopTest {
                 then -> thread.execute(() -> then.accept(Optional.empty())),
                 thread,
                 requests,
-                services,
-                new AssignmentReporter((about, type, reason, message) ->
-                        events.add(about.name() + " " + type.text() + " " + reason + ": " + message)),
+                writer,
+                reporter.forNextTerm(),
                 () -> 0.5,
                 () -> {});
     }
@@ -130,6 +139,32 @@ class AssignmentLoopTest {
         assertEquals(Map.of(), services.takeWrites());
         assertEquals(List.of(), List.copyOf(events));
         assertEquals(Map.of("exhausted", MANY), loop.waiting().countByReason());
+    }
+
+    @Test
+    void aWriteWithoutAResponseIsReportedOnceInTheNextTerm() throws Exception {
+        ServiceKey applied = services.create("applied", 1, Map.of());
+        services.create("lost", 2, Map.of());
+        Set<StatusChange> sent = new HashSet<>();
+        loop = loop(
+                change -> {
+                    sent.add(change);
+                    return new StatusWriter.Outcome.Unreachable("connection reset");
+                },
+                Runnable::run);
+        configure(pool("green", "192.0.2.1-192.0.2.2"));
+        on(loop::end);
+        sent.stream().filter(change -> change.service().equals(applied)).forEach(services::write);
+
+        loop = loop();
+        configure(pool("green", "192.0.2.1-192.0.2.2"));
+        settle(2);
+
+        assertEquals(
+                List.of(
+                        "applied Normal IPAllocated: Assigned IP [\"192.0.2.1\"]",
+                        "lost Normal IPAllocated: Assigned IP [\"192.0.2.2\"]"),
+                List.copyOf(events));
     }
 
     @Test

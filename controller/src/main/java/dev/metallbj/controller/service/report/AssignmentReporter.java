@@ -49,15 +49,40 @@ public final class AssignmentReporter {
     // The Events already emitted for the few Services with ineffective annotations.
     private final Map<ServiceKey, List<ServiceEvent>> annotationWarnings = new HashMap<>();
     private final Map<ServiceKey, String> rejectedWrites = new ConcurrentHashMap<>();
+    private final Map<ServiceKey, StatusChange> unconfirmedWrites;
     private OptionalLong lastConflictLog = OptionalLong.empty();
 
     public AssignmentReporter(Events recorder) {
+        this(recorder, new HashMap<>());
+    }
+
+    private AssignmentReporter(Events recorder, Map<ServiceKey, StatusChange> unconfirmedWrites) {
         this.recorder = recorder;
+        this.unconfirmedWrites = unconfirmedWrites;
+    }
+
+    /** Returns a reporter that keeps only the unconfirmed writes, because the outage behind them can end a term. */
+    public AssignmentReporter forNextTerm() {
+        return new AssignmentReporter(recorder, unconfirmedWrites);
+    }
+
+    /** Remembers a write that got no response. */
+    public void unconfirmed(StatusChange change) {
+        unconfirmedWrites.put(change.service(), change);
+    }
+
+    /** Reports the Service's unconfirmed write if it was applied, and forgets it. */
+    public void confirm(ServiceKey key, Service service) {
+        StatusChange change = unconfirmedWrites.remove(key);
+        if (change != null && change.isAppliedTo(service)) {
+            written(change);
+        }
     }
 
     /** Reports a change that was written. */
     public void written(StatusChange change) {
         rejectedWrites.remove(change.service());
+        unconfirmedWrites.remove(change.service());
         String service = change.service().toString();
         if (change.changesOnlyState()) {
             logHomeChange(change);
@@ -234,6 +259,7 @@ public final class AssignmentReporter {
     public void forget(ServiceKey service) {
         emitted.remove(service);
         annotationWarnings.remove(service);
+        unconfirmedWrites.remove(service);
         rejectedWrites.remove(service);
     }
 

@@ -57,6 +57,9 @@ public final class StatusWriteQueue {
         /** The API server rejected the change. Called for the first rejection, and now and then while they continue. */
         void rejected(StatusChange change, String cause);
 
+        /** The request got no response, so the change may have been written. */
+        void unconfirmed(StatusChange change);
+
         /** The Service changed after it was planned; {@code latest} is its current state. */
         void outdated(Service latest);
 
@@ -249,6 +252,7 @@ public final class StatusWriteQueue {
 
     /** Pauses all writes, because they would fail in the same way. */
     private void onUnreachable(StatusChange change, String cause) {
+        owner.unconfirmed(change);
         failed.put(change.service(), change);
         toReconcile.add(change.service());
         if (paused) {

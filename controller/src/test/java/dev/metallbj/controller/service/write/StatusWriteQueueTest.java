@@ -54,6 +54,9 @@ class StatusWriteQueueTest {
         }
 
         @Override
+        public void unconfirmed(StatusChange change) {}
+
+        @Override
         public void rejected(StatusChange change, String cause) {
             rejections.add(cause);
         }
