@@ -3,6 +3,7 @@ package dev.metallbj.lab.network;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 
 /** A machine on the segment: a network namespace and its ports. Thread-safe. */
 public final class Host {
@@ -66,6 +67,16 @@ public final class Host {
     /** Unplugs all cables. To other hosts, this looks like a power failure. */
     public void unplug() {
         ports.forEach(SegmentPort::unplug);
+    }
+
+    /** Unplugs these hosts at the same time. On a busy machine, separate commands are up to 0.4 s apart. */
+    public static void unplugAll(List<Host> hosts) {
+        hosts.stream()
+                .flatMap(host -> host.ports.stream())
+                .collect(Collectors.groupingBy(
+                        port -> port.segment().namespace(),
+                        Collectors.mapping(port -> "link set " + port.bridgePort() + " down", Collectors.toList())))
+                .forEach(Namespace::ipBatch);
     }
 
     /** Plugs all cables in again. */

@@ -5,6 +5,7 @@ import dev.metallbj.lab.bench.fixture.ProbedCluster;
 import dev.metallbj.lab.bench.measure.Measure;
 import dev.metallbj.lab.bench.measure.Row;
 import dev.metallbj.lab.bench.measure.Samples;
+import dev.metallbj.lab.network.Host;
 import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.probe.UdpProbe;
 import dev.metallbj.lab.run.Await;
@@ -73,7 +74,7 @@ final class FailingCluster {
         List<LabNode> failing = IntStream.range(first, first + count)
                 .mapToObj(i -> lab.nodes().get(Math.floorMod(i, lab.nodes().size())))
                 .toList();
-        failing.forEach(node -> node.host().unplug());
+        Host.unplugAll(failing.stream().map(LabNode::host).toList());
         failing.forEach(daemons::pause);
         awaitServer(lab.nodes().stream().filter(node -> !failing.contains(node)).toList());
         outages.add(probe.report()
