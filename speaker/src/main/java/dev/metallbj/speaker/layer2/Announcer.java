@@ -105,6 +105,9 @@ public final class Announcer {
     private Map<String, IpAddress> gateways = Map.of();
     private long nextGatewayCheck = Long.MIN_VALUE;
     private long nextIdleLog;
+    /** When several nodes fail, the logs, Events and statuses of the first takeovers must not delay the others. */
+    private long reportsResumeAt = Long.MIN_VALUE;
+
     private long iterationDueAt = Long.MAX_VALUE;
 
     /**
@@ -390,6 +393,9 @@ public final class Announcer {
             components.planner().ownerships().forEachInvolving(speakers.takeGone(), due::addUrgent, due::add);
             boolean isFailover = !leaving && new GroupChange(before.group(), inputs.group()).hasDeath();
             due.requestFullSync(inputs.now() + (isFailover ? TAKEOVER_PERIOD : 0));
+            if (isFailover && log.isFlushed() && inputs.group().haveSeveralFailed(inputs.now() - TAKEOVER_PERIOD)) {
+                reportsResumeAt = inputs.now() + TAKEOVER_PERIOD;
+            }
         }
         if (!inputs.open().equals(before.open())) {
             components.planner().ownerships().forEachInvolving(thisNode, due::addUrgent, due::add);
@@ -431,7 +437,7 @@ public final class Announcer {
             // would take over.
             dependencies.gossip().open();
         }
-        if (!due.hasUrgent() && !components.sender().hasFirstRounds()) {
+        if (now >= reportsResumeAt && !due.hasUrgent() && !components.sender().hasFirstRounds()) {
             log.flush(MAX_LINES_PER_ITERATION);
         }
         if (now >= nextIdleLog) {
@@ -473,10 +479,10 @@ public final class Announcer {
 
     private long nextIteration() {
         long now = inputs.now();
-        if (!log.isFlushed() && !components.sender().hasFirstRounds()) {
-            return now;
-        }
         long next = Math.min(now + MAX_IDLE_TIME, started && !withdrawn ? due.nextDue(now) : Long.MAX_VALUE);
+        if (!log.isFlushed() && !components.sender().hasFirstRounds()) {
+            next = Math.min(next, reportsResumeAt);
+        }
         next = Math.min(next, Math.min(inputs.retryAt(), components.sender().nextDue()));
         next = Math.min(next, Math.min(components.probes().nextDue(now), speakers.nextRuleCheck()));
         next = Math.min(next, components.context().sync().nextDue(now));

@@ -115,6 +115,15 @@ public record GroupSnapshot(Phase phase, long joinedAt, Map<String, Peer> peers,
         return false;
     }
 
+    /** Returns whether more than one peer has become suspect or dead since the given time. */
+    public boolean haveSeveralFailed(long since) {
+        int failed = 0;
+        for (Peer peer : peers.values()) {
+            failed += (peer.status == Status.SUSPECT || peer.status == Status.DEAD) && peer.since > since ? 1 : 0;
+        }
+        return failed > 1;
+    }
+
     /** Returns the peers that are alive and not suspect, in order of their names, starting after the given one. */
     public List<String> aliveAfter(String name) {
         return peers.keySet().stream()

@@ -117,6 +117,8 @@ public final class StandIns {
             return;
         }
         Set<MacAddress> liveSpeakers = new HashSet<>();
+        // If a node's successor has failed too, any speaker may be next.
+        boolean watchesAll = segments.group().haveSeveralFailed(now - PREPARE_DURATION);
         segments.group().peers().forEach((name, peer) -> {
             if (peer.isLive()) {
                 peer.meta().ifPresent(meta -> meta.interfaces().forEach(each -> liveSpeakers.add(each.mac())));
@@ -140,7 +142,8 @@ public final class StandIns {
                 // Gossip's own connections have failed too, so the takeover need not wait for the rest of the round.
                 node.kernel.ifPresent(NodeCheck::cutShort);
             }
-            if (watched.contains(name) && before.status(name) != peer.status()) {
+            if (watchesAll && peer.status() == Status.SUSPECT
+                    || (watchesAll || watched.contains(name)) && before.status(name) != peer.status()) {
                 // Check now, so that the result is known when the IPs have to be taken over.
                 node.prepareUntil = now + PREPARE_DURATION;
                 node.checkKernel(failoverTime, now);
