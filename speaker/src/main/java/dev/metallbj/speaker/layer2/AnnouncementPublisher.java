@@ -51,6 +51,10 @@ final class AnnouncementPublisher {
     /** Records a pause of the given length, during which other speakers may have replied. */
     void resumeAfter(long pause) {
         pauseNanos = Math.max(pauseNanos, pause);
+        if (pause >= LONG_PAUSE) {
+            // Overdue claims would draw clients away from the new owners. The IPs that remain get a new burst.
+            components.sender().cancelAll();
+        }
         notBefore = dependencies.wallMillis().getAsLong();
         resumedAt = dependencies.nanoTime().getAsLong();
     }

@@ -122,7 +122,9 @@ final class IsolationCheck {
                     .toList();
             members = before.live();
             asksGateway = witnesses.isEmpty() && !isCutOff;
-            if (!asksGateway || interfaces.checkGateways(now)) {
+            boolean hasProvenWitness =
+                    !proofs.isSilent(now) && before.peers().keySet().stream().anyMatch(proofs::isLasting);
+            if (!asksGateway || interfaces.checkGateways(now) || hasProvenWitness) {
                 doubtSince = now;
                 awaitsResponse = true;
                 nextPoll = now;

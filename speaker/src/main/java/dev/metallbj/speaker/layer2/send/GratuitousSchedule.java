@@ -149,6 +149,10 @@ final class GratuitousSchedule {
         live.remove(new Key(ip, interfaceIndex));
     }
 
+    void cancelAll() {
+        live.clear();
+    }
+
     /** Returns the next frame that may be sent at {@code now}. Call it until the result is empty. */
     Optional<Frame> poll(long now) {
         for (InterfaceQueues lane : lanes.values()) {

@@ -118,6 +118,11 @@ public final class GratuitousSender {
         }
     }
 
+    /** Cancels all scheduled claims. */
+    public void cancelAll() {
+        schedule.cancelAll();
+    }
+
     /** Schedules one rate-limited round for all IPs on all interfaces. */
     public void refresh(long now) {
         table.announcements()
