@@ -105,8 +105,8 @@ public final class Announcer {
     private Map<String, IpAddress> gateways = Map.of();
     private long nextGatewayCheck = Long.MIN_VALUE;
     private long nextIdleLog;
-    /** When several nodes fail, the logs, Events and statuses of the first takeovers must not delay the others. */
-    private long reportsResumeAt = Long.MIN_VALUE;
+    /** After several nodes fail, logs, Events and statuses wait until this time, so that takeovers get the CPU. */
+    private long flushNotBefore = Long.MIN_VALUE;
 
     private long iterationDueAt = Long.MAX_VALUE;
 
@@ -393,8 +393,9 @@ public final class Announcer {
             components.planner().ownerships().forEachInvolving(speakers.takeGone(), due::addUrgent, due::add);
             boolean isFailover = !leaving && new GroupChange(before.group(), inputs.group()).hasDeath();
             due.requestFullSync(inputs.now() + (isFailover ? TAKEOVER_PERIOD : 0));
+            // Queued output is not postponed again, so that repeated failures cannot delay it indefinitely.
             if (isFailover && log.isFlushed() && inputs.group().haveSeveralFailed(inputs.now() - TAKEOVER_PERIOD)) {
-                reportsResumeAt = inputs.now() + TAKEOVER_PERIOD;
+                flushNotBefore = inputs.now() + TAKEOVER_PERIOD;
             }
         }
         if (!inputs.open().equals(before.open())) {
@@ -437,7 +438,7 @@ public final class Announcer {
             // would take over.
             dependencies.gossip().open();
         }
-        if (now >= reportsResumeAt && !due.hasUrgent() && !components.sender().hasFirstRounds()) {
+        if (now >= flushNotBefore && !due.hasUrgent() && !components.sender().hasFirstRounds()) {
             log.flush(MAX_LINES_PER_ITERATION);
         }
         if (now >= nextIdleLog) {
@@ -481,7 +482,7 @@ public final class Announcer {
         long now = inputs.now();
         long next = Math.min(now + MAX_IDLE_TIME, started && !withdrawn ? due.nextDue(now) : Long.MAX_VALUE);
         if (!log.isFlushed() && !components.sender().hasFirstRounds()) {
-            next = Math.min(next, reportsResumeAt);
+            next = Math.min(next, flushNotBefore);
         }
         next = Math.min(next, Math.min(inputs.retryAt(), components.sender().nextDue()));
         next = Math.min(next, Math.min(components.probes().nextDue(now), speakers.nextRuleCheck()));
