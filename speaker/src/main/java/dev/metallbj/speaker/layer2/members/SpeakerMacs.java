@@ -3,6 +3,7 @@ package dev.metallbj.speaker.layer2.members;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
 import dev.metallbj.speaker.membership.SpeakerPod;
 import java.time.Duration;
 import java.util.Collection;
@@ -62,10 +63,13 @@ public final class SpeakerMacs {
         return addresses.isEmpty() ? Optional.empty() : nodeWith(addresses, pods.get());
     }
 
-    private static Optional<String> nodeWith(List<IpAddress> addresses, Collection<SpeakerPod> pods) {
+    /** Skips the members that gossip their addresses, because the table may have that of a router with proxy ARP. */
+    private Optional<String> nodeWith(List<IpAddress> addresses, Collection<SpeakerPod> pods) {
         return pods.stream()
                 .filter(pod -> !Collections.disjoint(pod.addresses(), addresses))
                 .map(SpeakerPod::node)
+                .filter(node -> !group.isLive(node)
+                        || group.meta(node).map(MemberMeta::truncated).orElse(true))
                 .findFirst();
     }
 }

@@ -294,9 +294,10 @@ public final class InterfaceMonitor {
             List<Host> hosts = isRetry && !known.isEmpty() ? known : check.hosts;
             int pass = check.position / hosts.size();
             Host host = hosts.get(Math.floorMod(check.position++, hosts.size()));
-            // The network may drop either form. A host that has never replied gets broadcasts ever more rarely.
+            // The network may drop either form. Unicast comes first, because a proxy's reply to a broadcast can replace
+            // the kernel's entry for the host. A host that has never replied gets broadcasts ever more rarely.
             boolean isBroadcast =
-                    known.contains(host) ? check.unanswered++ % UNICAST_PERIOD != 0 : Integer.bitCount(pass) <= 1;
+                    known.contains(host) ? check.unanswered++ % UNICAST_PERIOD != 0 : Integer.bitCount(pass) == 1;
             Optional<MacAddress> mac = host.mac.or(() -> Optional.ofNullable(check.known.get(host.address)));
             out.accept(new ProbeRequest(
                     new Target(host.address, name),

@@ -62,6 +62,18 @@ final class InterfaceMonitorTest {
     }
 
     @Test
+    void aNodeThatRepliesToUnicastRequestsGetsNoBroadcast() {
+        learn(1, 2);
+
+        assertEquals(
+                List.of(GATEWAY),
+                sent.stream()
+                        .filter(request -> request.to().isEmpty())
+                        .map(request -> request.target().ip())
+                        .toList());
+    }
+
+    @Test
     void reportsAFailureOnceAndEndsItAtTheFirstReply() {
         learn(1, 2);
 
