@@ -181,7 +181,11 @@ final class IsolationCheck {
 
     /** Polls a witness if that is due. Returns whether the doubt has just ended. */
     boolean conclude(long now) {
-        graceUntil = now < graceUntil ? graceUntil : NO_DOUBT;
+        // Once all speakers have returned, the next failure is unrelated to the outage.
+        graceUntil = now < graceUntil
+                        && group.aliveAfter(self).size() < group.peers().size()
+                ? graceUntil
+                : NO_DOUBT;
         boolean wasPaused = now - concludedAt > RECONNECT_PERIOD;
         concludedAt = now;
         if (doubtSince == NO_DOUBT) {
