@@ -87,6 +87,9 @@ enum Scenario {
             "nodes=4 FAST_FAILOVER; 15..25 GOSSIP_BLOCKED n3; 30..32 PAUSE n2", Limits.DEFAULT, noMovesUntil(40)),
     HUNG_SPEAKER(
             "nodes=3; 15..17.5 PAUSE n1", Limits.DEFAULT, isReplyingAt(16.1).andThen(noMovesUntil(30))),
+    HUNG_SPEAKER_OF_TWO(
+            "nodes=2; 15..25 PAUSE n1", Limits.DEFAULT, isReplyingAt(17.5).andThen(noMovesUntil(30))),
+    DEAF_NODE_HEARS_PROOFS_ONE_BY_ONE("nodes=4 NO_STAND_IN STORAGE_NETWORK; 15..23.1 DEAF n4 eth0"),
     HUNG_SPEAKER_WITHOUT_STAND_IN("nodes=3 ARP_INSPECTION; 15..17.5 PAUSE n1", Limits.DEFAULT, noMovesUntil(30)),
     ROUND_TRIP_LONGER_THAN_THE_SUSPICION("nodes=2; 15..39 SLOW n2 eth0 119"),
     DEAF_GOSSIP_INTERFACE("nodes=3 TWO_NETWORKS; 14.818..32 DEAF n3 eth0", Limits.DEFAULT, noMovesUntil(50)),

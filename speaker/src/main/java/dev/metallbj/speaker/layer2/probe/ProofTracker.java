@@ -54,7 +54,9 @@ public final class ProofTracker {
     public record Outgoing(String interfaceName, ProofFrame content, long tag) {}
 
     private static final class Channel {
-        final long openedAt;
+        /** Since when proofs could have arrived. Their absence before that shows nothing. */
+        long usableSince;
+
         long sentAt = LostSpeaker.LONG_AGO;
         long respondedAt = LostSpeaker.LONG_AGO;
         long requestedAt = LostSpeaker.LONG_AGO;
@@ -70,7 +72,7 @@ public final class ProofTracker {
         boolean mayRespond;
 
         Channel(long openedAt) {
-            this.openedAt = openedAt;
+            this.usableSince = openedAt;
         }
 
         boolean hasOverheardRequest(String node, long since) {
@@ -217,6 +219,10 @@ public final class ProofTracker {
         respondedAt = content.responds() ? now : respondedAt;
         boolean isDead = isLost && !segments.group().isLive(sender.get());
         boolean isProven = content.responds() && speaker.responded(frame.interfaceName(), !isDead, now);
+        if (isDead && isProven) {
+            // An outage of this interface may have just ended. The other speakers respond with their next frames.
+            channel.usableSince = now + INTERVAL;
+        }
         boolean viewChanged = speaker.compareViews(content, (int) revision, (int) readUpTo, now);
         changed |= (speaker.becomesLasting(now) || isProven || viewChanged) && isDead;
         reconnected |= isDead && (isProven || endsSilence && segments.group().hasLive());
@@ -278,7 +284,7 @@ public final class ProofTracker {
     /** Returns until when a takeover has to wait for a proof of one of the matching nodes; in the past if it need not. */
     public long pendingUntil(Predicate<String> nodes) {
         long opened = channels.values().stream()
-                .mapToLong(channel -> channel.openedAt)
+                .mapToLong(channel -> channel.usableSince)
                 .max()
                 .orElse(LostSpeaker.LONG_AGO);
         long until = LostSpeaker.LONG_AGO;
