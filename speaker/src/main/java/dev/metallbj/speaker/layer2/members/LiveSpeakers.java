@@ -3,6 +3,7 @@ package dev.metallbj.speaker.layer2.members;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.election.Members;
 import dev.metallbj.election.NodeReachability;
+import dev.metallbj.election.NodeReachability.ReachableInterface;
 import dev.metallbj.election.NodeSnapshot;
 import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.speaker.layer2.ownership.ClusterView;
@@ -12,8 +13,10 @@ import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +40,9 @@ public final class LiveSpeakers {
     private Members byPods = Members.EVERY_NODE;
 
     private Set<String> gone = Set.of();
+
+    /** The interfaces with a subnet that each peer has gossiped, by name, including those that are down now. */
+    private final Map<String, Map<String, ReachableInterface>> pastInterfaces = new HashMap<>();
 
     /**
      * Creates an instance that knows no members yet.
@@ -96,15 +102,31 @@ public final class LiveSpeakers {
                 group.hasLive()
                         ? MetadataConverter.reach(own, countsFailures)
                         : MetadataConverter.reach(own, false).started());
-        // The last metadata of a lost speaker applies if it proves that it runs, or if this one stands in for it.
+        pastInterfaces.keySet().retainAll(group.peers().keySet());
         group.peers()
-                .forEach((other, peer) -> peer.meta()
-                        .ifPresent(meta -> reach.put(
-                                other,
-                                peer.isLive()
-                                        ? MetadataConverter.reach(meta, countsFailures)
-                                        : MetadataConverter.reach(meta, false).started())));
+                .forEach((other, peer) -> peer.meta().ifPresent(meta -> {
+                    NodeReachability last = MetadataConverter.reach(meta, countsFailures && peer.isLive());
+                    Map<String, ReachableInterface> past = pastInterfaces.computeIfAbsent(other, _ -> new HashMap<>());
+                    last.interfaces().forEach(each -> past.put(each.interfaceName(), each));
+                    past.values().removeIf(each -> each.networks().isEmpty());
+                    reach.put(other, peer.isLive() ? last : lostReach(last, past.values(), own));
+                }));
         return reach;
+    }
+
+    /**
+     * Returns what applies to a lost speaker that proves that it runs, or for which this one stands in. It cannot report
+     * that an interface is up again, so that is assumed in this node's subnets, where only a proof makes it a candidate.
+     */
+    private static NodeReachability lostReach(
+            NodeReachability last, Collection<ReachableInterface> past, MemberMeta own) {
+        Set<ReachableInterface> interfaces = new LinkedHashSet<>(last.interfaces());
+        for (ReachableInterface local : MetadataConverter.reach(own, false).interfaces()) {
+            past.stream()
+                    .filter(each -> local.networks().containsAll(each.networks()))
+                    .forEach(interfaces::add);
+        }
+        return new NodeReachability(false, last.isComplete(), List.copyOf(interfaces));
     }
 
     /** Excludes the speakers that are exiting, which are no longer candidates although they are still members. */

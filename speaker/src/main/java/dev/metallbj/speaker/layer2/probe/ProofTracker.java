@@ -66,9 +66,6 @@ public final class ProofTracker {
 
         String overheardSender = "";
         int overheardAddressee = ProofFrame.NO_REQUEST;
-        /** The interface as the lost speakers know it from gossip. */
-        Optional<Link> gossiped = Optional.empty();
-
         boolean mayRespond;
 
         Channel(long openedAt) {
@@ -94,6 +91,10 @@ public final class ProofTracker {
 
     private final Map<String, Channel> channels = new TreeMap<>();
     private final Map<MacAddress, String> senders = new HashMap<>();
+
+    /** The interfaces as the lost speakers know them from gossip. They remember one with a subnet while it is down. */
+    private final Map<String, Link> gossiped = new HashMap<>();
+
     private boolean changed;
     private boolean reconnected;
 
@@ -151,12 +152,13 @@ public final class ProofTracker {
         channels.forEach((name, channel) -> {
             // They would leave IPs to this node for which it no longer ranks itself first.
             Link link = Objects.requireNonNull(segments.links().get(name));
-            channel.gossiped = channel.gossiped.filter(_ -> isOutdated).or(() -> Optional.of(link));
-            Link before = channel.gossiped.orElseThrow();
+            Link before = isOutdated ? gossiped.getOrDefault(name, link) : link;
+            gossiped.put(name, before);
             channel.mayRespond = announces
                     && link.networks().containsAll(before.networks())
                     && (link.carriesNdp() || !before.carriesNdp());
         });
+        gossiped.values().removeIf(link -> link.networks().isEmpty() && !channels.containsKey(link.name()));
         for (String node : missing) {
             LostSpeaker speaker = lost.computeIfAbsent(
                     node, _ -> Objects.requireNonNullElseGet(overheard.remove(node), LostSpeaker::new));
