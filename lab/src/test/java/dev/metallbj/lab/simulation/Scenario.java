@@ -88,6 +88,8 @@ enum Scenario {
     HUNG_SPEAKER(
             "nodes=3; 15..17.5 PAUSE n1", Limits.DEFAULT, isReplyingAt(16.1).andThen(noMovesUntil(30))),
     CLIENT_SWITCH_RETURNS_WITHOUT_GOSSIP("nodes=4 TWO_NETWORKS; 15..25 SWITCH_OFF eth1; 20..40 GOSSIP_BLOCKED n1"),
+    TAKEOVER_DURING_SWITCH_STALL(
+            "nodes=3 TWO_NETWORKS NO_GATEWAY; 14.3..24.4 SWITCH_STALL eth1; 17.7..39 REBOOT n3 2500"),
     HUNG_SPEAKER_OF_TWO(
             "nodes=2; 15..25 PAUSE n1", Limits.DEFAULT, isReplyingAt(17.5).andThen(noMovesUntil(30))),
     DEAF_NODE_HEARS_PROOFS_ONE_BY_ONE("nodes=4 NO_STAND_IN STORAGE_NETWORK; 15..23.1 DEAF n4 eth0"),

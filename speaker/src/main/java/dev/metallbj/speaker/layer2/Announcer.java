@@ -300,8 +300,7 @@ public final class Announcer {
             });
             if (change.hasReturned()) {
                 // More members may be about to return, and their IPs must not be claimed.
-                refreshAt = inputs.now()
-                        + (inputs.group().live().size() < inputs.group().peers().size() ? RETURN_PERIOD : 0);
+                refreshAt = inputs.now() + (inputs.group().hasLost() ? RETURN_PERIOD : 0);
             }
         }
     }

@@ -115,6 +115,11 @@ public record GroupSnapshot(Phase phase, long joinedAt, Map<String, Peer> peers,
         return false;
     }
 
+    /** Returns whether any known speaker is dead or has left. */
+    public boolean hasLost() {
+        return live().size() < peers.size();
+    }
+
     /** Returns whether more than one peer has become suspect or dead since the given time. */
     public boolean haveSeveralFailed(long since) {
         int failed = 0;

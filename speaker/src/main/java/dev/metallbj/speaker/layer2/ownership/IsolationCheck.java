@@ -167,7 +167,7 @@ final class IsolationCheck {
 
     /** Returns whether speakers that gossip considers dead may be about to return. */
     boolean expectsReturns() {
-        return graceUntil != NO_DOUBT && group.live().size() < group.peers().size();
+        return graceUntil != NO_DOUBT && group.hasLost();
     }
 
     void collectKernelChecks(Consumer<String> out) {
