@@ -213,8 +213,7 @@ public final class InterfaceMonitor {
                 // An outage that other nodes report is no failure here if it began before this speaker started, or is
                 // shorter than its failover time.
                 check.recoveredAt = check.wasSilent() ? now : check.recoveredAt;
-                // With dead peers, too few hosts may remain for a failure, but the claims of a takeover were still
-                // lost.
+                // Too few hosts may remain to declare a failure, but a takeover's claims were still lost.
                 recovered |= check.wasSilent()
                         && !check.known.isEmpty()
                         && segments.group().hasLost();
