@@ -96,12 +96,9 @@ public final class LiveSpeakers {
 
     private Map<String, NodeReachability> reach(GroupSnapshot group, MemberMeta own, boolean countsFailures) {
         Map<String, NodeReachability> reach = new HashMap<>();
+        NodeReachability unimpaired = MetadataConverter.reach(own, false);
         // What no other speaker can learn about this one must not affect the ranking.
-        reach.put(
-                node,
-                group.hasLive()
-                        ? MetadataConverter.reach(own, countsFailures)
-                        : MetadataConverter.reach(own, false).started());
+        reach.put(node, group.hasLive() ? MetadataConverter.reach(own, countsFailures) : unimpaired.started());
         pastInterfaces.keySet().retainAll(group.peers().keySet());
         group.peers()
                 .forEach((other, peer) -> peer.meta().ifPresent(meta -> {
@@ -109,7 +106,7 @@ public final class LiveSpeakers {
                     Map<String, ReachableInterface> past = pastInterfaces.computeIfAbsent(other, _ -> new HashMap<>());
                     last.interfaces().forEach(each -> past.put(each.interfaceName(), each));
                     past.values().removeIf(each -> each.networks().isEmpty());
-                    reach.put(other, peer.isLive() ? last : lostReach(last, past.values(), own));
+                    reach.put(other, peer.isLive() ? last : lostReach(last, past.values(), unimpaired));
                 }));
         return reach;
     }
@@ -119,9 +116,9 @@ public final class LiveSpeakers {
      * that an interface is up again, so that is assumed in this node's subnets, where only a proof makes it a candidate.
      */
     private static NodeReachability lostReach(
-            NodeReachability last, Collection<ReachableInterface> past, MemberMeta own) {
+            NodeReachability last, Collection<ReachableInterface> past, NodeReachability own) {
         Set<ReachableInterface> interfaces = new LinkedHashSet<>(last.interfaces());
-        for (ReachableInterface local : MetadataConverter.reach(own, false).interfaces()) {
+        for (ReachableInterface local : own.interfaces()) {
             past.stream()
                     .filter(each -> local.networks().containsAll(each.networks()))
                     .forEach(interfaces::add);

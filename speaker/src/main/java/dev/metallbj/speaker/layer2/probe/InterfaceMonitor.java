@@ -212,11 +212,11 @@ public final class InterfaceMonitor {
             if (host.address.equals(reply.ip()) && !check.isProxiedByGateway(host, reply.mac())) {
                 // An outage that other nodes report is no failure here if it began before this speaker started, or is
                 // shorter than its failover time.
-                check.recoveredAt = check.wasSilent() ? now : check.recoveredAt;
-                // Too few hosts may remain to declare a failure, but a takeover's claims were still lost.
-                recovered |= check.wasSilent()
-                        && !check.known.isEmpty()
-                        && segments.group().hasLost();
+                if (check.wasSilent()) {
+                    check.recoveredAt = now;
+                    // Too few hosts may remain to declare a failure, but a takeover's claims were still lost.
+                    recovered |= !check.known.isEmpty() && segments.group().hasLost();
+                }
                 check.known.put(host.address, reply.mac());
                 check.repliedAt = now;
                 check.unanswered = 0;

@@ -221,9 +221,7 @@ public final class StandIns {
 
     /** A suspect may hang, so its silence would not show that the switch drops frames. */
     private List<MacAddress> witnesses(String interfaceName) {
-        return segments.group().live().stream()
-                .filter(node -> segments.group().status(node) == Status.ALIVE)
-                .sorted()
+        return segments.group().aliveAfter("").stream()
                 .flatMap(node -> segments.mac(node, interfaceName).stream())
                 .limit(MAX_WITNESSES)
                 .toList();
