@@ -107,6 +107,10 @@ final class PairSchedule {
     long dueAt(Node node) {
         long period = period(node);
         long due = node.lastProbedAt() + period;
+        if (node.isSuspect() && hasOtherMonitors(node)) {
+            // This member's last probe is long ago if the suspect has been sending the pings.
+            return Math.max(due, node.since() + period);
+        }
         if (!node.isAlive() || profiles.isOurs(node) && node.hasStreamTries()) {
             return due;
         }
@@ -123,8 +127,11 @@ final class PairSchedule {
         if (neighbors.contains(node)) {
             return neighbors.size() * interval;
         }
-        boolean hasOtherMonitors = !hasWideFailure && profiles.isOurs(node) && !node.hasStreamTries();
-        return Math.max(peers * interval, hasOtherMonitors ? SLOW_PERIOD : 0);
+        return Math.max(peers * interval, hasOtherMonitors(node) ? SLOW_PERIOD : 0);
+    }
+
+    private boolean hasOtherMonitors(Node node) {
+        return !hasWideFailure && profiles.isOurs(node) && !node.hasStreamTries();
     }
 
     /**

@@ -16,9 +16,10 @@ import java.util.function.Predicate;
 record ParameterSelector(Parameters own, Predicate<Bytes> isOurs, Function<Bytes, Duration> allowedSilence) {
     /**
      * The minimum silence before a suspicion. CPU quotas are granted per 100 ms, so a throttled process repeatedly
-     * stops for up to 90 ms and would otherwise be suspected each time.
+     * stops for up to 90 ms and would otherwise be suspected each time. A member that allows less silence gets
+     * this only if its kernel responds.
      */
-    private static final long CPU_QUOTA_PERIOD = Duration.ofMillis(100).toNanos();
+    static final long CPU_QUOTA_PERIOD = Duration.ofMillis(100).toNanos();
 
     /** A probe takes at most this fraction of the silence that a member allows. */
     private static final int PROBE_SHARE_DIVISOR = 3;

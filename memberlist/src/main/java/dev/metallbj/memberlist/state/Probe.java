@@ -78,7 +78,9 @@ final class Probe {
         return stream;
     }
 
-    void connected() {
+    /** Records that the node's kernel has responded. Its process gets at least the given nanoseconds in total. */
+    void connected(long minDuration) {
+        deadline = regular ? Math.max(deadline, sentAt + minDuration) : deadline;
         silence = FailureEvidence.PAUSED;
     }
 

@@ -336,7 +336,7 @@ final class Prober {
         if (probe != null && node != null) {
             endSilence(node, now);
             node.recordKernelResponse(now);
-            probe.connected();
+            probe.connected(ParameterSelector.CPU_QUOTA_PERIOD);
             observe(node, FailureEvidence.PAUSED, now);
         }
     }

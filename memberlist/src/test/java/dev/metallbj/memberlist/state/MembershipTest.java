@@ -151,11 +151,45 @@ final class MembershipTest {
     }
 
     @Test
+    void aMemberDoesNotProbeASuspectThatOthersMonitor() {
+        join("peer", PEER, OURS);
+        join("other", OTHER, OURS);
+        join("third", endpoint("192.0.2.4"), OURS);
+        for (int i = 0; i < 15; i++) {
+            runFor(Duration.ofMillis(100), Kernel.LIVES);
+            receive(PEER, new Message.Ping(i, "me", ReplyTo.SENDER));
+        }
+
+        receive(OTHER, new Message.Suspect(1, "peer", "other"));
+
+        assertFalse(isPinged(PEER, runFor(Duration.ofMillis(900), Kernel.LIVES)));
+        assertTrue(isPinged(PEER, runFor(Duration.ofMillis(200), Kernel.LIVES)));
+    }
+
+    @Test
+    void aBusyMemberGetsACpuQuotaPeriodHoweverShortItsAllowedSilence() {
+        assertEquals(Duration.ofMillis(80), timeUntilSuspicion(Kernel.SILENT));
+        assertEquals(Duration.ofMillis(100), timeUntilSuspicion(Kernel.ACCEPTS));
+    }
+
+    private Duration timeUntilSuspicion(Kernel kernel) {
+        Self self = new Self("me", ME, OURS, Versions.MEMBERLIST);
+        Membership fast =
+                new Membership(self, Parameters.FAST, OURS::equals, _ -> Duration.ofMillis(90), 0, new Random(3), now);
+        fast.step(now, new Input.Received(PEER, alive("peer", PEER, OURS, 1)));
+        long start = now + Parameters.FAST.probeInterval().toNanos();
+        while (fast.nodes().suspects().isEmpty()) {
+            run(fast, Duration.ofMillis(1), kernel);
+        }
+        return Duration.ofNanos(now - start);
+    }
+
+    @Test
     void aSuccessorRechecksASuspectImmediately() {
         join("peer", PEER, OURS);
         me.step(now, new Input.Successions(Set.of("peer")));
         List<Output> outputs = receive(OTHER, new Message.Suspect(1, "peer", "other"));
-        assertTrue(sentTo(PEER, outputs).stream().anyMatch(m -> m instanceof Message.Ping), "no immediate recheck");
+        assertTrue(isPinged(PEER, outputs), "no immediate recheck");
         assertTrue(outputs.stream().anyMatch(o -> o instanceof Output.PingByStream));
     }
 
@@ -327,6 +361,10 @@ final class MembershipTest {
         List<Message> messages = SentMessages.sentTo(endpoint, outputs);
         messages.removeIf(message -> message instanceof Message.Alive);
         return messages;
+    }
+
+    private static boolean isPinged(Endpoint endpoint, List<Output> outputs) {
+        return sentTo(endpoint, outputs).stream().anyMatch(Message.Ping.class::isInstance);
     }
 
     private static boolean isGone(List<Output> outputs, String name) {
