@@ -67,7 +67,7 @@ record AnnouncerComponents(
                 node, settings.newestRules() >= MemberMeta.FIRST_RULE_SET_WITH_HOLDINGS, wallMillis << 16, now);
         Duration standIn = settings.sendsProbes() ? settings.standIn() : Duration.ZERO;
         PlanningContext context =
-                new PlanningContext(node, cluster, sync, gossip.proofKey(), standIn, settings.failoverTime(), notices);
+                new PlanningContext(node, cluster, sync, gossip, standIn, settings.failoverTime(), notices);
         ForeignHosts foreign = new ForeignHosts(settings.refuseConflicts(), notices);
         AnnouncementPlanner planner = new AnnouncementPlanner(context, foreign, settings.sendsProbes());
         AddressTable table = new AddressTable(metrics);

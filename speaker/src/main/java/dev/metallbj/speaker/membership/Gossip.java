@@ -35,6 +35,11 @@ public interface Gossip {
         return new byte[1];
     }
 
+    /** Returns the total nanoseconds by which the gossip loop has been late, which also delays direct messages. */
+    default long stalledNanos() {
+        return 0;
+    }
+
     /** Sets the nodes from which this one would take over an IP. They are probed more closely when they fall silent. */
     void setWatchedNodes(Set<String> nodes);
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -54,6 +55,7 @@ final class IsolationCheck {
     private final HoldingSync sync;
     private final InterfaceMonitor interfaces;
     private final ProofTracker proofs;
+    private final LongSupplier gossipStalled;
     private final Set<String> closedInterfaces = new HashSet<>();
 
     /** The speakers that were live when the doubt began. */
@@ -84,12 +86,21 @@ final class IsolationCheck {
     /** How much of the time since the doubt began this speaker had no CPU. That delay is not the network's. */
     private long stalled;
 
-    IsolationCheck(String self, HoldingSync sync, InterfaceMonitor interfaces, ProofTracker proofs) {
+    private long gossipStalledBefore;
+
+    /** @param gossipStalled returns the total time for which the gossip loop, which carries the polls, had no CPU */
+    IsolationCheck(
+            String self,
+            HoldingSync sync,
+            InterfaceMonitor interfaces,
+            ProofTracker proofs,
+            LongSupplier gossipStalled) {
         this.self = self;
 
         this.sync = sync;
         this.interfaces = interfaces;
         this.proofs = proofs;
+        this.gossipStalled = gossipStalled;
     }
 
     /**
@@ -130,6 +141,7 @@ final class IsolationCheck {
                 nextPoll = now;
                 position = 0;
                 stalled = 0;
+                gossipStalledBefore = gossipStalled.getAsLong();
                 hasConnected = false;
                 timeout = timeout(before, now);
             }
@@ -201,7 +213,8 @@ final class IsolationCheck {
         long delay = Math.max(respondedAt, proofs.respondedAt()) - doubtSince;
         if (awaitsResponse && delay > 0 || respondedAt > doubtSince) {
             awaitsResponse = false;
-            long excess = delay - stalled - TIMELY_RESPONSE.toNanos();
+            long ownDelay = Math.max(stalled, gossipStalled.getAsLong() - gossipStalledBefore);
+            long excess = delay - ownDelay - TIMELY_RESPONSE.toNanos();
             long grace = Math.min(RECONNECT_PERIOD, hasConnected ? excess : GRACE_FACTOR * excess);
             graceUntil = Math.max(graceUntil, now + grace);
         }

@@ -8,6 +8,7 @@ import dev.metallbj.speaker.layer2.probe.ProofTracker;
 import dev.metallbj.speaker.layer2.probe.Segments;
 import dev.metallbj.speaker.layer2.standin.StandIns;
 import dev.metallbj.speaker.layer2.sync.HoldingSync;
+import dev.metallbj.speaker.membership.Gossip;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -33,7 +34,6 @@ public final class PlanningContext {
     Situation.Exit exit = Situation.Exit.NONE;
 
     /**
-     * @param proofKey the key material for proof frames
      * @param standIn how long to stand in for a speaker whose node is up; zero turns the feature off
      * @param failoverTime {@code --failover-time}, within which the checks before a takeover have to end
      * @param notices receives what is worth a log line, an Event or a metric
@@ -42,7 +42,7 @@ public final class PlanningContext {
             String node,
             ClusterView cluster,
             HoldingSync sync,
-            byte[] proofKey,
+            Gossip gossip,
             Duration standIn,
             Duration failoverTime,
             Consumer<Notice> notices) {
@@ -51,10 +51,10 @@ public final class PlanningContext {
         this.elections = new Elections(cluster);
         this.segments = new Segments(elections::addresses);
         this.sync = sync;
-        this.proofs = new ProofTracker(node, segments, proofKey, failoverTime);
+        this.proofs = new ProofTracker(node, segments, gossip.proofKey(), failoverTime);
         this.interfaces = new InterfaceMonitor(
                 node, segments, (name, hosts) -> notices.accept(new Notice.PathChanged(name, hosts)));
-        this.isolation = new IsolationCheck(node, sync, interfaces, proofs);
+        this.isolation = new IsolationCheck(node, sync, interfaces, proofs, gossip::stalledNanos);
         this.standIns = new StandIns(standIn, failoverTime, segments, cluster::isReady);
         this.notices = notices;
     }

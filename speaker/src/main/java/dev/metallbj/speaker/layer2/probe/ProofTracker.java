@@ -375,10 +375,13 @@ public final class ProofTracker {
                         .anyMatch(speaker -> now - speaker.askedAt < responseTimeout && !speaker.isProvenAnywhere())) {
             return channel.sentAt + urgentInterval;
         }
-        if (lost.values().stream().anyMatch(speaker -> speaker.isAudible(now))) {
+        GroupSnapshot group = segments.group();
+        // Only a suspect's successor asks it. Otherwise all speakers would send, and verify each other's frames.
+        if (lost.entrySet().stream()
+                .anyMatch(entry -> entry.getValue().isAudible(now)
+                        && (entry.getValue().askedAt != LostSpeaker.LONG_AGO || !group.isLive(entry.getKey())))) {
             return channel.sentAt + INTERVAL;
         }
-        GroupSnapshot group = segments.group();
         boolean isSearching = lost.keySet().stream().anyMatch(node -> !group.isLive(node));
         return isSearching
                 ? Math.max(channel.sentAt, channel.overheardAt)

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
@@ -52,6 +53,7 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
     private final LongSupplier nanoTime;
     private final PauseDetector pauseDetector;
     private final MemberlistAgent agent;
+    private final AtomicLong stalledNanos = new AtomicLong();
     private volatile Snapshot snapshot;
     private volatile Optional<MemberMeta> ownMeta = Optional.empty();
     private volatile BiConsumer<MemberMeta, GroupSnapshot> observer = (_, _) -> {};
@@ -200,6 +202,11 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
     }
 
     @Override
+    public long stalledNanos() {
+        return stalledNanos.get();
+    }
+
+    @Override
     public void open() {
         agent.open();
     }
@@ -259,6 +266,7 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
     /** The agent's callbacks, which run on its thread. */
     private final class AgentDelegate implements Delegate {
         private final MemberLog log = new MemberLog();
+        private long lastHeartbeat = Long.MIN_VALUE;
 
         /** Returns the Pod IPs in the family of the bind address. IPs of the other family are unreachable. */
         @Override
@@ -328,6 +336,8 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
         @Override
         public void heartbeat() {
             long now = nanoTime.getAsLong();
+            stalledNanos.addAndGet(now - Math.min(now, Math.max(lastHeartbeat, agent.dueAt())));
+            lastHeartbeat = now;
             if (pauseDetector.recordLoopRun(now)) {
                 // No replies are sent until the announcer has run.
                 callbacks.onChange().run();

@@ -33,11 +33,13 @@ final class IsolationCheckTest {
     private final HoldingSync sync = new HoldingSync("self", true, 0, 0);
     private final HoldingSync witness = new HoldingSync("witness", true, 0, 0);
     private final Segments segments = new Segments(_ -> List.of());
+    private long gossipStalled = 5_000 * MILLI;
     private final IsolationCheck check = new IsolationCheck(
             "self",
             sync,
             new InterfaceMonitor("self", segments, (_, _) -> {}),
-            new ProofTracker("self", segments, new byte[16], FailoverTime.DEFAULT));
+            new ProofTracker("self", segments, new byte[16], FailoverTime.DEFAULT),
+            () -> gossipStalled);
 
     @BeforeEach
     void startSessions() {
@@ -53,16 +55,18 @@ final class IsolationCheckTest {
         check.conclude(SILENT_AT);
     }
 
-    @Test
-    void aSlowNetworkDelaysTheTakeover() {
+    @ParameterizedTest
+    @CsvSource({"0, 800", "150, 200", "200, 0"})
+    void aSlowNetworkDelaysTheTakeoverButAStalledGossipLoopDoesNot(long stalledMillis, long graceMillis) {
         loseTheOwner();
+        gossipStalled += stalledMillis * MILLI;
         while (check.nextDue() < RESPONSE_AT) {
             check.conclude(check.nextDue());
         }
         roundTrip(RESPONSE_AT);
 
         assertTrue(check.conclude(RESPONSE_AT));
-        assertEquals(RESPONSE_AT + 800 * MILLI, check.doubtsUntil(false));
+        assertEquals(RESPONSE_AT + graceMillis * MILLI, check.doubtsUntil(false));
     }
 
     @ParameterizedTest
