@@ -51,6 +51,7 @@ public interface Delegate {
     /**
      * Called when a suspect responds again before it is declared dead, if not even its kernel had responded, and another
      * member could not reach it either. A paused process or a fault of this member therefore does not count.
+     * Called with this member's own name if an ack arrives after both its sender and all relays had timed out.
      */
     default void silenceEnded(String node, Duration silence) {}
 

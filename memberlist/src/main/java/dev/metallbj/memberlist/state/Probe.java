@@ -15,6 +15,7 @@ final class Probe {
     private int expectedNacks;
     private int nacks;
     private boolean stream;
+    private boolean timedOut;
 
     Probe(long sequence, String node, boolean regular, long sentAt, long indirectPingAt, long deadline) {
         this.sequence = sequence;
@@ -69,6 +70,10 @@ final class Probe {
         return now >= deadline;
     }
 
+    void recordTimeout() {
+        timedOut = true;
+    }
+
     void streamOpened() {
         stream = true;
     }
@@ -93,15 +98,27 @@ final class Probe {
         return stream && silence == FailureEvidence.NO_RESPONSE && nacks > 0;
     }
 
+    /** Returns whether neither the node's kernel nor any relay responded in time, so that this node may be the cause. */
+    boolean wereAllSilent() {
+        return timedOut && regular && stream && silence == FailureEvidence.NO_RESPONSE && nacks == 0;
+    }
+
+    boolean hasRelays() {
+        return expectedNacks > 0;
+    }
+
     void recordNack() {
         nacks++;
     }
 
     /**
      * Returns how much a failed probe raises the local health score: the number of missing nacks, or 1 if none were
-     * expected.
+     * expected. A response of the target's kernel shows that this node is healthy.
      */
     int awarenessDelta() {
+        if (silence == FailureEvidence.PAUSED) {
+            return 0;
+        }
         return expectedNacks > 0 ? Math.max(0, expectedNacks - nacks) : 1;
     }
 }

@@ -21,6 +21,9 @@ final class Prober {
     /** How long a late ack still counts after its probe has failed. */
     private static final long LATE_ACK_WINDOW = Duration.ofSeconds(5).toNanos();
 
+    /** A later ack shows a pause rather than a slow network. */
+    private static final long MAX_ROUND_TRIP = Duration.ofSeconds(1).toNanos();
+
     /** At most one unknown member is probed per interval, which covers all of them in about a minute. */
     private static final long UNKNOWN_MEMBER_PROBE_INTERVAL =
             Duration.ofMillis(250).toNanos();
@@ -42,6 +45,9 @@ final class Prober {
 
     /** The last silence of each member that has responded again since {@link #takeSilences}. */
     private final Map<String, Duration> silences = new HashMap<>();
+
+    /** This node's shortest round trip since all responses to a probe were late. A suspect gets twice that long. */
+    private long ownRoundTrip;
 
     private long lastTurnAt;
     /** When to probe the next unknown member. Checked whenever a member's probe is due. */
@@ -224,6 +230,7 @@ final class Prober {
         if (probe.isDue(now)) {
             probes.remove(probe.sequence());
             finished.put(probe.sequence(), probe);
+            probe.recordTimeout();
             handleTimeout(node, probe, now);
         }
     }
@@ -268,6 +275,7 @@ final class Prober {
         }
         rules.suspect(node, probe.silence(), now);
         node.suspicion().ifPresent(suspicion -> {
+            suspicion.lastAtLeast(2 * ownRoundTrip);
             if (probe.isRegular()) {
                 suspicion.firstHand(now - profiles.probeExcess(node));
             }
@@ -308,6 +316,7 @@ final class Prober {
 
     /** Handles a UDP ack, and returns whether it belongs to a probe of this node. */
     boolean handleAck(long number, Endpoint from, long now) {
+        measureOwnRoundTrip(find(number), now);
         Probe probe = probes.remove(number);
         if (probe == null) {
             return handleLateAck(number, way(from), now);
@@ -321,6 +330,19 @@ final class Prober {
         }
         recordAck(probe, way(from), now);
         return true;
+    }
+
+    private void measureOwnRoundTrip(@Nullable Probe acked, long now) {
+        if (acked == null) {
+            return;
+        }
+        long roundTrip = now - acked.sentAt();
+        boolean areAllSlow = acked.wereAllSilent() && roundTrip <= MAX_ROUND_TRIP;
+        ownRoundTrip = areAllSlow ? roundTrip : Math.min(ownRoundTrip, roundTrip);
+        if (areAllSlow && acked.hasRelays()) {
+            // No peer can report this node's silence if the whole network is slow.
+            silences.put(self.node().name(), Duration.ofNanos(roundTrip));
+        }
     }
 
     void handleNack(long number) {

@@ -187,7 +187,7 @@ final class Suspicion {
 
     /** Sets a minimum duration that applies whatever the evidence is. */
     void lastAtLeast(long nanos) {
-        requested = nanos;
+        requested = Math.max(requested, nanos);
     }
 
     /** Extends the deadline by a pause during which this node could not hear a refutation. */

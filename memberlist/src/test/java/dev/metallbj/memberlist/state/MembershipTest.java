@@ -167,6 +167,23 @@ final class MembershipTest {
     }
 
     @Test
+    void aMemberWithLongRoundTripsReportsItselfAndGivesSuspectsMoreTime() {
+        join("peer", PEER, OURS);
+        join("other", OTHER, OURS);
+        List<Message> sent = new ArrayList<>();
+        while (sent.isEmpty()) {
+            sent.addAll(sentTo(PEER, runFor(Duration.ofMillis(1))));
+        }
+        runFor(Duration.ofMillis(200));
+
+        receive(PEER, new Message.Ack(((Message.Ping) sent.getFirst()).sequence(), Bytes.EMPTY));
+
+        assertEquals(200, me.takeSilences().getOrDefault("me", Duration.ZERO).toMillis());
+        assertFalse(isGone(runFor(Duration.ofMillis(590)), "peer"));
+        assertTrue(isGone(runFor(Duration.ofMillis(20)), "peer"));
+    }
+
+    @Test
     void aBusyMemberGetsACpuQuotaPeriodHoweverShortItsAllowedSilence() {
         assertEquals(Duration.ofMillis(80), timeUntilSuspicion(Kernel.SILENT));
         assertEquals(Duration.ofMillis(100), timeUntilSuspicion(Kernel.ACCEPTS));

@@ -46,6 +46,7 @@ import org.slf4j.LoggerFactory;
 public final class MemberlistGossip implements Gossip, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MemberlistAgent.class);
 
+    private final String self;
     private final IpAddress bindAddress;
     private final GossipCallbacks callbacks;
     private final Encryption encryption;
@@ -88,6 +89,7 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
             LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.pauseDetector = new PauseDetector(nanoTime.getAsLong());
+        this.self = node;
         this.bindAddress = bindAddress;
         this.callbacks = callbacks;
         this.encryption = settings.encryption();
@@ -302,7 +304,12 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
 
         @Override
         public void silenceEnded(String node, Duration silence) {
-            send(node, new SilenceReport(silence, false));
+            SilenceReport report = new SilenceReport(silence, false);
+            if (node.equals(self)) {
+                callbacks.inbox().received(report);
+            } else {
+                send(node, report);
+            }
         }
 
         @Override
