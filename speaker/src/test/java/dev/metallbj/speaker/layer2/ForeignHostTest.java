@@ -86,8 +86,9 @@ class ForeignHostTest {
         List<ArpPacket> defenses = bench.sent.stream()
                 .filter(packet -> packet.operation() == ArpView.REPLY)
                 .toList();
-        assertEquals(2, defenses.size(), "at 0 and 10 s");
+        assertEquals(2, defenses.size(), "at 0.5 and 10.5 s");
         assertEquals(defenses.size() + probes(), bench.sent.size());
+        bench.advance(Duration.ofSeconds(1));
         claim(MacAddress.parse("02:00:5e:99:99:98"), Claim.Form.REPLY);
         assertEquals(2, events("AddressConflict"), "a second host is reported separately");
     }
@@ -111,7 +112,7 @@ class ForeignHostTest {
         claim(FOREIGN, Claim.Form.GRATUITOUS_REPLY);
         claim(FakeGossip.mac(2), Claim.Form.GRATUITOUS_REPLY);
         bench.advance(Duration.ofSeconds(3));
-        assertEquals(2, probes(), "one at once, and one for the claims that followed it");
+        assertEquals(1, probes(), "one for all three claims");
         assertEquals(0, events("AddressConflict") + events("DuplicateAnswer"));
         assertTrue(bench.announces(IP));
     }
@@ -173,7 +174,9 @@ class ForeignHostTest {
         assertTrue(bench.announces(IP));
         foreignHostReplies = true;
         claim(FOREIGN, Claim.Form.GRATUITOUS_REPLY);
-        bench.iterate();
+        bench.advance(Duration.ofMillis(499));
+        assertTrue(bench.announces(IP), "gossip may still show that a speaker has sent the claim");
+        bench.advance(Duration.ofMillis(2));
         assertFalse(bench.announces(IP));
         foreignHostReplies = false;
         bench.advance(Duration.ofSeconds(20));

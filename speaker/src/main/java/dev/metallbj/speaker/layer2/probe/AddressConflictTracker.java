@@ -23,6 +23,9 @@ public final class AddressConflictTracker {
     /** By this time, the previous owner has handed over. */
     static final long FIRST_PROBE_DELAY = Duration.ofSeconds(2).toNanos();
 
+    /** A claim may be that of a speaker that takes over or returns. Gossip shows that within this time. */
+    static final long CLAIM_PROBE_DELAY = Duration.ofMillis(500).toNanos();
+
     /** How often the IP is probed during a conflict. */
     static final long PROBE_INTERVAL = Duration.ofSeconds(5).toNanos();
 
@@ -50,8 +53,8 @@ public final class AddressConflictTracker {
 
     // Insertion order is also due order, because all probes have the same delay.
     private final Map<Target, Long> probes = new LinkedHashMap<>();
-    /** The targets that another host has claimed. They are probed first. */
-    private final Set<Target> claimed = new LinkedHashSet<>();
+    /** The targets that another host has claimed, and when to probe them. They are probed first. */
+    private final Map<Target, Long> claimed = new LinkedHashMap<>();
     /** When the recently probed targets were probed. */
     private final Map<Target, Long> probedAt = new HashMap<>();
 
@@ -77,7 +80,7 @@ public final class AddressConflictTracker {
         Long last = probedAt.get(target);
         boolean confirms = isReply && last != null && now - last < REPLY_TIMEOUT;
         if (!confirms && probes.getOrDefault(target, now) <= now) {
-            claimed.add(target);
+            claimed.putIfAbsent(target, now + CLAIM_PROBE_DELAY);
         }
         return confirms;
     }
@@ -159,7 +162,9 @@ public final class AddressConflictTracker {
             }
             return isAllowed;
         };
-        claimed.removeIf(target -> !probedAt.containsKey(target) && send.test(target));
+        claimed.entrySet()
+                .removeIf(
+                        one -> one.getValue() <= now && !probedAt.containsKey(one.getKey()) && send.test(one.getKey()));
         for (Iterator<Map.Entry<Target, Long>> all = probes.entrySet().iterator(); all.hasNext(); ) {
             Map.Entry<Target, Long> one = all.next();
             if (one.getValue() > now || !send.test(one.getKey())) {
@@ -180,12 +185,14 @@ public final class AddressConflictTracker {
 
     /** Returns when {@link #conclude} or {@link #collect} has work next. */
     public long nextDue(long now) {
-        long next = !claimed.isEmpty()
-                ? now
-                : probes.isEmpty() ? Long.MAX_VALUE : probes.values().iterator().next();
+        long next = Math.min(firstDue(claimed), firstDue(probes));
         for (Conflict conflict : conflicts.values()) {
             next = Math.min(next, conflict.nextProbe);
         }
         return next > now ? next : now + RATE_LIMIT_PAUSE;
+    }
+
+    private static long firstDue(Map<Target, Long> queue) {
+        return queue.isEmpty() ? Long.MAX_VALUE : queue.values().iterator().next();
     }
 }

@@ -46,7 +46,10 @@ public final class ProbeSender {
         }
         context.interfaces().collect(budget, now, this::send);
         context.standIns().collectProbes(budget, now, this::send);
-        foreign.collect(budget, now, this::send);
+        // After a pause, the reply could be that of a speaker that has taken over meanwhile.
+        if (!context.sync().isRefreshing()) {
+            foreign.collect(budget, now, this::send);
+        }
     }
 
     private void send(ProbeRequest request) {
