@@ -99,7 +99,11 @@ final class MoveJudge {
         Predicate<Fault> requests = fault -> fault.kind() == FaultKind.MOVE_HOME
                 ? faults.service(fault).equals(service)
                 : fault.kind().isApiChange() && (faults.hits(fault, from) || faults.hits(fault, to));
-        return (lags ? faults.any(requests) : faults.anyWithin(AFTEREFFECT, requests))
+        // A new home takes effect only when the API server and that node's speaker are available.
+        boolean isNewHome = faults.any(
+                fault -> fault.kind() == FaultKind.MOVE_HOME && requests.test(fault) && faults.hits(fault, to));
+        return isNewHome
+                || (lags ? faults.any(requests) : faults.anyWithin(AFTEREFFECT, requests))
                 || cluster.controlPlane().wasEverNotReady(from.name());
     }
 
