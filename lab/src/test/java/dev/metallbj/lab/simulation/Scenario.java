@@ -133,6 +133,22 @@ enum Scenario {
     SLOW_GOSSIP_WITH_FAST_FAILOVER("nodes=5 TWO_NETWORKS FAST_FAILOVER; 14.482..23 SLOW n4 eth0 79"),
     FAILURE_SOON_AFTER_SWITCH_STALL(
             "nodes=4; 15..15.8 SWITCH_STALL eth0; 17..30 CABLE n1 eth0", Limits.DEFAULT, failsOverWithin(0.5, 17)),
+    WHOLE_NETWORK_IS_SLOW("nodes=4 services=20; 15..60 DELAY eth0 140", Limits.DEFAULT, noMovesUntil(65)),
+    ONLY_WITNESS_IS_SLOW("nodes=4 services=20; 17.132..30 SLOW n3 eth0 90; 17.329..30 PARTITION n3 eth0 2"),
+    FAILURE_SOON_AFTER_A_HANG(
+            "nodes=2; 15..17.5 PAUSE n2; 17.7..30 CABLE n2 eth0", Limits.DEFAULT, failsOverWithin(0.5, 17.7)),
+    ISOLATED_NODE_RETURNS_WITH_THE_IPS_OF_A_FAILED_ONE("nodes=3 services=12; 15..30 ISOLATE n2; 27..45 ISOLATE n3"),
+    ISOLATED_NODE_RETURNS_AFTER_A_HANDOVER(
+            "nodes=4 services=20 TWO_NETWORKS; 14.5..25.1 ISOLATE n1; 19..35 CABLE n4 eth1"),
+    DEAF_NODE_DURING_ROLLING_UPDATE("nodes=4; 15..21.5 REPLACE n3; 16.5..27 DEAF n2 eth0"),
+    STAND_IN_CANNOT_REACH_THE_CLIENTS(
+            "nodes=3 TWO_NETWORKS; 15..40 CABLE n1 eth1; 16..22 KILL n2; 18..40 KILL n3",
+            Limits.DEFAULT,
+            isAnnouncingAt(24)),
+    OLDER_SUCCESSOR_WITH_REWRITTEN_CLAIMS(
+            "nodes=2 older=1 rules=4 TWO_NETWORKS; 15..25 LABEL n2; always REWRITE n1 eth1 broadcast"),
+    CONFLICT_PROBE_IS_OVERDUE_AFTER_PAUSE(
+            "nodes=4 services=12 TWO_NETWORKS; 14.9..40 KILL n3; 15.4..28 PAUSE n4; always REWRITE eth1 from_pool"),
     REPEATED_LATENCY_SPIKES(
             "nodes=3; 15..16 SLOW n1 eth0 150; 20..21 SLOW n1 eth0 150; 25..26 SLOW n1 eth0 100; 30..45 SLOW n1 eth0 150",
             Limits.DEFAULT,
@@ -177,7 +193,7 @@ enum Scenario {
         };
     }
 
-    private static Consumer<History> failsOverWithin(double seconds, int faultAt) {
+    private static Consumer<History> failsOverWithin(double seconds, double faultAt) {
         return history -> {
             history.runUntil(faultAt);
             int moves = history.monitor().moves();

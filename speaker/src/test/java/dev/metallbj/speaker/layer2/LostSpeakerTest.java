@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.NodeOrder;
+import dev.metallbj.election.NodeView;
 import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.packet.LivenessProbe;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
@@ -68,6 +69,29 @@ class LostSpeakerTest {
         assertTrue(bench.announces(THEIRS));
         assertTrue(bench.announces(THEIRS_TOO));
         assertFalse(bench.events.toString().contains("SplitBrain"), bench.events.toString());
+    }
+
+    @Test
+    void leavesTheRequestsToTheSuccessorOfASuspectThatWasJustHeard() {
+        receiveProof(bench, 3, Set.of("eth0"));
+        bench.iterate();
+        third.status(Status.SUSPECT);
+        bench.advance(Duration.ofMillis(300));
+        assertEquals(0, proofFrames());
+    }
+
+    @Test
+    void postponesEventsAfterSeveralNodesHaveFailed() {
+        bench.cluster.node("node-4", Map.of(NodeView.EXCLUDE_LABEL, ""));
+        new ReportingPeer(bench, 4).status(Status.ALIVE);
+        bench.advance(Duration.ofSeconds(5));
+        third.status(Status.DEAD);
+        status(Status.DEAD);
+        bench.advance(Duration.ofMillis(790));
+        assertTrue(bench.announces(THEIRS));
+        assertEquals(List.of(), bench.events);
+        bench.advance(Duration.ofMillis(20));
+        assertTrue(bench.events.toString().contains("nodeAssigned"), bench.events.toString());
     }
 
     @Test
@@ -326,11 +350,16 @@ class LostSpeakerTest {
     /** Simulates the responses of node-2 to a proof frame. */
     private void respond(AnnouncerFixture asking, byte[] frame) {
         if (ProofFrame.read(frame, frame.length, "eth0").isPresent()) {
-            ProofFrame proof =
-                    new ProofFrame(ProofFrame.sender("node-2"), counter++ & 0xff, true, ProofFrame.NO_REQUEST, 0, 0);
-            long tag = proof.tag("node-2", ProofKeys.of(secret));
-            provesOn.forEach(name -> asking.inbox.offer(new ProofFrame.Received(proof, tag, FakeGossip.mac(2), name)));
+            receiveProof(asking, 2, provesOn);
         }
+    }
+
+    private void receiveProof(AnnouncerFixture receiver, int sender, Set<String> interfaces) {
+        String node = "node-" + sender;
+        ProofFrame proof = new ProofFrame(ProofFrame.sender(node), counter++ & 0xff, true, ProofFrame.NO_REQUEST, 0, 0);
+        long tag = proof.tag(node, ProofKeys.of(secret));
+        interfaces.forEach(
+                name -> receiver.inbox.offer(new ProofFrame.Received(proof, tag, FakeGossip.mac(sender), name)));
     }
 
     private void claim(String ip, MacAddress mac, Claim.Form form) {

@@ -29,7 +29,7 @@ final class IsolationCheck {
     private static final List<Duration> TIMEOUTS =
             List.of(Duration.ofMillis(5_500), Duration.ofSeconds(7), Duration.ofSeconds(27));
 
-    /** MetalLB counts a dead member for this long. */
+    /** MetalLB counts a member that has died or left for this long. */
     private static final long DEAD_MEMBER_LIFETIME = Duration.ofSeconds(30).toNanos();
 
     /** After an outage, the other nodes' interfaces come up and gossip finds them within this time. */
@@ -113,12 +113,6 @@ final class IsolationCheck {
         // No poll was overdue while there was no witness to poll.
         nextPoll = nextPoll() == Long.MAX_VALUE ? now : nextPoll;
         group = after;
-        if (doubtSince != NO_DOUBT) {
-            // The speaker that fell silent first may recover, and then be the only witness.
-            witnesses = Stream.concat(witnesses.stream(), after.aliveAfter(self).stream())
-                    .distinct()
-                    .toList();
-        }
         List<String> alive = before.aliveAfter(self);
         Optional<String> silent = alive.stream()
                 .filter(node -> after.status(node) == Status.SUSPECT || after.status(node) == Status.DEAD)
@@ -145,6 +139,12 @@ final class IsolationCheck {
                 hasConnected = false;
                 timeout = timeout(before, now);
             }
+        }
+        if (doubtSince != NO_DOUBT) {
+            // The speaker that fell silent first may recover, and then be the only witness.
+            witnesses = Stream.concat(witnesses.stream(), after.aliveAfter(self).stream())
+                    .distinct()
+                    .toList();
         }
     }
 
@@ -177,6 +177,11 @@ final class IsolationCheck {
         graceUntil = now + RECONNECT_PERIOD;
     }
 
+    /** Returns until when other speakers may still report that they took IPs during this node's outage. */
+    long graceUntil() {
+        return graceUntil;
+    }
+
     /** Returns whether speakers that gossip considers dead may be about to return. */
     boolean expectsReturns() {
         return graceUntil != NO_DOUBT && group.hasLost();
@@ -193,9 +198,9 @@ final class IsolationCheck {
 
     /** Polls a witness if that is due. Returns whether the doubt has just ended. */
     boolean conclude(long now) {
-        // Once all speakers have returned, the next failure is unrelated to the outage.
+        // Once all speakers have returned and reported, the next failure is unrelated to the outage.
         graceUntil = now < graceUntil
-                        && group.aliveAfter(self).size() < group.peers().size()
+                        && (group.aliveAfter(self).size() < group.peers().size() || sync.isPending())
                 ? graceUntil
                 : NO_DOUBT;
         boolean wasPaused = now - concludedAt > RECONNECT_PERIOD;
@@ -216,14 +221,17 @@ final class IsolationCheck {
             long ownDelay = Math.max(stalled, gossipStalled.getAsLong() - gossipStalledBefore);
             long excess = delay - ownDelay - TIMELY_RESPONSE.toNanos();
             long grace = Math.min(RECONNECT_PERIOD, hasConnected ? excess : GRACE_FACTOR * excess);
-            graceUntil = Math.max(graceUntil, now + grace);
+            // A slow witness is suspected again and again, which must not postpone an unrelated takeover.
+            if (sync.isPending() || members.stream().anyMatch(node -> group.status(node) != Status.ALIVE)) {
+                graceUntil = Math.max(graceUntil, now + grace);
+            }
         }
         // A proof does not end the doubt, because it may have arrived on another network than the clients'.
         if (respondedAt > doubtSince || hasOlderWitness() && now - doubtSince >= RECONNECT_PERIOD) {
             doubtSince = NO_DOUBT;
             return true;
         }
-        if (now >= nextPoll() && asksGateway) {
+        if (now >= nextPoll() && asksGateway && group.aliveAfter(self).isEmpty()) {
             nextPoll = now + GATEWAY_POLL_INTERVAL;
             interfaces.checkGateways(now);
         } else if (now >= nextPoll()) {
@@ -265,8 +273,7 @@ final class IsolationCheck {
 
     private static long timeout(GroupSnapshot group, long now) {
         long others = group.peers().values().stream()
-                .filter(peer ->
-                        peer.isLive() || peer.status() == Status.DEAD && now - peer.since() < DEAD_MEMBER_LIFETIME)
+                .filter(peer -> peer.isLive() || now - peer.since() < DEAD_MEMBER_LIFETIME)
                 .count();
         return TIMEOUTS.get((int) Math.min(others, TIMEOUTS.size()) - 1).toNanos();
     }

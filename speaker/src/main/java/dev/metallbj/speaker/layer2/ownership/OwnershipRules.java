@@ -165,15 +165,19 @@ final class OwnershipRules {
         if (standIn != Verdict.NO) {
             Owner owner = other.orElseThrow();
             return standIn == Verdict.YES
-                    ? announce(Optional.of(owner.node()), owner.tenure())
+                    ? announce(Standing.ELECTED, Optional.of(owner.node()), owner.tenure())
                     : otherwise.with(new Effect.RequestStandIn(owner.node()));
         }
         long doubtUntil = situation.doubtsFailureUntil(previous.map(Owner::speaker));
         if (now < doubtUntil) {
             return otherwise.until(doubtUntil);
         }
+        Standing standing = other.isPresent() && situation.mayBeIsolated() ? Standing.KEPT : Standing.ELECTED;
         return situation.canServe()
-                ? announce(Optional.empty(), previous.map(this::tenureAfter).orElse(Tenure.INITIAL))
+                ? announce(
+                        standing,
+                        Optional.empty(),
+                        previous.map(this::tenureAfter).orElse(Tenure.INITIAL))
                 : otherwise;
     }
 
@@ -195,8 +199,8 @@ final class OwnershipRules {
                 : Tenure.MOVED;
     }
 
-    private Step announce(Optional<String> standsInFor, Tenure tenure) {
-        Holding holding = new Holding(Standing.ELECTED, tenure, situation.readUpTo(), standsInFor);
+    private Step announce(Standing standing, Optional<String> standsInFor, Tenure tenure) {
+        Holding holding = new Holding(standing, tenure, situation.readUpTo(), standsInFor);
         Step step = decide(new Announcing(holding, situation.home()));
         // A node that does not rank first has to claim the IPs at once, although it offers them to the one that does.
         return step.next() instanceof Releasing next
@@ -238,7 +242,9 @@ final class OwnershipRules {
         if (situation.standIn(node, tenure) == Verdict.NO) {
             return decideAsOwner(held, tenureAfter(new Owner(self, node, tenure)));
         }
-        Step step = first.equals(self) || mayBePassedOver()
+        // A stand-in needs no local endpoint, but has to reach the clients.
+        boolean isSuitable = situation.lacksReadyEndpoint(self) || situation.keeps(self, Tenure.FAILED_OVER);
+        Step step = first.equals(self) || mayBePassedOver() && isSuitable
                 ? stay(held, other, tenure)
                 : release(held, other, tenure, first);
         return step.with(new Effect.RequestStandIn(node));
@@ -268,7 +274,9 @@ final class OwnershipRules {
 
     private Step stay(Held held, Optional<String> standsInFor, Tenure tenure) {
         boolean isFirst = first.equals(self);
-        Holding holding = holding(held, isFirst ? Standing.ELECTED : Standing.KEPT, standsInFor, tenure);
+        boolean isProvisional = tenure == Tenure.INITIAL && held.holding().isProvisional();
+        Holding holding =
+                holding(held, isFirst && !isProvisional ? Standing.ELECTED : Standing.KEPT, standsInFor, tenure);
         Step step = Step.to(
                 new Announcing(holding, situation.home()),
                 isFirst ? "this node ranks first" : "nothing asks for a move");

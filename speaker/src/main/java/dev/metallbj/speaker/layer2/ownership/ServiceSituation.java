@@ -232,7 +232,7 @@ final class ServiceSituation implements Situation {
         }
         long proofs = context.proofs.pendingUntil(node -> owner.orElse(node).equals(node) && !proven.contains(node));
         if (!reliesOnDeaths(owner)) {
-            return proofs;
+            return holder().isPresent() ? proofs : Math.max(proofs, context.isolation.graceUntil());
         }
         // Proofs expire one by one. If this node has just been cut off, those that remain show nothing.
         boolean isWitnessSilent = !proven.isEmpty() && context.isolation.isInDoubt() && context.proofs.isSilent(now);

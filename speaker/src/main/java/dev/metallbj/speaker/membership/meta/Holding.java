@@ -16,7 +16,7 @@ public record Holding(Standing standing, Tenure tenure, long revision, Optional<
     public enum Standing {
         /** Another node should take over. */
         RELEASING,
-        /** Another node ranks first, but not for a reason that justifies a move. */
+        /** Another node ranks first, but not for a reason that justifies a move. See also {@link #isProvisional}. */
         KEPT,
         /** The node ranks first. */
         ELECTED
@@ -36,7 +36,13 @@ public record Holding(Standing standing, Tenure tenure, long revision, Optional<
     public static final Comparator<Holding> STRENGTH = Comparator.comparing((Holding holding) -> !holding.isReleasing())
             .thenComparing(holding -> holding.standsInFor.isEmpty())
             .thenComparing(Holding::standing)
+            .thenComparing(holding -> !holding.isProvisional())
             .thenComparingLong(Holding::revision);
+
+    /** Returns whether the node took the IP while it may have been cut off. A node that served the clients keeps it. */
+    public boolean isProvisional() {
+        return standing == Standing.KEPT && tenure == Tenure.INITIAL && standsInFor.isEmpty();
+    }
 
     public boolean isReleasing() {
         return standing == Standing.RELEASING;
