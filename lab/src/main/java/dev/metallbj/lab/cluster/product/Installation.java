@@ -38,6 +38,8 @@ public final class Installation {
 
     private static final String CHART = "helm/metallb";
     private static final String MANIFESTS = "lab/manifests/gitops/default/";
+    private static final String DEFAULT_PORTS = "32768 60999";
+    private static final String SETUP_PORTS = "61000 65535";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final String LOCAL_SERVICE = """
@@ -162,12 +164,23 @@ public final class Installation {
                 TIMEOUT, "a response from http://" + ip + "/", () -> tryGet(ip), body -> body.startsWith("node-"));
     }
 
+    /**
+     * A connection made before kube-proxy knows the IP stays in conntrack without a Pod for minutes. It uses its own
+     * source ports, because a probe that reused its port would lose a request.
+     */
     private String tryGet(String ip) {
+        setSourcePorts(SETUP_PORTS);
         try {
             return cluster.client().http(ip, PORT).body();
         } catch (IOException e) {
             return "no response: " + e.getMessage();
+        } finally {
+            setSourcePorts(DEFAULT_PORTS);
         }
+    }
+
+    private void setSourcePorts(String range) {
+        cluster.client().host().namespace().sysctl("ipv4/ip_local_port_range", range);
     }
 
     private static String manifest(String name) {
