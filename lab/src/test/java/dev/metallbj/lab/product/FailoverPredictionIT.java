@@ -128,8 +128,8 @@ class FailoverPredictionIT {
         for (JsonNode move : prediction.path("moves")) {
             String ip = addresses.getOrDefault(move.path("service").asText(), "");
             LabNode next = product.lab().node(move.path(when).asText());
-            Await.until(TIMEOUT, () -> product.replyingNodes(ip).equals(Set.of(next)));
-            assertEquals(Set.of(next), product.replyingNodes(ip), () -> ip + " of " + gone + ": " + prediction);
+            ProductFixture.awaitReplies(
+                    Set.of(next), () -> product.replyingNodes(ip), () -> ip + " of " + gone + ": " + prediction);
         }
     }
 

@@ -185,7 +185,7 @@ class InterfaceChangesIT {
         for (String mac : macs) {
             expected.add(MacAddress.parse(mac));
         }
-        Await.until(TIMEOUT, () -> Set.copyOf(product.replyMacs(ip)).equals(expected));
-        assertEquals(expected, Set.copyOf(product.replyMacs(ip)), () -> ProductFixture.log(speaker()));
+        ProductFixture.awaitReplies(
+                expected, () -> Set.copyOf(product.replyMacs(ip)), () -> ProductFixture.log(speaker()));
     }
 }

@@ -106,8 +106,8 @@ class ManifestSetsIT {
         worker.label("node-role.kubernetes.io/worker", "true");
         // Both interfaces are on the same segment, so a broadcast reaches both.
         var expected = Set.of(ProductFixture.mac(worker, "eth0"), ProductFixture.mac(worker, "eth1"));
-        Await.until(TIMEOUT, () -> Set.copyOf(product.replyMacs(ip)).equals(expected));
-        assertEquals(expected, Set.copyOf(product.replyMacs(ip)), () -> ProductFixture.log(product.speaker(worker)));
+        ProductFixture.awaitReplies(
+                expected, () -> Set.copyOf(product.replyMacs(ip)), () -> ProductFixture.log(product.speaker(worker)));
         worker.unlabel("node-role.kubernetes.io/worker");
         product.awaitNoReply(ip);
     }

@@ -244,8 +244,7 @@ class NodeInterfacesIT {
     private void bringHome(DualStackService service, ClientHost client, Set<MacAddress> expected) {
         ServiceHome.set(lab.kubernetes(), service.namespace(), service.name(), owner);
         for (IpAddress ip : service.ips()) {
-            Await.until(TIMEOUT, () -> replyMacs(client, ip).equals(expected));
-            assertEquals(expected, replyMacs(client, ip), this::logs);
+            ProductFixture.awaitReplies(expected, () -> replyMacs(client, ip), this::logs);
         }
         Await.pause(SETTLING_PERIOD);
     }

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Runs a controller and speakers in a lab, and provides the checks that the tests share. Use from one thread. */
@@ -270,9 +271,7 @@ final class ProductFixture implements AutoCloseable {
         if (!replyingNodes(ip).equals(Set.of(winner))) {
             setHome(ip, winner);
         }
-        assertTrue(
-                Await.stable(STEADY_PERIOD, TIMEOUT, () -> replyingNodes(ip).equals(Set.of(winner))),
-                () -> ip + " is answered by " + replyingNodes(ip) + ", not by " + winner + "; " + log(speaker(winner)));
+        awaitReplies(Set.of(winner), () -> replyingNodes(ip), () -> ip + "; " + log(speaker(winner)));
         return winner;
     }
 
@@ -310,8 +309,17 @@ final class ProductFixture implements AutoCloseable {
 
     void awaitAnnouncedBy(String ip, LabNode node, String interfaceName) {
         List<MacAddress> expected = List.of(mac(node, interfaceName));
-        Await.until(TIMEOUT, () -> replyMacs(ip).equals(expected));
-        assertEquals(expected, replyMacs(ip), () -> ip + " should be answered by " + node + "; " + log(speaker(node)));
+        awaitReplies(expected, () -> replyMacs(ip), () -> ip + " on " + node + "; " + log(speaker(node)));
+    }
+
+    /**
+     * Waits until consecutive probes get the expected replies. A single probe proves little, because it misses a reply
+     * whenever the machine delays it beyond the probe's window.
+     */
+    static <T> void awaitReplies(T expected, Supplier<T> probe, Supplier<String> context) {
+        assertTrue(
+                Await.stable(STEADY_PERIOD, TIMEOUT, () -> probe.get().equals(expected)),
+                () -> "expected steady replies from " + expected + ", but got " + probe.get() + ": " + context.get());
     }
 
     /** Waits until no node replies for the IP. */

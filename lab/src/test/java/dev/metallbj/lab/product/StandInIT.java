@@ -134,8 +134,8 @@ class StandInIT {
             ServiceHome.set(lab.kubernetes(), "default", "dns", owner);
         }
         for (String ip : List.of(V4, V6)) {
-            Await.until(TIMEOUT, () -> product.replyingNodes(ip).equals(Set.of(owner)));
-            assertEquals(Set.of(owner), product.replyingNodes(ip), () -> ProductFixture.log(product.speaker(owner)));
+            ProductFixture.awaitReplies(
+                    Set.of(owner), () -> product.replyingNodes(ip), () -> ProductFixture.log(product.speaker(owner)));
         }
         assertTrue(Await.until(TIMEOUT, () -> !isStoodInFor()), () -> log("a speaker still stands in for " + owner));
     }
