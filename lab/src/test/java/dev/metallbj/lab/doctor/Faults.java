@@ -137,8 +137,7 @@ final class Faults {
     static Fault taintedNode() {
         return error("local-pods-on-tainted-node", "no-local-endpoint")
                 .cause(c -> {
-                    c.taint("node-b", new Taint("NoSchedule", "gpu", null, "true"));
-                    c.removeSpeaker("node-b");
+                    evictSpeakerOfNodeB(c);
                     runLocalPodsOnNodeB(c);
                 })
                 .takes("node-b")
@@ -370,7 +369,12 @@ final class Faults {
                         .fix(c -> c.restartSpeaker("node-c", Map.of())));
     }
 
-    private static void runLocalPodsOnNodeB(FaultCluster cluster) {
+    static void evictSpeakerOfNodeB(FaultCluster cluster) {
+        cluster.taint("node-b", new Taint("NoSchedule", "gpu", null, "true"));
+        cluster.removeSpeaker("node-b");
+    }
+
+    static void runLocalPodsOnNodeB(FaultCluster cluster) {
         cluster.runPodsOn("node-b");
         cluster.setTrafficPolicy("Local");
     }

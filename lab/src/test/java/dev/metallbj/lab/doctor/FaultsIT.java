@@ -202,7 +202,10 @@ class FaultsIT {
     private static void repeatDoctor(FaultCluster cluster, StatusViews views) {
         Fault fault = Faults.taintedNode();
         try {
-            fault.cause.accept(cluster);
+            // The watches close a minute after the last call, so the slow writes to each Service come before it.
+            Faults.runLocalPodsOnNodeB(cluster);
+            StatusViews.await(statusTimeout(cluster), views::assertHealthy);
+            Faults.evictSpeakerOfNodeB(cluster);
             Await.pause(statusTimeout(cluster));
             views.assertText("doctor?", 1, "gpu=true:NoSchedule", "speaker.tolerations");
         } finally {
