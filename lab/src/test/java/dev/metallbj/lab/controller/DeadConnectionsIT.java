@@ -34,8 +34,19 @@ class DeadConnectionsIT {
     /** The idle timeout of a watch. In production it exceeds the API server's one-minute bookmark interval. */
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(3);
 
-    private static final ApiTimeouts TIMEOUTS =
+    private static final ApiTimeouts SHORT_IDLE_TIMEOUT =
             new ApiTimeouts(ApiTimeouts.DEFAULT.response(), IDLE_TIMEOUT, ApiTimeouts.DEFAULT.staleCache());
+
+    /** A restarted watch may be sent on a dead idle connection, and then waits for the response timeout. */
+    private static final ApiTimeouts SHORT_RESPONSE_TIMEOUT =
+            new ApiTimeouts(Duration.ofSeconds(3), ApiTimeouts.DEFAULT.watchIdle(), ApiTimeouts.DEFAULT.staleCache());
+
+    /** Lease requests time out after 1.5 s, which leaves time for a TLS handshake on a busy machine. */
+    private static final String[] LEASE_FLAGS = {
+        "--lease-duration=6s", "--lease-renew-deadline=3500ms", "--lease-retry-period=500ms"
+    };
+
+    private static final int MAX_STARTS = 3;
 
     private static ControllerCluster cluster;
 
@@ -56,7 +67,7 @@ class DeadConnectionsIT {
     void anIdleWatchResumesFromItsLastResourceVersion() throws IOException, InterruptedException {
         try (FaultInjectingRelay relay =
                         new FaultInjectingRelay(cluster.server().url());
-                KubernetesClient client = connect(relay);
+                KubernetesClient client = connect(relay, SHORT_IDLE_TIMEOUT);
                 Informers informers = new Informers(client)) {
             AtomicInteger pages = new AtomicInteger();
             AtomicInteger watches = new AtomicInteger();
@@ -129,18 +140,41 @@ class DeadConnectionsIT {
     @Test
     void theControllerRecoversWithinSeconds() throws IOException {
         try (FaultInjectingRelay relay =
-                new FaultInjectingRelay(cluster.server().url())) {
-            Controller controller = cluster.startControllerThrough(relay.url(), ControllerCluster.SHORT_LEASE);
-            ControllerCluster.awaitLeading(controller);
-            awaitLeaseRenewalsOnExistingConnection(relay);
-
+                        new FaultInjectingRelay(cluster.server().url());
+                Controller controller = startWithoutTimeouts(relay)) {
             relay.blackholeConnections();
             cluster.create("shop", "web");
 
             cluster.awaitIps("shop", "web", "192.0.2.0");
             assertTrue(controller.health().readinessFailures().isEmpty(), "the controller stays ready");
-            cluster.stopController();
         }
+    }
+
+    /**
+     * Starts a leader none of whose requests has timed out. Timeouts restart the watches only once per idle timeout, so
+     * one slow response during startup would delay the detection by 75 s.
+     */
+    private static Controller startWithoutTimeouts(FaultInjectingRelay relay) throws IOException {
+        for (int i = 0; i < MAX_STARTS; i++) {
+            relay.cut();
+            relay.restore();
+            Controller controller = cluster.startReplica("test", connect(relay, SHORT_RESPONSE_TIMEOUT), LEASE_FLAGS);
+            boolean usable = false;
+            try {
+                ControllerCluster.awaitLeading(controller);
+                awaitLeaseRenewalsOnExistingConnection(relay);
+                // A request that times out closes its connection.
+                usable = !relay.hasClosedConnection();
+                if (usable) {
+                    return controller;
+                }
+            } finally {
+                if (!usable) {
+                    controller.close();
+                }
+            }
+        }
+        throw new AssertionError("a request timed out in each of " + MAX_STARTS + " starts of the controller");
     }
 
     /** At startup, new watches take over the idle connections. The Lease must be using one that can die. */
@@ -159,10 +193,10 @@ class DeadConnectionsIT {
                 "a Lease renewal", () -> !cluster.lease().orElseThrow().equals(before));
     }
 
-    private static KubernetesClient connect(FaultInjectingRelay relay) throws IOException {
+    private static KubernetesClient connect(FaultInjectingRelay relay, ApiTimeouts timeouts) throws IOException {
         String kubeconfig = Files.readString(cluster.server().kubeconfig())
                 .replace(cluster.server().url(), relay.url());
-        return Clients.connect(Config.fromKubeconfig(kubeconfig), "test", TIMEOUTS);
+        return Clients.connect(Config.fromKubeconfig(kubeconfig), "test", timeouts);
     }
 
     private static io.fabric8.kubernetes.api.model.Service plain(String name) {

@@ -48,6 +48,11 @@ final class FaultInjectingRelay implements AutoCloseable {
         return sockets.size() / 2;
     }
 
+    /** Returns whether one of the connections that it has accepted since it was last cut has been closed. */
+    boolean hasClosedConnection() {
+        return sockets.stream().anyMatch(Socket::isClosed);
+    }
+
     /** Holds back everything that the controller sends from now on. */
     synchronized void hold() {
         holding = true;
