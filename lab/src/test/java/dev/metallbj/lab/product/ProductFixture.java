@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -277,7 +278,12 @@ final class ProductFixture implements AutoCloseable {
 
     /** Returns the nodes that reply to one ARP request or neighbor solicitation. */
     Set<LabNode> replyingNodes(String ip) {
-        return replyMacs(ip).stream().map(this::owner).collect(Collectors.toSet());
+        return owners(replyMacs(ip));
+    }
+
+    /** Returns the nodes that have these MACs. */
+    Set<LabNode> owners(List<MacAddress> macs) {
+        return macs.stream().map(this::owner).collect(Collectors.toSet());
     }
 
     private LabNode owner(MacAddress mac) {
@@ -320,6 +326,13 @@ final class ProductFixture implements AutoCloseable {
         assertTrue(
                 Await.stable(STEADY_PERIOD, TIMEOUT, () -> probe.get().equals(expected)),
                 () -> "expected steady replies from " + expected + ", but got " + probe.get() + ": " + context.get());
+    }
+
+    /** Returns the MACs in the replies to the first probe that gets any, or an empty list after the timeout. */
+    List<MacAddress> awaitFirstReplies(String ip) {
+        List<MacAddress> replies = new ArrayList<>();
+        Await.until(TIMEOUT, () -> replies.addAll(replyMacs(ip)));
+        return replies;
     }
 
     /** Waits until no node replies for the IP. */

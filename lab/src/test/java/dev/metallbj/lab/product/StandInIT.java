@@ -451,8 +451,10 @@ class StandInIT {
     private LabNode awaitStandIn() {
         try (PacketCapture wire = PacketCapture.onBridge(lab.segment(), ARP_AND_NDP)) {
             for (String ip : List.of(V4, V6)) {
-                Await.until(TIMEOUT, () -> !product.replyMacs(ip).isEmpty());
-                assertEquals(Set.of(owner), product.replyingNodes(ip), () -> log("the announcer of " + ip));
+                assertEquals(
+                        Set.of(owner),
+                        product.owners(product.awaitFirstReplies(ip)),
+                        () -> log("the announcer of " + ip));
             }
             CapturedFrame answer = wire.await(this::isStandInReply, TIMEOUT)
                     .orElseThrow(() -> new AssertionError(log("no stand-in reply")));

@@ -94,8 +94,7 @@ class WithoutIpv4IT {
     @Order(2)
     void nodeKeepsTheAddressWhileItsSpeakerIsDown() {
         product.speaker(announcer).process().kill();
-        assertTrue(Await.until(TIMEOUT, () -> !product.replyMacs(ip).isEmpty()));
-        assertEquals(List.of(mac(announcer)), product.replyMacs(ip));
+        assertEquals(List.of(mac(announcer)), product.awaitFirstReplies(ip));
         product.startSpeaker(announcer).awaitReady(START_TIMEOUT);
         product.awaitMembers(3);
         product.awaitAnnouncedBy(ip, announcer, "eth0");
