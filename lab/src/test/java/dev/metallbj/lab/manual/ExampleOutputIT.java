@@ -77,8 +77,9 @@ class ExampleOutputIT {
     }
 
     private void assertOutput(String command, String expected) {
-        if (!Await.every(
-                Duration.ofMillis(500), TIMEOUT, () -> runner.run(command).equals(expected))) {
+        // --sort-by fails between the creation of the first object and the write of its status.
+        String poll = command + " || echo failed";
+        if (!Await.every(Duration.ofMillis(500), TIMEOUT, () -> runner.run(poll).equals(expected))) {
             assertEquals(expected, runner.run(command), command);
         }
     }
