@@ -54,6 +54,8 @@ class CombinedFaultsIT {
     /** A new leader does not change home nodes during this time. */
     private static final Duration CONTROLLER_GRACE_PERIOD = Duration.ofSeconds(30);
 
+    private static final Duration CONFLICT_PROBES_TIMEOUT = Duration.ofSeconds(60);
+
     /** Half of the rate at which switches with ARP inspection shut a port down by default. */
     private static final double ARP_RATE_LIMIT = 7.5;
 
@@ -355,6 +357,7 @@ class CombinedFaultsIT {
 
     /** Counts requests and replies, but not the gratuitous announcements that follow a move for a few seconds. */
     private ProbeRates measureProbeRates() {
+        awaitEndOfConflictProbes();
         Duration period = Duration.ofSeconds(4);
         String solicitedNdp = "icmp6 and (ip6[40] = 135 or (ip6[40] = 136 and not ether multicast))";
         try (PacketCapture arp = PacketCapture.onBridge(cluster.segment(PUBLIC), "arp and arp[14:4] != arp[24:4]");
@@ -362,6 +365,18 @@ class CombinedFaultsIT {
             Await.pause(period);
             double seconds = period.toMillis() / 1000.0;
             return new ProbeRates(mostFramesOfOneNode(arp) / seconds, mostFramesOfOneNode(ndp) / seconds);
+        }
+    }
+
+    /** Each IP is probed once, at least 2 s after it is announced. Until that is done, the speakers are not idle. */
+    private void awaitEndOfConflictProbes() {
+        String filter = "(arp and arp[14:4] = 0) or (icmp6 and ip6[40] = 135 and ether multicast)";
+        try (PacketCapture probes = PacketCapture.onBridge(cluster.segment(PUBLIC), filter)) {
+            int count = Await.settled(
+                    Duration.ofSeconds(3),
+                    CONFLICT_PROBES_TIMEOUT,
+                    () -> probes.frames().size());
+            System.out.println("conflict probes before the measurement: " + count);
         }
     }
 
