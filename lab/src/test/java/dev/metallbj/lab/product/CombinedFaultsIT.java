@@ -268,6 +268,7 @@ class CombinedFaultsIT {
     @Order(10)
     @Tag("slow")
     void idleProbeTrafficIsLowAndIndependentOfTheNumberOfIps() {
+        awaitEndOfConflictProbes();
         ProbeRates few = measureProbeRates();
         List<ServiceIp> added = new ArrayList<>();
         try {
@@ -275,12 +276,15 @@ class CombinedFaultsIT {
                 added.addAll(cluster.createService("more-" + number, PUBLIC, number, faulty));
             }
             cluster.await("the new IPs are served", added, TIMEOUT, Observation::isServed);
+            ProbeRates withConflictProbes = measureProbeRates();
+            awaitEndOfConflictProbes();
             ProbeRates many = measureProbeRates();
 
-            String rates = "with 4 Services " + few + ", with 40 Services " + many;
+            String rates = "with 4 Services " + few + ", after adding 36 " + withConflictProbes + ", then idle " + many;
             System.out.println("packets per second of the busiest node: " + rates);
             assertTrue(few.arp + few.ndp > 0, "owners are probed: " + rates);
             assertTrue(Math.max(few.arp, many.arp) <= ARP_RATE_LIMIT, rates);
+            assertTrue(withConflictProbes.arp <= ARP_RATE_LIMIT, rates);
             // The margin covers the jitter of a short measurement. Ten times the IPs would exceed it by far.
             assertTrue(many.arp + many.ndp <= 1.5 * (few.arp + few.ndp) + 1, rates);
         } finally {
@@ -357,7 +361,6 @@ class CombinedFaultsIT {
 
     /** Counts requests and replies, but not the gratuitous announcements that follow a move for a few seconds. */
     private ProbeRates measureProbeRates() {
-        awaitEndOfConflictProbes();
         Duration period = Duration.ofSeconds(4);
         String solicitedNdp = "icmp6 and (ip6[40] = 135 or (ip6[40] = 136 and not ether multicast))";
         try (PacketCapture arp = PacketCapture.onBridge(cluster.segment(PUBLIC), "arp and arp[14:4] != arp[24:4]");
