@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Provides etcd, kube-apiserver and kubectl, and prints their directory. It uses the first source that works:
 #   1. the directory $KUBEBUILDER_ASSETS
-#   2. conda-forge packages, installed into DIR (default: the cache directory) with micromamba, mamba or conda
+#   2. packages, unpacked into DIR (default: the cache directory): etcd from Debian 13, and Kubernetes from conda-forge
+#      with micromamba, mamba or conda
 #   3. the sources, compiled into DIR with Go 1.24 or later
 # Concurrent callers wait for the first one.
 #
@@ -12,9 +13,11 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 pinned=1.34.4 # as in go.mod
-prebuilt=(kubernetes-server=1.34.3 kubernetes-client=1.34.3 etcd=3.4.16)
+prebuilt=(kubernetes-server=1.34.3 kubernetes-client=1.34.3)
+# With an older etcd, the API server serves no consistent lists from its cache, unlike that of a current cluster.
+minimum_etcd=3.5.13
 version=${KUBERNETES:-$pinned}
-programs=(etcd kube-apiserver kubectl)
+programs=(kube-apiserver kubectl)
 where=
 case "${1:-}" in
   --nodes)
@@ -36,6 +39,13 @@ complete() { # complete DIR PROGRAM...
   for program in "${@:2}"; do [ -x "$1/$program" ] || return 1; done
 }
 
+# Another Kubernetes release uses the etcd of its own go.mod, whatever its version.
+has_etcd() {
+  [ -x "$dir/etcd" ] || return 1
+  [ -z "${KUBERNETES:-}" ] || return 0
+  { echo "$minimum_etcd"; "$dir/etcd" --version | sed -n 's/^etcd Version: //p' | grep . || echo 0; } | sort -CV
+}
+
 # Prints the elapsed time every 10 s. It starts no child process, which could outlive it and hold the lock or a pipe.
 tick() { # tick START
   exec 9>&- >&2
@@ -47,7 +57,7 @@ tick() { # tick START
 build() { # build PROGRAM PACKAGE
   [ -x "$dir/$1" ] && return
   local start=$SECONDS
-  printf 'building %s %s ...\n' "$1" "$version" >&2
+  printf 'building %s ...\n' "$1" >&2
   tick "$start" &
   local ticker=$!
   trap "kill $ticker" EXIT
@@ -80,24 +90,38 @@ if [ -n "${KUBEBUILDER_ASSETS:-}" ] && [ -z "${KUBERNETES:-}" ] && [ $# -eq 0 ];
     exit 2
   }
   # These assets usually have no kubelet, so --nodes continues with the next source.
-  if complete "$KUBEBUILDER_ASSETS" "${programs[@]}"; then dir=$KUBEBUILDER_ASSETS; fi
+  if complete "$KUBEBUILDER_ASSETS" "${programs[@]}"; then
+    echo "$KUBEBUILDER_ASSETS"
+    exit
+  fi
 fi
-if [ -n "$where" ] || complete "$dir" "${programs[@]}"; then
+if [ -n "$where" ] || { has_etcd && complete "$dir" "${programs[@]}"; }; then
   echo "$dir"
   exit
 fi
 mkdir -p "$dir"
 exec 9>"$dir/.lock"
 flock 9
-if complete "$dir" "${programs[@]}" || { [ -z "${KUBERNETES:-}" ] && ../setup/conda.sh "$dir" "${prebuilt[@]}" 9>&-; }; then
+if [ -z "${KUBERNETES:-}" ]; then
+  if ! has_etcd; then
+    [ ! -e "$dir/etcd" ] || echo "Replacing $dir/etcd, which is older than $minimum_etcd" >&2
+    ./debian-etcd.sh "$dir" 9>&- || rm -f "$dir/etcd"
+  fi
+  complete "$dir" "${programs[@]}" || ../setup/conda.sh "$dir" "${prebuilt[@]}" 9>&- || true
+fi
+if complete "$dir" etcd "${programs[@]}"; then
   echo "$dir"
   exit
+elif complete "$dir" "${programs[@]}"; then
+  missing=etcd duration='2 minutes' tools='Go 1.24 or later'
+else
+  missing="Kubernetes $version" duration='10 minutes' tools='micromamba, mamba, conda or Go 1.24 or later'
 fi
 command -v go >/dev/null || {
-  echo "$0: Kubernetes is missing. Set KUBEBUILDER_ASSETS, or put micromamba, mamba, conda or Go 1.24 or later on the PATH." >&2
+  echo "$0: $missing is missing. Set KUBEBUILDER_ASSETS, or put $tools on the PATH." >&2
   exit 2
 }
-echo "Compiling Kubernetes $version into $dir (about 10 minutes)" >&2
+echo "Compiling $missing into $dir (about $duration)" >&2
 rm -f "$dir"/.*.[0-9]* # left by an interrupted build
 flags=
 for package in component-base/version client-go/pkg/version; do # older servers report the second one
@@ -112,10 +136,8 @@ if [ "$version" != "$pinned" ]; then
   tags=providerless # up to 1.30, the cloud provider libraries would dominate the build time
   GOFLAGS=-mod=mod # adds the replaced modules' sums from the checksum database
 fi
+build etcd ./etcd
 for program in "${programs[@]}"; do
-  case "$program" in
-    etcd) build etcd ./etcd ;;
-    *) build "$program" "k8s.io/kubernetes/cmd/$program" ;;
-  esac
+  build "$program" "k8s.io/kubernetes/cmd/$program"
 done
 echo "$dir"

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 
 /**
  * Locates the Kubernetes binaries. {@code lab/apiserver/build.sh} decides where they come from. Thread-safe.
@@ -17,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public record Binaries(Path etcd, Path apiServer, Path kubectl) {
     private static final String SCRIPT = "lab/apiserver/build.sh";
+    private static final Pattern OLD_ETCD = Pattern.compile("etcd Version: 3\\.([0-4]|5\\.(\\d|1[0-2]))\\b");
     private static final Map<Path, String> ETCD_VERSIONS = new ConcurrentHashMap<>();
 
     /**
@@ -49,10 +51,13 @@ public record Binaries(Path etcd, Path apiServer, Path kubectl) {
         return BuildScript.run(SCRIPT, "--nodes");
     }
 
-    /** Returns false for conda-forge's etcd 3.4, in which Kubernetes does not use watch progress requests. */
-    boolean etcdReportsWatchProgress() {
+    /**
+     * Returns whether etcd is 3.5.13 or later, whose watch progress notifications the API server needs to serve
+     * consistent lists from its cache. Only {@code $KUBEBUILDER_ASSETS} and {@code $KUBERNETES} can select an older one.
+     */
+    public boolean etcdReportsWatchProgress() {
         String version = ETCD_VERSIONS.computeIfAbsent(etcd, path -> Commands.run(path.toString(), "--version"));
-        return !version.startsWith("etcd Version: 3.4.");
+        return !OLD_ETCD.matcher(version).lookingAt();
     }
 
     private static Binaries in(Path directory) {
