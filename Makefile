@@ -80,9 +80,7 @@ e2e-k3s: docker helm sbom
 	@$(VERIFY) -Pe2e -DskipUnitTests -Dit.test=K3sE2eIT
 
 test-release: cluster-parts routers release-images ## Test the arm64 image, publishing, and upgrades from older releases.
-	@lab/previous/build.sh b63cc2cb >/dev/null
-	@lab/previous/build.sh f5da388b >/dev/null
-	@lab/previous/build.sh 65ebaca >/dev/null
+	@sed '/^#/d; s/ .*//' lab/previous/releases.txt | xargs -n 1 lab/previous/build.sh >/dev/null
 	@$(VERIFY) -Prelease-tests -DskipUnitTests -Dtraining.skip=false
 
 test-kubernetes: toolchain apiserver helm ## Run the tests that depend on the API server's version. KUBERNETES=1.30.14 selects it.

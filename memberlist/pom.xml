@@ -65,8 +65,7 @@
     <profile>
       <id>integration</id>
       <properties>
-        <api.baseline.commit>01b32dc6999c2e70c1dd32ab23fb0ef43b0d7227</api.baseline.commit>
-        <api.baseline.jar>${project.build.directory}/api-baseline/${api.baseline.commit}.jar</api.baseline.jar>
+        <api.baseline.jar>${project.build.directory}/api-baseline/baseline.jar</api.baseline.jar>
       </properties>
       <build>
         <plugins>
@@ -87,7 +86,7 @@
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>src/build/ApiBaseline.java</argument>
-                    <argument>${api.baseline.commit}</argument>
+                    <argument>${project.basedir}/../lab/previous/releases.txt</argument>
                     <argument>${api.baseline.jar}</argument>
                   </arguments>
                 </configuration>
@@ -139,13 +138,6 @@
                   </oldVersion>
                   <parameter>
                     <onlyModified>true</onlyModified>
-                    <!-- The members of a package-private interface are implicitly public, but are not part of the API. -->
-                    <excludes>
-                      <exclude>dev.metallbj.memberlist.Stream$Task</exclude>
-                      <exclude>dev.metallbj.memberlist.Stream$Task$AskAlive</exclude>
-                      <exclude>dev.metallbj.memberlist.Stream$Task$Exchange</exclude>
-                      <exclude>dev.metallbj.memberlist.StreamEvents$Failure</exclude>
-                    </excludes>
                     <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
                     <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
                   </parameter>

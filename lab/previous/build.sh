@@ -5,12 +5,12 @@
 # The jars, start scripts and chart come from the release's commit. The current image scripts package them, because a
 # release's own build takes much longer. docs/development/image.md lists the differences from the released image.
 #
-# Usage: lab/previous/build.sh [COMMIT]
-#   COMMIT  01b32dc6 (0.3.0, the default), b63cc2cb (0.2.0), f5da388b or 65ebaca
+# Usage: lab/previous/build.sh [RELEASE]
+#   RELEASE  A name or commit in lab/previous/releases.txt. The default is the latest release.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
-commit=${1:-01b32dc6}
-[[ $commit =~ ^[0-9a-f]{7,40}$ ]] || { echo "$0: $commit is not a commit hash: use 01b32dc6, b63cc2cb, f5da388b or 65ebaca" >&2; exit 2; }
+commit=$(awk -v name="${1:-}" '!/^#/ && (name == "" || name == $1 || name == $2) { commit = $2 } END { print commit }' lab/previous/releases.txt)
+[ -n "$commit" ] || { echo "$0: ${1:-} is not a release: use a name from lab/previous/releases.txt" >&2; exit 2; }
 dir=${XDG_CACHE_HOME:-$HOME/.cache}/metallb-java/release-$commit
 [ ! -e "$dir/image.tar" ] || { echo "$dir"; exit; }
 git cat-file -e "$commit^{commit}" 2>/dev/null \
@@ -20,7 +20,7 @@ export JAVA_HOME
 source=$dir/source
 
 build_jars() {
-  # 65ebaca has no property that turns off the static analysis.
+  # The first release has no property that turns off the static analysis.
   sed -i 's|<arg>-Xplugin:ErrorProne.*</arg>||' "$source/pom.xml"
   # shellcheck disable=SC2086 # MAVEN_ARGS is a list
   (cd "$source" && MAVEN_OPTS="-XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" \
@@ -41,7 +41,7 @@ mkdir -p "$dir"
 exec 9>"$dir/.lock"
 flock 9
 if [ ! -e "$dir/image.tar" ]; then
-  echo "building release $commit (a minute or two)" >&2
+  echo "building release ${1:-$commit} (a minute or two)" >&2
   rm -rf "$source" "$dir/chart"
   mkdir "$source"
   git archive "$commit" | tar -x -C "$source"

@@ -12,19 +12,23 @@ import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
 /**
- * Builds the library's jar as of an earlier commit, for japicmp to compare with. Does nothing if the jar exists.
- * If the commit is missing, as in a shallow clone or a source archive, it builds no jar and japicmp skips the check.
+ * Builds the library's jar as of the latest release, for japicmp to compare with. Does nothing if the jar is newer than
+ * the list of releases. If the release's commit is missing, as in a shallow clone or a source archive, it builds no jar
+ * and japicmp skips the check.
  *
- * <p>Usage, in the module's directory: {@code java -cp DEPENDENCIES ApiBaseline.java COMMIT JAR}. This is a Java source
- * file rather than a shell script so that it compiles with the JDK that Maven's toolchain selected.
+ * <p>Usage, in the module's directory: {@code java -cp DEPENDENCIES ApiBaseline.java RELEASES JAR}. This is a Java
+ * source file rather than a shell script so that it compiles with the JDK that Maven's toolchain selected.
  */
 final class ApiBaseline {
     public static void main(String[] args) throws IOException, InterruptedException {
-        String commit = args[0];
+        Path releases = Path.of(args[0]);
         Path jar = Path.of(args[1]).toAbsolutePath();
-        if (Files.exists(jar)) {
+        if (Files.exists(jar) && Files.getLastModifiedTime(jar).compareTo(Files.getLastModifiedTime(releases)) > 0) {
             return;
         }
+        Files.deleteIfExists(jar);
+        String commit =
+                Files.readString(releases).strip().lines().toList().getLast().split(" ")[1];
         Files.createDirectories(jar.getParent());
         Path sources = jar.resolveSibling("sources.zip");
         if (!exportSources(commit, sources)) {

@@ -14,6 +14,7 @@ import dev.metallbj.lab.bench.measure.Row;
 import dev.metallbj.lab.bench.reply.ArpLatencyBenchmark;
 import dev.metallbj.lab.bench.reply.ArpNoiseBenchmark;
 import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.project.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,8 +82,8 @@ class PerformancePageTest {
     void thePageOmitsEarlierReleases() {
         List<Row> rows = List.of(
                 Row.of("3 nodes, this build", Measure.of("p50", 325, "ms")),
-                Row.of("3 nodes, 65ebaca", Measure.of("p50", 346, "ms")),
-                Row.of("speakers of f5da388b, meanwhile", Measure.of("p50", 320, "ms")));
+                Row.of("3 nodes, " + Release.named("0.1.0").commit(), Measure.of("p50", 346, "ms")),
+                Row.of("speakers of " + Release.previous().commit() + ", meanwhile", Measure.of("p50", 320, "ms")));
         var result = new PublishedResult("arp", Instant.EPOCH, MACHINE, Effort.FULL, 0.5, rows);
 
         String page = PerformancePage.update("<!-- bench arp -->\n<!-- end -->\n", List.of(result));

@@ -103,7 +103,7 @@ class ImagesIT {
             speaker: {image: {repository: registry.example/metallb/metallb-java/speaker}}       | registry.example/metallb/metallb-java/speaker:VERSION
             speaker: {image: {repository: registry.example/you/metallb}}                        | registry.example/you/metallb:VERSION
             speaker: {image: {repository: registry.example/you/metallb-speaker, tag: 0.1.0}}    | registry.example/you/metallb-speaker:0.1.0
-            speaker: {image: {repository: registry.example/you/metallb-speaker, tag: b63cc2cb}} | registry.example/you/metallb-speaker:b63cc2cb
+            speaker: {image: {repository: registry.example/you/metallb-speaker, tag: a1b2c3d4}} | registry.example/you/metallb-speaker:a1b2c3d4
             image: {repository: registry.example/you/metallb-speaker, tag: v1.6.0}              | registry.example/you/metallb-speaker:v1.6.0
             image: {repository: registry.example/metallb/speaker}                               | registry.example/metallb/speaker:VERSION
             {controller: {image: {repository: r.example/metallb/controller}}, speaker: {image: {repository: r.example/metallb/controller}}} | r.example/metallb/controller:VERSION

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.lab.bench.fixture.Build;
 import dev.metallbj.lab.linux.CommandException;
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.project.Release;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -127,28 +127,28 @@ class UpgradeFromMetalLbIT {
     @ParameterizedTest
     @ValueSource(ints = {3, 4})
     void upgradeFromThePreviousReleaseAndRollBack(int version) {
-        upgradeAndRollBack(Build.PREVIOUS_RELEASE, "Webhook [v1]", version);
+        upgradeAndRollBack(Release.previous(), "Webhook [v1]", version);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {3, 4})
     @Tag("release")
-    void upgradeFromF5da388bAndRollBack(int version) {
-        upgradeAndRollBack("f5da388b", "Webhook [v1]", version);
+    void upgradeFromTheFirstReleaseWithBgpAndRollBack(int version) {
+        upgradeAndRollBack(Release.named("0.1.0-bgp"), "Webhook [v1]", version);
     }
 
-    /** The chart of 65ebaca has no conversion webhook. */
+    /** The chart of the first release has no conversion webhook. */
     @ParameterizedTest
     @ValueSource(ints = {3, 4})
     @Tag("release")
-    void upgradeFrom65ebacaAndRollBack(int version) {
-        upgradeAndRollBack("65ebaca", "None", version);
+    void upgradeFromTheFirstReleaseAndRollBack(int version) {
+        upgradeAndRollBack(Release.named("0.1.0"), "None", version);
     }
 
     /** Fields that the controller writes after the upgrade must not make the rollback conflict. */
-    private static void upgradeAndRollBack(String commit, String conversion, int version) {
+    private static void upgradeAndRollBack(Release release, String conversion, int version) {
         Helm helm = cluster.helm(version);
-        helm.run("install", "metallb", released(commit), "-n", SYSTEM);
+        helm.run("install", "metallb", released(release.commit()), "-n", SYSTEM);
         UserObjects objects = UserObjects.create(cluster);
         assertEquals(conversion, cluster.conversion());
 

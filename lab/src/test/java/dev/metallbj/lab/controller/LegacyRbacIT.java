@@ -35,7 +35,7 @@ class LegacyRbacIT {
     /** Long enough for several retries of a failed watch, which are at most 8 s apart. */
     private static final Duration RETRY_WINDOW = Duration.ofSeconds(20);
 
-    /** The roles of commit 65ebaca, without those for webhooks and gossip. */
+    /** The roles of the first release, without those for webhooks and gossip. */
     private static final String ROLES = """
             apiVersion: rbac.authorization.k8s.io/v1
             kind: ClusterRole

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.metallbj.lab.linux.Commands;
-import dev.metallbj.lab.project.BuildScript;
+import dev.metallbj.lab.project.Release;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Hands the same Services back and forth between this controller and the real controller of f5da388b (format 5). */
+/** Hands the same Services back and forth between this controller and the real controller of 0.1.0 with BGP (format 5). */
 @Tag("release")
 class StoredFormatRollbackIT {
     private static final String SHOP = "shop";
@@ -107,7 +107,7 @@ class StoredFormatRollbackIT {
 
     /** Unpacks the jars from the layers of the release's image, and returns their class path. */
     private String extractRelease() throws IOException {
-        Path image = BuildScript.run("lab/previous/build.sh", "f5da388b").resolve("image.tar");
+        Path image = Release.named("0.1.0-bgp").build().resolve("image.tar");
         Commands.run("tar", "-xf", image.toString(), "-C", directory.toString());
         ObjectMapper json = new ObjectMapper();
         JsonNode index = json.readTree(directory.resolve("index.json").toFile());

@@ -14,8 +14,8 @@ import dev.metallbj.lab.cluster.NeedsCluster;
 import dev.metallbj.lab.cluster.product.Installation;
 import dev.metallbj.lab.demo.Check;
 import dev.metallbj.lab.linux.Commands;
-import dev.metallbj.lab.project.BuildScript;
 import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.project.Release;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -40,7 +40,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the plugin with real port forwarding, first against release f5da388b and then, after an upgrade, against this
+ * Runs the plugin with real port forwarding, first against 0.1.0 with BGP and then, after an upgrade, against this
  * version. The user {@code viewer} has exactly the chart's Role. The user {@code operator} may also patch Services.
  */
 @NeedsCluster
@@ -92,7 +92,7 @@ class PluginE2eIT {
 
     @BeforeAll
     void installTheRelease() throws IOException {
-        Path release = BuildScript.run("lab/previous/build.sh", "f5da388b");
+        Path release = Release.named("0.1.0-bgp").build();
         cluster = LocalCluster.start(2, List.of(Installation.image(), release.resolve("image.tar")), _ -> {});
         installation = new Installation(cluster);
         installation.applyService();

@@ -16,6 +16,7 @@ import dev.metallbj.lab.network.Host;
 import dev.metallbj.lab.network.Namespace;
 import dev.metallbj.lab.network.Relay;
 import dev.metallbj.lab.node.LabNode;
+import dev.metallbj.lab.project.Release;
 import dev.metallbj.lab.run.Await;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -86,7 +87,7 @@ class PluginNetworkIT {
     enum Variant {
         CURRENT,
         BUSYBOX,
-        PREVIOUS_RELEASE
+        OLDER_RELEASE
     }
 
     @AutoClose
@@ -157,8 +158,8 @@ class PluginNetworkIT {
             }
             if (variant == Variant.BUSYBOX) {
                 plugin.useBusyBox();
-            } else if (variant == Variant.PREVIOUS_RELEASE) {
-                plugin.useRelease("01b32dc6");
+            } else if (variant == Variant.OLDER_RELEASE) {
+                plugin.useRelease(Release.named("0.3.0").commit());
             }
             return plugin.finish(namespace.call(() -> plugin.start(arguments)));
         }
@@ -169,7 +170,7 @@ class PluginNetworkIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"BUSYBOX", "PREVIOUS_RELEASE"})
+    @EnumSource(names = {"BUSYBOX", "OLDER_RELEASE"})
     void everyVariantPrintsTheSame(Variant variant) throws IOException {
         for (String command : List.of(
                 "test " + DNS_IP + " -o json",

@@ -14,8 +14,8 @@ import dev.metallbj.lab.component.LogLine;
 import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.product.ServiceMonitor.History;
 import dev.metallbj.lab.product.ServiceMonitor.Sample;
-import dev.metallbj.lab.project.BuildScript;
 import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.project.Release;
 import dev.metallbj.lab.run.Await;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -93,9 +93,8 @@ class RollingUpgradeIT {
     }
 
     private static Path unpackRelease(Path directory) {
-        Path archive =
-                BuildScript.run("lab/previous/build.sh", Build.PREVIOUS_RELEASE).resolve("image.tar");
-        return Build.unpack(Build.PREVIOUS_RELEASE, archive, directory).dist();
+        Path archive = Release.previous().build().resolve("image.tar");
+        return Build.unpack("previous", archive, directory).dist();
     }
 
     private void roll(String step, ProductFixture product, Path build) {

@@ -10,6 +10,7 @@ import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.bench.fixture.Build;
 import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.node.ServiceHome;
+import dev.metallbj.lab.project.Release;
 import dev.metallbj.lab.run.Await;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
@@ -33,7 +34,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 class SharedIpIT {
     private static final String IP = "192.0.2.221";
     private static final String NAMESPACE = "default";
-    private static final String RELEASE_0_3_0 = "01b32dc6";
 
     /** Covers the 30 s for which a controller tolerates a conflict, or a new leader ignores the speakers' reports. */
     private static final Duration CONTROLLER_TIMEOUT = Duration.ofSeconds(75);
@@ -144,7 +144,7 @@ class SharedIpIT {
     @Order(5)
     @Tag("release")
     void afterARollbackOnlyTheOlderServiceKeepsTheIpUnlessBothUseTheClusterPolicy() {
-        Build release = Build.release(RELEASE_0_3_0, lab.run());
+        Build release = Build.release(Release.named("0.3.0"), lab.run());
         create("dns-a", "Local", "app: a", true);
         create("dns-b", "Local", "app: b", true);
 

@@ -3,7 +3,6 @@ package dev.metallbj.lab.release;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.lab.bench.fixture.Build;
 import dev.metallbj.lab.cluster.LocalCluster;
 import dev.metallbj.lab.cluster.NeedsCluster;
 import dev.metallbj.lab.cluster.product.DisruptionReport;
@@ -12,8 +11,8 @@ import dev.metallbj.lab.cluster.product.Installation;
 import dev.metallbj.lab.demo.Check;
 import dev.metallbj.lab.plugin.Plugin;
 import dev.metallbj.lab.probe.ResolutionReport;
-import dev.metallbj.lab.project.BuildScript;
 import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.project.Release;
 import dev.metallbj.lab.router.ClusterRouter;
 import dev.metallbj.lab.run.Await;
 import java.io.IOException;
@@ -44,7 +43,7 @@ class RollbackE2eIT {
 
     @Test
     void upgradeFromThePreviousReleaseAndRollbackDoNotMoveTheIp() throws IOException {
-        Path release = BuildScript.run("lab/previous/build.sh", Build.PREVIOUS_RELEASE);
+        Path release = Release.previous().build();
         try (LocalCluster cluster = startCluster(release)) {
             Installation installation = new Installation(cluster);
             String ip = install(installation, release);
@@ -65,12 +64,12 @@ class RollbackE2eIT {
         }
     }
 
-    /** @param bgpNodes the nodes that advertise the IP with that release; 65ebaca only stores the BGP objects */
+    /** @param bgpNodes the nodes that advertise the IP with that release; the first release only stores the BGP objects */
     @ParameterizedTest
-    @CsvSource({"b63cc2cb, 3", "f5da388b, 3", "65ebaca, 0"})
+    @CsvSource({"0.3.0, 3", "0.2.0, 3", "0.1.0-bgp, 3", "0.1.0, 0"})
     @Tag("release")
-    void upgradeFromAnOlderReleaseAndRollbackEndWithOneAnnouncer(String commit, int bgpNodes) throws IOException {
-        Path release = BuildScript.run("lab/previous/build.sh", commit);
+    void upgradeFromAnOlderReleaseAndRollbackEndWithOneAnnouncer(String name, int bgpNodes) throws IOException {
+        Path release = Release.named(name).build();
         try (LocalCluster cluster = startCluster(release)) {
             Installation installation = new Installation(cluster);
             String ip = install(installation, release);

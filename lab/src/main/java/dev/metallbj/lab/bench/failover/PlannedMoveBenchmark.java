@@ -10,6 +10,7 @@ import dev.metallbj.lab.bench.measure.Row;
 import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.probe.ResolutionProbe;
 import dev.metallbj.lab.probe.UdpProbe;
+import dev.metallbj.lab.project.Release;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.lab.run.Run;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -49,7 +50,7 @@ public final class PlannedMoveBenchmark implements Measurement {
             session.drain(owner);
         }
         try (Run run = Run.begin()) {
-            for (Build build : List.of(Build.current(), Build.release(Build.PREVIOUS_RELEASE, run))) {
+            for (Build build : List.of(Build.current(), Build.release(Release.previous(), run))) {
                 measureWithLimits(build, effort, progress, rows);
             }
         }

@@ -8,6 +8,7 @@ import dev.metallbj.lab.bench.measure.Measure;
 import dev.metallbj.lab.bench.measure.Measurement;
 import dev.metallbj.lab.bench.measure.Progress;
 import dev.metallbj.lab.bench.measure.Row;
+import dev.metallbj.lab.project.Release;
 import dev.metallbj.lab.run.Run;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,7 +38,7 @@ public final class RepeatedFailoverBenchmark implements Measurement {
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
         try (Run run = Run.begin()) {
             List<Build> builds = comparesReleases
-                    ? List.of(Build.current(), Build.release(Build.PREVIOUS_RELEASE, run))
+                    ? List.of(Build.current(), Build.release(Release.previous(), run))
                     : List.of(Build.current());
             for (int nodes : CLUSTER_SIZES) {
                 compare(builds, nodes, effort.of(20, 8), progress, rows);

@@ -16,6 +16,7 @@ import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.process.Cgroup;
 import dev.metallbj.lab.process.ProcessUsage;
 import dev.metallbj.lab.project.ProjectFiles;
+import dev.metallbj.lab.project.Release;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.lab.run.Run;
 import dev.metallbj.lab.webhook.LoopbackWebhook;
@@ -118,14 +119,14 @@ public final class IdleBenchmark implements Measurement {
                 double perMinute = (cpuSeconds(released) - before) / NODES * 60 / period.toSeconds();
                 components.forEach(one -> rows.accept(one.row(count, period)));
                 rows.accept(Row.of(
-                        "speakers of " + Build.PREVIOUS_RELEASE + ", meanwhile",
+                        "speakers of " + Release.previous().commit() + ", meanwhile",
                         Measure.of("CPU", perMinute, "s/min")));
             }
         }
     }
 
     private static Lab startReference(Run run, Progress progress) {
-        Build release = Build.release(Build.PREVIOUS_RELEASE, run);
+        Build release = Build.release(Release.previous(), run);
         return BenchLab.startGossiping(Lab.builder().nodes(NODES).dist(release.dist()), progress);
     }
 
