@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  * Counts the frames that one interface of a node sends in any second, separately for ARP and NDP. Claims and replies to
  * clients do not count, because MetalLB sends them too.
  */
-final class FrameBudget implements Consumer<Frame> {
+public final class FrameBudget implements Consumer<Frame> {
     private static final int SPEAKER_LIMIT = 8;
 
     /** Includes the kernel's replies to other nodes. By default, ARP inspection shuts a port down at 15. */
@@ -32,7 +32,7 @@ final class FrameBudget implements Consumer<Frame> {
     private final Map<IpFamily, Deque<Sent>> lastSecond = new EnumMap<>(IpFamily.class);
     private boolean isExceeded;
 
-    FrameBudget(Cluster cluster, Node node, Port port, Consumer<Violation> onViolation) {
+    public FrameBudget(Cluster cluster, Node node, Port port, Consumer<Violation> onViolation) {
         this.cluster = cluster;
         this.node = node;
         this.port = port;

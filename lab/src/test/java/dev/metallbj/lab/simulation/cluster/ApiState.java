@@ -74,6 +74,12 @@ public record ApiState(
         return with(view.namespace() + "/" + view.name(), new Service(view, revision + 1));
     }
 
+    ApiState withoutService(String key) {
+        SortedMap<String, Service> rest = new TreeMap<>(services);
+        rest.remove(key);
+        return new ApiState(revision + 1, nodes, readyNodes, readySpeakers, containers, rest);
+    }
+
     ApiState withEndpoints(String key, Endpoints endpoints) {
         Service before = Objects.requireNonNull(services.get(key));
         return with(key, new Service(before.view.withEndpoints(endpoints), before.revision));

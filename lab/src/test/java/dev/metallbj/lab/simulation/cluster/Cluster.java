@@ -57,9 +57,9 @@ public final class Cluster {
     private final List<SpeakerPod> speakerPods = new ArrayList<>();
     private final GossipNetwork gossipNetwork;
     private final ApiServer api;
-    private final Config config;
     private final ControlPlane controlPlane;
     private final HomeController controller;
+    private Config config;
     private Consumer<Warning> warningListener = _ -> {};
 
     /**
@@ -284,6 +284,11 @@ public final class Cluster {
 
     Config config() {
         return config;
+    }
+
+    /** Replaces the pool and its advertisement. Call it before the speakers start. */
+    void setConfig(Config newConfig) {
+        config = newConfig;
     }
 
     GossipNetwork gossipNetwork() {

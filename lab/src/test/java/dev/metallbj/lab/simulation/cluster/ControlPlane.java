@@ -27,6 +27,7 @@ public final class ControlPlane {
     private final Map<String, Long> heartbeats = new HashMap<>();
     private final Map<String, Long> leaseRenewals = new HashMap<>();
     private final Map<String, List<String>> pods = new TreeMap<>();
+    private final Map<String, List<String>> terminatingPods = new TreeMap<>();
     private final Set<String> everNotReady = new HashSet<>();
 
     ControlPlane(Cluster cluster) {
@@ -40,6 +41,11 @@ public final class ControlPlane {
         return pods.computeIfAbsent(service, _ -> new ArrayList<>());
     }
 
+    /** The nodes among {@link #pods} whose Pods still serve, but are no longer ready. */
+    List<String> terminatingPods(String service) {
+        return terminatingPods.computeIfAbsent(service, _ -> new ArrayList<>());
+    }
+
     public boolean wasEverNotReady(String node) {
         return everNotReady.contains(node);
     }
@@ -47,7 +53,9 @@ public final class ControlPlane {
     Endpoints endpoints(String service) {
         Set<String> serving = new TreeSet<>(pods(service));
         serving.retainAll(cluster.api().state().readyNodes());
-        return serving.isEmpty() ? Endpoints.NONE : new Endpoints(true, serving);
+        Set<String> ready = new TreeSet<>(serving);
+        terminatingPods(service).forEach(ready::remove);
+        return new Endpoints(!serving.isEmpty(), serving, ready);
     }
 
     void sync() {

@@ -33,19 +33,20 @@ public final class Node {
         PAUSED,
         NOT_FORWARDING,
         KUBELET_STOPPED,
+        KERNEL_CHECKS_LOST,
         NOT_READY
     }
 
     private final Cluster cluster;
     private final int number;
     private final String name;
-    private final int newestRules;
     private final SplittableRandom random;
     private final List<Port> ports = new ArrayList<>();
     private final List<Port> servicePorts;
     private final Kernel kernel = new Kernel(ports);
     private final List<Condition> conditions = new ArrayList<>();
     private Optional<SimulatedSpeaker> speaker = Optional.empty();
+    private int newestRules;
     private long speakerStartedAt;
     private long speakerExitedAt;
     private int speakerStarts;
@@ -168,6 +169,20 @@ public final class Node {
         Runnable restart = hold(Condition.SPEAKER_STOPPED);
         speaker.ifPresent(SimulatedSpeaker::terminate);
         return restart;
+    }
+
+    /** Makes the speakers that start from now on a version that knows the rule sets up to this one. */
+    public void setNewestRules(int rules) {
+        newestRules = rules;
+    }
+
+    /** Discards the results of the speaker's kernel checks, as if its gossip thread were too slow to report them. */
+    public Runnable loseKernelChecks() {
+        return hold(Condition.KERNEL_CHECKS_LOST);
+    }
+
+    boolean losesKernelChecks() {
+        return has(Condition.KERNEL_CHECKS_LOST);
     }
 
     /** SIGSTOP. */

@@ -56,6 +56,9 @@ final class SpeakerCache implements ClusterView {
                 inbox.serviceChanged(key);
             }
         });
+        before.services().keySet().stream()
+                .filter(key -> !next.services().containsKey(key))
+                .forEach(inbox::serviceChanged);
         next.containers().forEach((name, status) -> {
             if (!status.equals(before.containers().get(name))) {
                 speakerChangedAt.put(name, cluster.scheduler().now());

@@ -168,7 +168,9 @@ final class SpeakerProcess implements SimulatedSpeaker {
 
                     @Override
                     public void kernelResponded(String other, boolean accepted) {
-                        runAndWake(() -> inbox.kernelResponded(other, accepted));
+                        if (!node.losesKernelChecks()) {
+                            runAndWake(() -> inbox.kernelResponded(other, accepted));
+                        }
                     }
                 },
                 new MemberlistMetrics(metrics),
@@ -201,6 +203,10 @@ final class SpeakerProcess implements SimulatedSpeaker {
     @Override
     public boolean reportsAnnouncing(String service) {
         return reporter.isAnnounced(service);
+    }
+
+    StatusReporter reporter() {
+        return reporter;
     }
 
     @Override

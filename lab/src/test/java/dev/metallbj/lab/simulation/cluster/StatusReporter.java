@@ -2,11 +2,13 @@ package dev.metallbj.lab.simulation.cluster;
 
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.lab.simulation.time.Timeline;
+import dev.metallbj.runtime.report.Move;
 import dev.metallbj.runtime.report.NodeReport.Problem;
 import dev.metallbj.speaker.layer2.telemetry.AnnouncedServices;
 import dev.metallbj.speaker.layer2.telemetry.ServiceEvents;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.text.EventReason;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -21,6 +23,9 @@ final class StatusReporter implements AnnouncedServices, ServiceEvents {
     private final Node node;
     private final ReportWriter statuses;
     private final ReportWriter away;
+    private final List<Move> moves = new ArrayList<>();
+    private final List<String> serviceWarnings = new ArrayList<>();
+    private List<Problem> problems = List.of();
 
     /** @param process runs an action in the speaker's process */
     StatusReporter(Cluster cluster, Node node, Consumer<Runnable> process, SplittableRandom random) {
@@ -33,6 +38,19 @@ final class StatusReporter implements AnnouncedServices, ServiceEvents {
 
     boolean isAnnounced(String service) {
         return statuses.contains(service);
+    }
+
+    /** The moves that the speaker has described in Events. */
+    List<Move> moves() {
+        return moves;
+    }
+
+    List<String> serviceWarnings() {
+        return serviceWarnings;
+    }
+
+    List<Problem> currentProblems() {
+        return problems;
     }
 
     @Override
@@ -67,16 +85,19 @@ final class StatusReporter implements AnnouncedServices, ServiceEvents {
 
     @Override
     public void problems(List<Problem> present) {
+        problems = present;
         timeline.trace(node + " reports problems " + present);
     }
 
     @Override
     public void normal(String service, EventReason reason, String message, Map<String, String> annotations) {
+        Move.of(annotations).ifPresent(moves::add);
         timeline.trace(node + " Event " + reason + " on " + service + ": " + message);
     }
 
     @Override
     public void warning(String service, EventReason reason, String message) {
+        serviceWarnings.add(service + " " + reason + ": " + message);
         cluster.emit(new Cluster.Warning(node, reason, message));
     }
 

@@ -87,7 +87,8 @@ public final class FaultInjector {
         cluster.timeline().add(text);
     }
 
-    private Runnable apply(Fault fault) {
+    /** Applies the fault now, whatever its times, until the returned action runs. */
+    public Runnable apply(Fault fault) {
         Node node = cluster.node(Math.max(1, fault.node()));
         Segment segment = cluster.segment(fault.network());
         Port port = node.port(fault.network());

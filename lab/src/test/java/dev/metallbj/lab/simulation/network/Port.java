@@ -29,6 +29,7 @@ public final class Port {
     private Consumer<Frame> receiver = _ -> {};
     private Consumer<Frame> sendListener = _ -> {};
     private Runnable carrierListener = () -> {};
+    private boolean isAddressRemoved;
     private int disconnections;
     private long carrierChanges;
 
@@ -89,7 +90,13 @@ public final class Port {
 
     /** Whether {@link #address} is assigned to the interface. */
     public boolean hasSubnet() {
-        return !isNode || segment.hasNodeAddresses();
+        return !isNode || (segment.hasNodeAddresses() && !isAddressRemoved);
+    }
+
+    /** Leaves a node's interface with only its link-local address. */
+    public void removeAddress() {
+        isAddressRemoved = true;
+        carrierListener.run();
     }
 
     public boolean hasCarrier() {
