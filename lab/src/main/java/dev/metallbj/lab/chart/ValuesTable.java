@@ -19,11 +19,11 @@ final class ValuesTable {
                 # metallb Helm chart
 
                 This chart installs the metallb-java controller, speaker and CRDs. The image is not published in a
-                public registry, so build and push it first. Then run this command from the repository root:
+                public registry, so build and push it first. Then run these commands from the repository root:
 
                 ```sh
-                helm install metallb helm/metallb -n metallb-system --create-namespace \\
-                  --set image.repository=registry.example/you/metallb-java
+                echo 'image: {repository: registry.example/you/metallb-java}' >> values.yaml
+                helm install metallb helm/metallb -n metallb-system -f values.yaml --create-namespace --wait
                 ```
 
                 For the full procedure, see `docs/installation/install.md` in the repository.
