@@ -113,7 +113,7 @@ bench: network routers apiserver dist ## Run the published benchmarks (50 minute
 	@$(PACKAGE) -Pbench -Dbench.dist='$(CURDIR)/target/image/installed/components' \
 		-Dbench.args='$(if $(QUICK),--quick) $(if $(ONLY),--only=$(ONLY)) $(if $(DOCS),--docs)'
 
-bench-quick: ## Run a selection of the benchmarks with few samples (5 minutes).
+bench-quick: ## Run a selection of the benchmarks with few samples (4 minutes).
 	@$(MAKE) bench QUICK=1
 
 lint-workflows: ## Check the GitHub Actions workflows.

@@ -50,7 +50,6 @@
     <jacoco.version>0.8.16</jacoco.version>
     <junit.version>5.14.5</junit.version>
     <archunit.version>1.5.1</archunit.version>
-    <jmh.version>1.37</jmh.version>
     <errorprone.version>2.50.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
@@ -181,11 +180,6 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit-junit5</artifactId>
         <version>${archunit.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.openjdk.jmh</groupId>
-        <artifactId>jmh-core</artifactId>
-        <version>${jmh.version}</version>
       </dependency>
       <dependency>
         <groupId>org.testcontainers</groupId>

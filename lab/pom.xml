@@ -34,10 +34,6 @@
       <artifactId>metallb-speaker</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.openjdk.jmh</groupId>
-      <artifactId>jmh-core</artifactId>
-    </dependency>
-    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
@@ -51,20 +47,6 @@
 
   <build>
     <plugins>
-      <!-- Generates JMH's benchmark code under target, which Error Prone and NullAway skip. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <annotationProcessorPaths combine.children="append">
-            <path>
-              <groupId>org.openjdk.jmh</groupId>
-              <artifactId>jmh-generator-annprocess</artifactId>
-              <version>${jmh.version}</version>
-            </path>
-          </annotationProcessorPaths>
-        </configuration>
-      </plugin>
       <!-- No other module is being built by now, so the unit tests can use both cores of a small machine. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

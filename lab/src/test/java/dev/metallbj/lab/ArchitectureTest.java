@@ -239,11 +239,7 @@ class ArchitectureTest {
             .dependOnClassesThat(resideInAnyPackage("org.pcap4j.."));
 
     @ArchTest
-    static final ArchRule everyPackageIsNullMarked = classes()
-            .that()
-            // JMH generates these classes for the benchmarks.
-            .resideOutsideOfPackage("..jmh_generated..")
-            .should(resideInANullMarkedPackage());
+    static final ArchRule everyPackageIsNullMarked = classes().should(resideInANullMarkedPackage());
 
     private static DescribedPredicate<JavaAccess<?>> readsTheClockOrTheEnvironment() {
         return DescribedPredicate.describe("reads the clock or the environment", access -> {

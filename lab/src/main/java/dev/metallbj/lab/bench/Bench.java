@@ -2,9 +2,7 @@ package dev.metallbj.lab.bench;
 
 import dev.metallbj.lab.bench.assignment.AssignmentLatencyBenchmark;
 import dev.metallbj.lab.bench.assignment.BulkAssignmentBenchmark;
-import dev.metallbj.lab.bench.assignment.PoolEditBenchmark;
 import dev.metallbj.lab.bench.bgp.BgpOutageBenchmark;
-import dev.metallbj.lab.bench.bgp.BgpRoutesBenchmark;
 import dev.metallbj.lab.bench.failover.FailoverBenchmark;
 import dev.metallbj.lab.bench.failover.FailoverTimeBenchmark;
 import dev.metallbj.lab.bench.failover.FalseFailoverBenchmark;
@@ -12,25 +10,16 @@ import dev.metallbj.lab.bench.failover.FreezeBenchmark;
 import dev.metallbj.lab.bench.failover.LargeGroupFailoverBenchmark;
 import dev.metallbj.lab.bench.failover.LatencySpikeBenchmark;
 import dev.metallbj.lab.bench.failover.LoadedFailoverBenchmark;
-import dev.metallbj.lab.bench.failover.PlannedMoveBenchmark;
 import dev.metallbj.lab.bench.failover.RepeatedFailoverBenchmark;
-import dev.metallbj.lab.bench.failover.SpeakerOutageBenchmark;
 import dev.metallbj.lab.bench.measure.Effort;
 import dev.metallbj.lab.bench.measure.MarkdownTable;
 import dev.metallbj.lab.bench.measure.Progress;
 import dev.metallbj.lab.bench.measure.Row;
-import dev.metallbj.lab.bench.micro.AllocatorBenchmark;
-import dev.metallbj.lab.bench.micro.PlanningBenchmark;
-import dev.metallbj.lab.bench.micro.SpeakerMicroBenchmark;
 import dev.metallbj.lab.bench.reply.ArpLatencyBenchmark;
 import dev.metallbj.lab.bench.reply.ArpNoiseBenchmark;
-import dev.metallbj.lab.bench.reply.ArpThroughputBenchmark;
-import dev.metallbj.lab.bench.reply.NdpLatencyBenchmark;
 import dev.metallbj.lab.bench.resources.FootprintBenchmark;
-import dev.metallbj.lab.bench.resources.GossipCostBenchmark;
 import dev.metallbj.lab.bench.resources.IdleBenchmark;
 import dev.metallbj.lab.bench.resources.JvmFlagsBenchmark;
-import dev.metallbj.lab.bench.resources.RepeatedStartBenchmark;
 import dev.metallbj.lab.bench.resources.ResourceLimitsBenchmark;
 import dev.metallbj.lab.bench.resources.RetainedHeapBenchmark;
 import dev.metallbj.lab.bench.resources.StartupBenchmark;
@@ -60,13 +49,8 @@ public final class Bench {
                     "service", "time from creating a Service until it has an IP", 25, new AssignmentLatencyBenchmark()),
             BenchmarkDefinition.quick(
                     "arp", "ARP reply latency, measured on the client's interface", 15, new ArpLatencyBenchmark()),
-            BenchmarkDefinition.of("ndp", "NDP reply latency, measured by a client process", new NdpLatencyBenchmark()),
             BenchmarkDefinition.of(
                     "noise", "speaker CPU time for 10,000 ARP requests that need no reply", new ArpNoiseBenchmark()),
-            BenchmarkDefinition.of(
-                    "answers",
-                    "ARP throughput of one speaker, with 32 requests in flight",
-                    new ArpThroughputBenchmark()),
             BenchmarkDefinition.quick(
                     "footprint",
                     "startup time, CPU and memory with 0, 1,300 and 10,000 Services",
@@ -77,10 +61,6 @@ public final class Bench {
                     "restarts with 20 and 1,300 Services, with and without a 100m limit, compared with the previous"
                             + " release",
                     new StartupBenchmark()),
-            BenchmarkDefinition.of(
-                    "starts",
-                    "repeated starts with 10,000 Services, limited to 100m and 100Mi",
-                    new RepeatedStartBenchmark()),
             BenchmarkDefinition.of(
                     "limits",
                     "startup in a typical and a ten times larger cluster, limited to 100m and 100Mi",
@@ -96,20 +76,12 @@ public final class Bench {
                     "controller load while the status page is open, with 10,000 Services",
                     new StatusPageBenchmark()),
             BenchmarkDefinition.of("heap", "heap usage per Service", new RetainedHeapBenchmark()),
-            BenchmarkDefinition.quick(
-                    "allocator", "time to allocate and release an IP, in memory", 15, new AllocatorBenchmark()),
-            BenchmarkDefinition.of(
-                    "planning", "one planning pass over all Services, in memory", new PlanningBenchmark()),
-            BenchmarkDefinition.quick(
-                    "parts", "ARP and NDP replies, elections and gossip, in memory", 35, new SpeakerMicroBenchmark()),
             BenchmarkDefinition.of(
                     "assignment",
                     "bulk IP assignment, compared with a plain write loop and the previous release",
                     new BulkAssignmentBenchmark()),
-            BenchmarkDefinition.of("edits", "pool changes with 10,000 Services", new PoolEditBenchmark()),
             BenchmarkDefinition.quick(
                     "requests", "API requests per Service, by verb and resource", 35, new ApiRequestsBenchmark()),
-            BenchmarkDefinition.of("gossip", "idle gossip CPU and traffic of one speaker", new GossipCostBenchmark()),
             BenchmarkDefinition.of(
                     "scale",
                     "node failure and rolling restart with 100 speakers and 10,000 Services",
@@ -150,19 +122,9 @@ public final class Bench {
                     "IPs that move because of packet loss or busy CPUs",
                     new FalseFailoverBenchmark()),
             BenchmarkDefinition.of(
-                    "planned", "packet loss and overlap during planned moves", new PlannedMoveBenchmark()),
-            BenchmarkDefinition.of(
-                    "speaker-gone",
-                    "the announcing speaker is replaced or killed while its node stays up",
-                    new SpeakerOutageBenchmark()),
-            BenchmarkDefinition.of(
                     "bgp-outage",
                     "packet loss behind a router, with 54 ECMP flows over three nodes",
-                    BgpOutageBenchmark::measure),
-            BenchmarkDefinition.of(
-                    "bgp-routes",
-                    "advertising 10,000 routes to two routers, compared with FRR",
-                    BgpRoutesBenchmark::measure));
+                    BgpOutageBenchmark::measure));
 
     private final Options options;
     private final Progress progress = new Progress(System.out);

@@ -38,7 +38,7 @@ record Options(Effort effort, List<String> only, boolean docs) {
             }
         }
         for (String name : only) {
-            if (!names.contains(name) && !RemovedBenchmarks.TESTS.containsKey(name)) {
+            if (!names.contains(name) && !RemovedBenchmarks.contains(name)) {
                 throw new IllegalArgumentException("unknown benchmark \"" + name + "\"; valid names: " + names);
             }
         }

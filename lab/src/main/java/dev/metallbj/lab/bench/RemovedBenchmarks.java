@@ -3,24 +3,50 @@ package dev.metallbj.lab.bench;
 import java.util.List;
 import java.util.Map;
 
-/** Maps the names of removed benchmarks, which {@code --only} still accepts, to the tests that replace them. */
+/** Maps the names of removed benchmarks, which {@code --only} still accepts, to what replaces them. */
 final class RemovedBenchmarks {
+    /** The integration tests that cover the same scenario. */
     static final Map<String, String> TESTS = Map.of(
             "gossip-cut", "SplitBrainIT",
             "interfaces", "InterfaceChangesIT",
             "partition", "SplitBrainIT",
             "pause", "GossipFailoverIT",
+            "planned", "StandInIT",
+            "speaker-gone", "StandInIT",
             "start", "StandInIT",
             "wire-check", "NetworkTypesIT");
 
+    /** The benchmarks that measure the most similar work. */
+    static final Map<String, String> BENCHMARKS = Map.of(
+            "allocator", "assignment",
+            "answers", "arp",
+            "bgp-routes", "bgp-outage",
+            "edits", "assignment",
+            "gossip", "rest",
+            "ndp", "arp",
+            "parts", "arp",
+            "planning", "assignment",
+            "starts", "limits");
+
     private RemovedBenchmarks() {}
+
+    static boolean contains(String name) {
+        return TESTS.containsKey(name) || BENCHMARKS.containsKey(name);
+    }
 
     /** Returns a message for each of the names that belongs to a removed benchmark. */
     static List<String> notices(List<String> names) {
         return names.stream()
-                .filter(TESTS::containsKey)
-                .map(name -> "the benchmark \"" + name + "\" was replaced by the integration test " + TESTS.get(name)
-                        + "; see docs/development/testing.md")
+                .filter(RemovedBenchmarks::contains)
+                .map(RemovedBenchmarks::notice)
                 .toList();
+    }
+
+    private static String notice(String name) {
+        String test = TESTS.get(name);
+        return "the benchmark \"" + name + "\" was "
+                + (test == null
+                        ? "removed; the most similar one is \"" + BENCHMARKS.get(name) + "\""
+                        : "replaced by the integration test " + test + "; see docs/development/testing.md");
     }
 }

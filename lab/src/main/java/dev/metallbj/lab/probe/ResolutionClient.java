@@ -8,8 +8,6 @@ import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -85,40 +83,6 @@ public final class ResolutionClient implements AutoCloseable {
                 }
             }
             return Optional.empty();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot send a request from " + client, e);
-        }
-    }
-
-    /**
-     * Requests the IPs in rotation, with several requests in flight.
-     *
-     * @param inFlight the number of requests in flight
-     * @return replies per second
-     */
-    public double repliesPerSecond(List<IpAddress> addresses, int inFlight, Duration time) {
-        List<byte[]> requests = new ArrayList<>();
-        addresses.forEach(ip -> requests.add(buildRequest(ip)));
-        try {
-            int next = 0;
-            int waiting = 0;
-            long answers = 0;
-            long begin = System.nanoTime();
-            long end = begin + time.toNanos();
-            while (System.nanoTime() - end < 0) {
-                while (waiting < inFlight) {
-                    socket.send(requests.get(next));
-                    next = (next + 1) % requests.size();
-                    waiting++;
-                }
-                if (socket.receive(buffer) == 0) {
-                    waiting = 0; // The requests in flight were lost.
-                } else if (isReply()) {
-                    answers++;
-                    waiting = Math.max(0, waiting - 1);
-                }
-            }
-            return answers * 1e9 / (System.nanoTime() - begin);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot send a request from " + client, e);
         }

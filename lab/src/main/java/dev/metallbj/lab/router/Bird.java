@@ -39,13 +39,6 @@ public final class Bird extends Router {
                 .count();
     }
 
-    /** Returns the number of IPv4 paths. */
-    public int routeCount() {
-        return Integer.parseInt(matches("(\\d+) of", birdc("show route table master4 count"))
-                .findFirst()
-                .orElseThrow());
-    }
-
     @Override
     public Set<ReceivedRoute> routes(String prefix) {
         return Stream.of(birdc("show route all where net = " + prefix).split("BGP.origin"))

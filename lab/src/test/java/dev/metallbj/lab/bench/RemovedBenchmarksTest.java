@@ -31,7 +31,14 @@ class RemovedBenchmarksTest {
     }
 
     @Test
+    void aRemovedNameWithoutATestPrintsASimilarBenchmark() {
+        assertEquals(List.of(), select("--only=starts"));
+        assertEquals(List.of("the benchmark \"starts\" was removed; the most similar one is \"limits\""), printed);
+    }
+
+    @Test
     void everyReplacementExists() throws IOException {
+        assertTrue(Bench.names().containsAll(RemovedBenchmarks.BENCHMARKS.values()));
         for (String test : RemovedBenchmarks.TESTS.values()) {
             try (Stream<Path> files = Files.walk(ProjectFiles.root().resolve("lab/src/test/java"))) {
                 assertTrue(files.anyMatch(file -> file.endsWith(test + ".java")), test);

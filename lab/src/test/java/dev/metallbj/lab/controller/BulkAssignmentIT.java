@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests that the controller makes the minimum number of writes for many Services, as counted by the API server.
- * {@code make bench ONLY=assignment,edits} measures the duration.
+ * {@code make bench ONLY=assignment} measures the duration.
  */
 @Tag("api")
 class BulkAssignmentIT {

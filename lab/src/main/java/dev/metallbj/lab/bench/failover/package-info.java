@@ -1,4 +1,4 @@
-/** Benchmarks of what a layer 2 client observes during failures, partitions, restarts and planned moves. */
+/** Benchmarks of what a layer 2 client observes when nodes fail, freeze or lose packets. */
 @NullMarked
 package dev.metallbj.lab.bench.failover;
 

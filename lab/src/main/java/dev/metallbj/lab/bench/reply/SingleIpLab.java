@@ -15,7 +15,7 @@ import java.util.Map;
 final class SingleIpLab implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String SERVICE =
-            "{apiVersion: v1, kind: Service, metadata: {name: one}, spec: {type: LoadBalancer, ipFamilies: [FAMILY], ports: [{port: 80}]}}";
+            "{apiVersion: v1, kind: Service, metadata: {name: one}, spec: {type: LoadBalancer, ports: [{port: 80}]}}";
 
     private final Lab lab;
     private final ComponentProcess speaker;
@@ -29,22 +29,13 @@ final class SingleIpLab implements AutoCloseable {
 
     /** Starts the lab with an IPv4 Service, and returns once it is announced. */
     static SingleIpLab start(Progress progress) {
-        return start(BenchLab.SMALL_POOL, "IPv4", progress);
-    }
-
-    /** Like {@link #start}, with an IPv6 Service. */
-    static SingleIpLab startIpv6(Progress progress) {
-        return start(BenchLab.IPV6_POOL, "IPv6", progress);
-    }
-
-    private static SingleIpLab start(String pool, String family, Progress progress) {
-        Lab lab = BenchLab.start(1, pool, progress);
+        Lab lab = BenchLab.start(1, BenchLab.SMALL_POOL, progress);
         try {
             LabNode node = lab.nodes().getFirst();
             progress.step("starting controller and speaker");
             ComponentProcess controller = lab.startController();
             ComponentProcess speaker = lab.startSpeaker(node);
-            lab.apiServer().manifests().applyText(SERVICE, "default", Map.of("FAMILY", family));
+            lab.apiServer().manifests().applyText(SERVICE, "default", Map.of());
             lab.endpoints().setReady("default", "one", List.of(node));
             speaker.awaitLog(line -> line.event().equals("serviceAnnounced"), TIMEOUT);
             IpAddress ip = address(lab);
@@ -78,8 +69,7 @@ final class SingleIpLab implements AutoCloseable {
 
     /** Returns the node's own IP, for which its kernel replies. */
     IpAddress nodeIp() {
-        var addresses = lab.nodes().getFirst().host().addresses();
-        return IpAddress.parse(ip.isV4() ? addresses.v4() : addresses.v6());
+        return IpAddress.parse(lab.nodes().getFirst().host().addresses().v4());
     }
 
     @Override

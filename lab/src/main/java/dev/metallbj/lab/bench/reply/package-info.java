@@ -1,4 +1,4 @@
-/** Benchmarks of the latency, throughput and CPU cost of a speaker's ARP and NDP replies. */
+/** Benchmarks of the latency and CPU cost of a speaker's ARP replies. */
 @NullMarked
 package dev.metallbj.lab.bench.reply;
 
