@@ -1,15 +1,17 @@
-package dev.metallbj.speaker.layer2;
+package dev.metallbj.lab.simulation.scripted;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.metallbj.election.ServiceView.TrafficPolicy;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the rolling update of two Pods behind Services with the Local traffic policy (behaviour 5.9 and 5.10). */
+@Tag("long")
 class ApplicationRolloutTest {
     private static final int NODES = 3;
     private static final int REPLICAS = 2;
@@ -22,36 +24,31 @@ class ApplicationRolloutTest {
     private static final int TERMINATION_MILLIS = 3_000;
     private static final int END_MILLIS = 7_000;
 
-    /** A Pod that is ready between two times, and then serves until it has terminated. */
+    /** A Pod that is ready between two times, and then serves until it has terminated. Nodes count from 0. */
     private record Pod(int node, int from, int until) {}
 
-    private final HomeNodeSimulation segment = new HomeNodeSimulation(NODES, SERVICES);
+    private final Script script = new Script("services=0 nodes=" + NODES);
 
-    @ParameterizedTest(name = "{0} ms between Pods, speaker {1} lags")
-    @CsvSource({"500, 0", "500, 1", "1500, 0", "1500, 2", "2500, 1", "2500, 2"})
-    void anIpMovesAtMostOncePerReplacedPod(int interval, int lagging) {
+    @ParameterizedTest(name = "{0} ms between Pods, {1} lags")
+    @CsvSource({"500, n1", "500, n2", "1500, n1", "1500, n3", "2500, n2", "2500, n3"})
+    void anIpMovesAtMostOncePerReplacedPod(int interval, String lagging) {
         for (int service = 0; service < SERVICES; service++) {
-            segment.setHomeNode(service, SimulatedSegment.name(service % NODES));
+            String name = script.addService(script.poolAddress(service), TrafficPolicy.LOCAL);
+            script.api().setHome(name, script.nodeNames().get(service % NODES));
         }
         writeEndpoints(interval, -1);
-        segment.run(2_000);
-        segment.takeMoves();
+        script.settle(5_000);
 
+        script.begin("API_LAG " + lagging + " " + WATCH_LAG_MILLIS);
         for (int time = 0; time < END_MILLIS; time += STEP_MILLIS) {
-            segment.speakers().setApiReachable(lagging, false);
-            if (List.of(0, interval, TERMINATION_MILLIS, interval + TERMINATION_MILLIS)
-                    .contains(time)) {
-                writeEndpoints(interval, time);
-            }
-            segment.run(WATCH_LAG_MILLIS);
-            segment.speakers().setApiReachable(lagging, true);
-            segment.run(STEP_MILLIS - WATCH_LAG_MILLIS);
+            writeEndpoints(interval, time);
+            script.run(STEP_MILLIS);
         }
 
-        assertEquals(0, segment.longestOutage);
-        segment.takeMoves().forEach((ip, moves) -> assertTrue(moves.size() <= REPLICAS, () -> ip + ": " + moves));
+        script.assertOutageAtMost(0);
+        script.assertMovesPerIpAtMost(REPLICAS);
         for (int service = 0; service < SERVICES; service++) {
-            String owner = SimulatedSegment.name(segment.owners().get(service));
+            String owner = script.owners().get(service);
             assertTrue(nodes(pods(service, interval), END_MILLIS, 0).contains(owner), owner + " has a new Pod");
         }
     }
@@ -59,7 +56,11 @@ class ApplicationRolloutTest {
     private void writeEndpoints(int interval, int time) {
         for (int service = 0; service < SERVICES; service++) {
             List<Pod> pods = pods(service, interval);
-            segment.endpoints(service, nodes(pods, time, TERMINATION_MILLIS), nodes(pods, time, 0));
+            script.api()
+                    .setPods(
+                            script.services().get(service),
+                            nodes(pods, time, TERMINATION_MILLIS),
+                            nodes(pods, time, 0));
         }
     }
 
@@ -71,10 +72,10 @@ class ApplicationRolloutTest {
                 new Pod(service / NODES / NODES, interval, Integer.MAX_VALUE));
     }
 
-    private static Set<String> nodes(List<Pod> pods, int time, int grace) {
+    private Set<String> nodes(List<Pod> pods, int time, int grace) {
         return pods.stream()
                 .filter(pod -> pod.from() <= time && time - grace < pod.until())
-                .map(pod -> SimulatedSegment.name(pod.node()))
+                .map(pod -> script.nodeNames().get(pod.node()))
                 .collect(Collectors.toSet());
     }
 }
