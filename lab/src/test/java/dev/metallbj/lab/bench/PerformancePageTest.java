@@ -198,7 +198,8 @@ class PerformancePageTest {
         assertFalse(Options.parse(List.of("--quick"), names).wants(noise));
         assertTrue(Options.parse(List.of("--quick"), names).wants(arp));
         assertTrue(Options.parse(List.of("--quick", "--only=noise"), names).wants(noise));
-        var unknown = assertThrows(IllegalArgumentException.class, () -> Options.parse(List.of("--only=ndp"), names));
-        assertEquals("unknown benchmark \"ndp\"; valid names: [arp, noise]", unknown.getMessage());
+        var unknown =
+                assertThrows(IllegalArgumentException.class, () -> Options.parse(List.of("--only=unknown"), names));
+        assertEquals("unknown benchmark \"unknown\"; valid names: [arp, noise]", unknown.getMessage());
     }
 }
