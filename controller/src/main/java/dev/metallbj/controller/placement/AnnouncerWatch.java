@@ -43,9 +43,6 @@ final class AnnouncerWatch implements AutoCloseable {
     private final ObjectCache<dev.metallbj.crd.L2Advertisement> advertisements;
     private final Consumer<String> listener;
     private final Map<String, NodeFacts> nodes = new ConcurrentHashMap<>();
-    /** The keys of the Pods whose version needs the home annotation. */
-    private final Set<String> olderPods = ConcurrentHashMap.newKeySet();
-
     private final Set<String> notReady = ConcurrentHashMap.newKeySet();
 
     /** The node of each ready Pod, by the Pod's key. */
@@ -61,8 +58,8 @@ final class AnnouncerWatch implements AutoCloseable {
      *
      * @param client the client for the watches
      * @param namespace the controller's namespace
-     * @param listener receives each node whose speaker Pod changed its readiness or version; runs on the client's
-     *     thread and must not block
+     * @param listener receives each node whose speaker Pod changed its readiness; runs on the client's thread and
+     *     must not block
      */
     AnnouncerWatch(KubernetesClient client, String namespace, Consumer<String> listener) {
         this.listener = listener;
@@ -125,11 +122,6 @@ final class AnnouncerWatch implements AutoCloseable {
         return notReady.contains(node);
     }
 
-    /** Returns whether the label or image tag of any speaker Pod names a version that needs the home annotation. */
-    boolean hasOlderPods() {
-        return !olderPods.isEmpty();
-    }
-
     /** Returns the names of all known nodes. Any thread. */
     Set<String> nodeNames() {
         return nodes.keySet();
@@ -170,10 +162,7 @@ final class AnnouncerWatch implements AutoCloseable {
                 change.kind() != Change.Kind.DELETED && change.object().isReady();
         String node = change.object().getSpec().nodeName();
         String before = isReady ? readyPods.put(change.key(), node) : readyPods.remove(change.key());
-        boolean isOlder = change.kind() != Change.Kind.DELETED
-                && SpeakerVersions.needsAnnotation(change.object().speakerVersion());
-        boolean versionChanged = isOlder ? olderPods.add(change.key()) : olderPods.remove(change.key());
-        if (versionChanged || isReady != (before != null) || isReady && !node.equals(before)) {
+        if (isReady != (before != null) || isReady && !node.equals(before)) {
             changed.set(true);
             listener.accept(node);
         }

@@ -7,7 +7,6 @@ import dev.metallbj.runtime.kubernetes.informer.Informers;
 import dev.metallbj.runtime.kubernetes.informer.ObjectCache;
 import dev.metallbj.runtime.kubernetes.informer.Selection;
 import dev.metallbj.runtime.kubernetes.informer.WatchPermissions;
-import dev.metallbj.runtime.report.NodeReport;
 import dev.metallbj.runtime.report.ServicesAwayFromHome;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.LinkedHashSet;
@@ -17,8 +16,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * Watches the speakers' ConfigurationStates for their versions, and for the Services that they announce without being
- * the home node (behaviour 1.4).
+ * Watches the speakers' ConfigurationStates for the Services that they announce without being the home node
+ * (behaviour 1.4).
  */
 final class SpeakerStateWatch implements AutoCloseable {
     private static final String SPEAKER_SELECTOR = "metallb.io/component-type=speaker";
@@ -30,15 +29,12 @@ final class SpeakerStateWatch implements AutoCloseable {
     /** The list of Services in each object that has one, by object name. */
     private final Map<String, String> messages = new ConcurrentHashMap<>();
 
-    /** The names of the objects whose speaker version needs the home annotation. */
-    private final Set<String> older = ConcurrentHashMap.newKeySet();
-
     /**
      * Creates the watch without starting it.
      *
      * @param namespace the controller's namespace
-     * @param listener receives the name of each object whose Services or version changed; runs on the client's thread
-     *     and must not block
+     * @param listener receives the name of each object whose Services changed; runs on the client's thread and must
+     *     not block
      */
     SpeakerStateWatch(KubernetesClient client, String namespace, Consumer<String> listener) {
         this.listener = listener;
@@ -62,11 +58,6 @@ final class SpeakerStateWatch implements AutoCloseable {
         return Set.copyOf(messages.keySet());
     }
 
-    /** Returns the names of the objects whose speaker version needs the home annotation. Any thread. */
-    Set<String> olderObjects() {
-        return Set.copyOf(older);
-    }
-
     /** Returns the Services that this object lists, in order. Any thread. */
     Set<ServiceKey> of(String object) {
         Set<ServiceKey> services = new LinkedHashSet<>();
@@ -83,11 +74,7 @@ final class SpeakerStateWatch implements AutoCloseable {
         String object = change.object().getMetadata().getName();
         String now = change.kind() == Change.Kind.DELETED ? "" : message(change.object());
         String before = now.isEmpty() ? messages.remove(object) : messages.put(object, now);
-        boolean isOlder = change.kind() != Change.Kind.DELETED
-                && SpeakerVersions.needsAnnotation(
-                        NodeReport.of(change.object().getStatus()).version());
-        boolean versionChanged = isOlder ? older.add(object) : older.remove(object);
-        if (versionChanged || !now.equals(before == null ? "" : before)) {
+        if (!now.equals(before == null ? "" : before)) {
             listener.accept(object);
         }
     }

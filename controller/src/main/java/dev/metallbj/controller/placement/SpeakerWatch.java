@@ -44,8 +44,8 @@ public final class SpeakerWatch implements AutoCloseable {
     /**
      * Starts the watches and returns at once.
      *
-     * @param onChange receives each node whose speaker's readiness, version or report changed; runs on the client's
-     *     thread and must not block
+     * @param onChange receives each node whose speaker's readiness or report changed; runs on the client's thread and
+     *     must not block
      */
     public void start(WatchPermissions permissions, Consumer<String> onChange) {
         listener = onChange;
@@ -100,17 +100,6 @@ public final class SpeakerWatch implements AutoCloseable {
     /** Returns whether the node is Ready and has a ready speaker, as far as is known. Any thread. */
     public boolean isLive(String node) {
         return announcers.mayHaveReadySpeaker(node) && !announcers.isNotReady(node);
-    }
-
-    /**
-     * Returns whether any speaker reads the home node only from the annotation. A Pod shows its version before the
-     * speaker starts, and the speaker's own report covers images with other tags. Any thread.
-     */
-    public boolean hasOlderSpeakers() {
-        return announcers.hasOlderPods()
-                || reports.olderObjects().stream()
-                        .flatMap(object -> node(object).stream())
-                        .anyMatch(announcers::mayHaveReadySpeaker);
     }
 
     /** Returns the reader of the speakers' ServiceL2Status objects. */

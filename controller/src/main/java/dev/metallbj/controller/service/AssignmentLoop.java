@@ -156,16 +156,6 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         allocator.setNodes(nodes);
     }
 
-    /** Records whether any speaker reads the home node only from the annotation. */
-    void setOlderSpeakers(boolean present) {
-        if (states.setOlderSpeakers(present) && phase == Phase.RUNNING) {
-            managedServices().stream()
-                    .filter(service -> service.state().home().isPresent())
-                    .forEach(service -> workQueue.add(service.key()));
-            drainWorkQueue();
-        }
-    }
-
     /** Reconciles the Services that waited for the check, and all pending ones if their hint changes. */
     private void legacyConfigChecked(Optional<String> configMap, List<ServiceKey> postponed) {
         if (phase != Phase.ENDED) {

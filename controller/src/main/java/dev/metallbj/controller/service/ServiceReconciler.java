@@ -259,7 +259,6 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
                 this::scheduleCount);
         loop = Optional.of(begun);
         nodes.ifPresent(begun::setNodes);
-        begun.setOlderSpeakers(speakers.hasOlderSpeakers());
         if (relist.isRelisting()) {
             begun.suspend();
         }
@@ -298,12 +297,9 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         });
     }
 
-    /** Handles a change in the readiness, version or report of this node's speaker. Any thread; returns at once. */
+    /** Handles a change in the readiness or report of this node's speaker. Any thread; returns at once. */
     public void speakerChanged(String node) {
-        thread.execute(() -> {
-            loop.ifPresent(current -> current.setOlderSpeakers(speakers.hasOlderSpeakers()));
-            homeMoves.ifPresent(current -> current.reportChanged(node));
-        });
+        thread.execute(() -> homeMoves.ifPresent(current -> current.reportChanged(node)));
     }
 
     /** Returns the listener that must be notified when all Services are relisted. */

@@ -325,7 +325,7 @@ class ServiceHomesTest {
     }
 
     @Test
-    void withoutCopiesOnlyOlderSpeakersGetTheHomeAnnotation() {
+    void withoutCopiesNoServiceHasTheHomeAnnotation() {
         ServiceKey old = assigned();
         annotationCopies = false;
         restart();
@@ -334,20 +334,6 @@ class ServiceHomesTest {
         assertEquals(Map.of(old, 1, web, 1), services.takeWrites());
         assertEquals(POOL_ONLY, services.annotations(old));
         assertEquals(POOL_ONLY, services.annotations(web));
-
-        on(() -> loop.setOlderSpeakers(true));
-        on(() -> {});
-        assertEquals(services.state(web).home(), Optional.of(home(web)));
-        services.takeWrites();
-        for (int i = 0; i < 20; i++) {
-            services.annotate(web, POOL_ONLY);
-            reconcile(web);
-        }
-        assertEquals(Map.of(web, 5), services.takeWrites(), "the limit for repeated writes");
-
-        on(() -> loop.setOlderSpeakers(false));
-        on(() -> {});
-        assertEquals(POOL_ONLY, services.annotations(old));
         assertTrue(events.stream().noneMatch(event -> event.contains("AnnotationCopyStopped")), events::toString);
     }
 

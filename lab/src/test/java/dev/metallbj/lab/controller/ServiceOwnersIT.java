@@ -145,24 +145,10 @@ class ServiceOwnersIT {
     }
 
     @Test
-    void withoutCopiesTheHomeAnnotationExistsOnlyWhileOlderSpeakersRun() {
+    void withoutCopiesAServiceHasOnlyThePoolAnnotation() {
         restart("--annotation-copies=false");
         createWeb();
         assertEquals(POOL_ONLY, cluster.annotations(shop, "web"));
-
-        SpeakerNodes.createSpeakerPod(cluster, "old", "0.1.0");
-        await(
-                "the annotation",
-                () -> home("web").equals(cluster.annotations(shop, "web").get(HOME)));
-        cluster.setAnnotations(shop, "web", POOL_ONLY);
-        await("the annotation again", () -> cluster.annotations(shop, "web").containsKey(HOME));
-        cluster.client()
-                .pods()
-                .inNamespace(SYSTEM)
-                .withName("speaker-old")
-                .withGracePeriod(0)
-                .delete();
-        await("no annotation", () -> cluster.annotations(shop, "web").equals(POOL_ONLY));
     }
 
     @Test

@@ -40,23 +40,11 @@ public final class StoredStatePlanner {
 
     private final Allocator allocator;
     private final boolean writesCopies;
-    private boolean olderSpeakers;
 
     /** @param writesCopies the value of {@code --annotation-copies} */
     public StoredStatePlanner(Allocator allocator, boolean writesCopies) {
         this.allocator = allocator;
         this.writesCopies = writesCopies;
-    }
-
-    /**
-     * Records whether any speaker reads the home node only from the annotation.
-     *
-     * @return whether that changed, so that all Services must be planned again
-     */
-    public boolean setOlderSpeakers(boolean present) {
-        boolean changed = present != olderSpeakers;
-        olderSpeakers = present;
-        return changed;
     }
 
     /** Decides the stored state for this plan. */
@@ -117,9 +105,6 @@ public final class StoredStatePlanner {
     private Optional<String> homeAnnotation(StoredState before, HomePlan plan, boolean historyStopped) {
         if (plan.leavesAnnotation()) {
             return before.homeAnnotation();
-        }
-        if (olderSpeakers) {
-            return plan.home();
         }
         // An owner that removes one of the copies would remove the other one too.
         Optional<String> newCopy = plan.home().filter(_ -> writesCopies && !historyStopped);

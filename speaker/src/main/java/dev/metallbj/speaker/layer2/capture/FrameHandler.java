@@ -108,11 +108,7 @@ public final class FrameHandler {
     }
 
     private void sendReply(byte[] frame, Announcements announced, LongSupplier capturedMillis, long startedAt) {
-        boolean isArp = isArp(frame);
-        // Older speakers audit this one with unicast ARP probes, which would hide the clients' much lower rate.
-        boolean isAudit = isArp && ArpView.senderIp(frame) == 0 && EthernetFrame.isUnicast(frame);
-        AddressCounters counters =
-                isAudit ? Announcements.UNCOUNTED : announced.counters(targetHigh(frame), targetLow(frame));
+        AddressCounters counters = announced.counters(targetHigh(frame), targetLow(frame));
         counters.requests().increment();
         long now = dependencies.nanoTime().getAsLong();
         if (isFromPause(announced, capturedMillis, now)) {
@@ -124,7 +120,7 @@ public final class FrameHandler {
             dependencies
                     .metrics()
                     .replied(
-                            isArp ? Protocol.ARP : Protocol.NDP,
+                            isArp(frame) ? Protocol.ARP : Protocol.NDP,
                             dependencies.nanoTime().getAsLong() - startedAt);
         }
     }

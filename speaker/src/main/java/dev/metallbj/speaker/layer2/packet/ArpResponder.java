@@ -69,11 +69,6 @@ public final class ArpResponder implements Responder {
         if (ArpView.isGratuitous(frame)) {
             return FrameVerdict.GRATUITOUS;
         }
-        if (destination == mac
-                && ArpView.senderIp(frame) == 0
-                && ArpView.targetIp(frame) == LivenessProbe.TARGET.v4Bits()) {
-            return FrameVerdict.REPLY;
-        }
         Presence presence = announced.presence(0, IpMap.lowOfIpv4(ArpView.targetIp(frame)), interfaceName);
         return switch (presence) {
             case HERE -> FrameVerdict.REPLY;

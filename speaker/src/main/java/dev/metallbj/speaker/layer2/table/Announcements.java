@@ -16,12 +16,9 @@ import java.util.Optional;
 
 /** An immutable snapshot of the IPs that this node replies for. Lookups do not allocate. */
 public final class Announcements implements AnnouncedAddresses {
-    /** Counters that are unregistered and never scraped. */
-    public static final AddressCounters UNCOUNTED = unregisteredCounters();
-
     // Returned instead of null for an IP that is not announced.
     private static final Announcement NOT_ANNOUNCED =
-            new Announcement(IpAddress.ofV4(0), Interfaces.ALL, false, UNCOUNTED);
+            new Announcement(IpAddress.ofV4(0), Interfaces.ALL, false, unregisteredCounters());
 
     private final IpMap<Announcement> byIp;
 

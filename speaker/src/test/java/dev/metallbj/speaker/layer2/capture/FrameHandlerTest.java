@@ -1,7 +1,6 @@
 package dev.metallbj.speaker.layer2.capture;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
@@ -69,12 +68,9 @@ class FrameHandlerTest {
     }
 
     @Test
-    void repliesToTheProbesOfOlderSpeakersWithoutCountingThem() throws IOException {
-        handler.accept(probe(OURS, ip(ANNOUNCED)), () -> captured);
+    void repliesToArpProbesOnlyForAnnouncedIps() throws IOException {
         handler.accept(probe(OURS, LivenessProbe.TARGET.v4Bits()), () -> captured);
-        assertEquals(2, replies.size());
-        assertFalse(scrape().contains("metallb_layer2_requests_received{"), scrape());
-        assertFalse(scrape().contains("metallb_layer2_responses_sent{"), scrape());
+        assertEquals(0, replies.size());
 
         // Any host may broadcast a probe before it uses an address.
         handler.accept(probe(MacAddress.BROADCAST, ip(ANNOUNCED)), () -> captured);
