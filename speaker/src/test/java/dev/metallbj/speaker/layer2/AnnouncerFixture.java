@@ -61,11 +61,9 @@ public final class AnnouncerFixture implements OpenLinks, ServiceEvents, Announc
     final List<String> statusUpdates = new ArrayList<>();
     List<Problem> problems = List.of();
     final List<Move> moves = new ArrayList<>();
-    final Set<String> servicesAwayFromHome = new TreeSet<>();
     final Announcer announcer;
     final FakeGossip gossip;
     Optional<Carrier> carrier = Optional.empty();
-    Map<MacAddress, List<IpAddress>> neighbors = Map.of();
     Links links = new Links(List.of(link(2, "eth0", "02:00:5e:10:00:02")), Map.of());
     List<Cidr> watched = List.of();
     boolean closed;
@@ -125,7 +123,7 @@ public final class AnnouncerFixture implements OpenLinks, ServiceEvents, Announc
                         gossip,
                         () -> links,
                         () -> carrier,
-                        () -> neighbors,
+                        Map::of,
                         Map::of,
                         this,
                         inbox,
@@ -339,13 +337,7 @@ public final class AnnouncerFixture implements OpenLinks, ServiceEvents, Announc
     }
 
     @Override
-    public void awayFromHome(String service, boolean isAway) {
-        if (isAway) {
-            servicesAwayFromHome.add(service);
-        } else {
-            servicesAwayFromHome.remove(service);
-        }
-    }
+    public void awayFromHome(String service, boolean isAway) {}
 
     @Override
     public void allDecided() {

@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** An in-memory replacement for the informer caches. Tests modify it and then notify the {@link Inbox}. */
@@ -38,12 +37,6 @@ public class FakeCluster implements ClusterView {
     long revision;
     Members members = Members.EVERY_NODE;
     List<SpeakerPod> pods = List.of();
-    final Map<String, Long> speakerChanges = new TreeMap<>();
-
-    /** Returns the API server's current response for a node's Lease. */
-    Function<String, Optional<NodeLease>> leases = _ -> Optional.empty();
-
-    private final Map<String, NodeLease> readLeases = new TreeMap<>();
 
     @Override
     public boolean isSynced() {
@@ -83,17 +76,15 @@ public class FakeCluster implements ClusterView {
 
     @Override
     public long speakerChangedAt(String node) {
-        return speakerChanges.getOrDefault(node, Long.MIN_VALUE);
+        return Long.MIN_VALUE;
     }
 
     @Override
-    public void requestLease(String node) {
-        leases.apply(node).ifPresent(lease -> readLeases.put(node, lease));
-    }
+    public void requestLease(String node) {}
 
     @Override
     public Optional<NodeLease> lease(String node) {
-        return Optional.ofNullable(readLeases.get(node));
+        return Optional.empty();
     }
 
     @Override

@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 
 /**
  * Records the announcer's calls and serves a membership that the test defines. Gossip is disabled until the test sets a
@@ -31,7 +30,6 @@ final class FakeGossip implements Gossip {
     private GroupSnapshot group = GroupSnapshot.OFF;
     private long confirmedAt = Long.MIN_VALUE / 2;
     BiConsumer<String, DirectMessage> onSend = (_, _) -> {};
-    Consumer<String> onKernelCheck = _ -> {};
     boolean opened;
     boolean left;
     int rejoins;
@@ -115,9 +113,7 @@ final class FakeGossip implements Gossip {
     }
 
     @Override
-    public void checkKernel(String node) {
-        onKernelCheck.accept(node);
-    }
+    public void checkKernel(String node) {}
 
     @Override
     public void leave() {
