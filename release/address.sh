@@ -1,13 +1,19 @@
 #!/usr/bin/env bash
-# Replaces the placeholder registry in the README and the docs with the one that the project was published to.
+# Rewrites the README and the docs for a published release: the commands name the chart and the image in REGISTRY. It
+# deletes the text from "<!-- not published -->" to "<!-- end -->", and shows the text from "<!-- published" to "-->".
 #
 # Usage: release/address.sh REGISTRY
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 pages=(README.md docs/*.md docs/*/*.md)
-# The published chart already names its image, so it replaces the clone's chart in the installation commands.
-own_image=' --set image.repository=registry.example/you/metallb-java$'
-sed -i -e "\|$own_image|{s|||; s| helm/metallb | oci://$1/metallb |}" \
-  -e "s|oci://[^ ]*/metallb\b|oci://$1/metallb|" -e '/^<!-- not published -->$/,/^<!-- end -->$/d' "${pages[@]}"
+# Commands that build an image keep the placeholder registry, and an imported image needs the clone's chart.
+sed -E -i \
+  -e '/^<!-- not published -->$/,/^<!-- end -->$/d' \
+  -e '/^<!-- published$/,/^-->$/{/^(<!-- published|-->)$/d}' \
+  -e '/^## Install without a registry$/,/^## /b' \
+  -e "s#(helm [a-z].* )(helm/metallb|oci://[^ ]*/metallb) #\1oci://$1/metallb #" \
+  -e "s#oci://[^ ]*/metallb-java#oci://$1/metallb-java#" \
+  -e "s#(repository: |newName: )[^ ]*/metallb-java#\1$1/metallb-java#" \
+  -e "/helm show chart/s#image=[^ ]*/metallb-java#image=$1/metallb-java#" "${pages[@]}"
 [ -z "$(git status --porcelain "${pages[@]}" 2>/dev/null)" ] \
   || echo "the README and the docs now refer to $1; commit the changes" >&2
