@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -27,6 +28,7 @@ public final class Registry {
 
     private static final String COMMAND = "docker-registry";
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration PUSH_TIMEOUT = Duration.ofMinutes(2);
 
     /** The kinds of data that the registry stores for a repository. */
     public enum Part {
@@ -94,6 +96,18 @@ public final class Registry {
     /** Returns the registry's address for processes on the host. */
     public String hostAddress() {
         return "localhost:" + relay.port();
+    }
+
+    /**
+     * Pushes an image.
+     *
+     * @param archive an OCI archive with one image
+     * @param name for example {@code you/metallb-java:1.2.3}
+     */
+    public void push(Path archive, String name) {
+        List<String> arguments = List.of(
+                "copy", "--dest-tls-verify=false", "oci-archive:" + archive, "docker://" + hostAddress() + "/" + name);
+        CommandLine.run(Path.of("skopeo"), arguments, "", Map.of(), PUSH_TIMEOUT);
     }
 
     /**

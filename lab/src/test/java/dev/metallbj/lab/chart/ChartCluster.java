@@ -36,7 +36,9 @@ import java.util.stream.Stream;
 final class ChartCluster implements AutoCloseable {
     static final String SYSTEM = "metallb-system";
     static final Duration TIMEOUT = Duration.ofSeconds(20);
-    private static final String IMAGE = "localhost/metallb-java:" + ProjectFiles.version();
+
+    /** The registry in the chart's default image. */
+    static final String DEFAULT_REGISTRY = "localhost";
 
     private final LocalApiServer server = LocalApiServer.builder().startOnLoopback();
     private final Helm helm;
@@ -107,15 +109,21 @@ final class ChartCluster implements AutoCloseable {
                 .getFirst();
     }
 
-    /** Asserts that both workloads run this project's image, with nothing of MetalLB left in their specs. */
+    /** Asserts that both workloads run the image that the manual names, with nothing of MetalLB left in their specs. */
     void assertMigrated() {
+        assertMigrated(DocumentedCommands.PLACEHOLDER_REGISTRY);
+    }
+
+    /** Like {@link #assertMigrated()}, with the image from another registry. */
+    void assertMigrated(String registry) {
+        String image = registry + "/metallb-java:" + ProjectFiles.version();
         var apps = client().apps();
         var controller = apps.deployments()
                 .inNamespace(SYSTEM)
                 .withName("metallb-controller")
                 .require()
                 .getSpec();
-        assertEquals(IMAGE, controllerContainer().getImage());
+        assertEquals(image, controllerContainer().getImage());
         // Kubernetes rounds this default down, so the only controller runs until its replacement is ready.
         assertEquals(
                 "25%",
@@ -128,7 +136,7 @@ final class ChartCluster implements AutoCloseable {
                 .getTemplate()
                 .getSpec();
         assertEquals(
-                List.of(IMAGE),
+                List.of(image),
                 Stream.of(speaker.getInitContainers(), speaker.getContainers())
                         .flatMap(List::stream)
                         .map(Container::getImage)

@@ -1,104 +1,177 @@
 package dev.metallbj.lab.chart;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import dev.metallbj.lab.manual.Manual;
 import dev.metallbj.lab.project.ProjectFiles;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
- * Runs the commands of the guides on migration and on two installations, with the files that they refer to. It uses the
- * local chart instead of a registry, and omits waiting for Pods, because no kubelet runs here.
+ * Runs the manual's code blocks in a directory that stands for the user's clone. A block is selected by the marker
+ * {@code <!-- tested: NAME -->} on the line before it. Only the placeholders for the registry and for a node are
+ * replaced. Not thread-safe; calls block.
  */
-final class DocumentedCommands {
-    private static final int TIMEOUT_SECONDS = 60;
+public final class DocumentedCommands {
+    /** The manual's placeholder for the user's registry. */
+    static final String PLACEHOLDER_REGISTRY = "registry.example/you";
 
-    private static final List<String> GUIDES = List.of("migration", "migration-to-helm", "two-installations");
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
+
+    /** As in a terminal, a failed command does not stop the next one. The script fails at its end instead. */
+    private static final String SCRIPT = """
+            set -uo pipefail
+            failed=0
+            trap 'failed=1' ERR
+            %s
+            exit $(($? || failed))
+            """;
 
     private final Path kubeconfig;
-    private final Path folder;
+    private final Path directory;
+    private final String registry;
+    private final Optional<KubernetesClient> withoutKubelets;
 
-    DocumentedCommands(ChartCluster cluster, Path folder) {
-        this(cluster.server().kubeconfig(), folder);
+    /**
+     * Runs the commands on an API server without kubelets, with {@link SimulatedRollouts}. {@code values.yaml} is as
+     * the migration guide prepares it for a MetalLB with FRR.
+     */
+    DocumentedCommands(ChartCluster cluster, Path directory) {
+        this(cluster.server().kubeconfig(), directory, PLACEHOLDER_REGISTRY, Optional.of(cluster.client()));
+        append("values.yaml", "frrk8s: {enabled: false}\nspeaker: {frr: {enabled: true}}");
+        run("add image", 3);
     }
 
-    DocumentedCommands(Path kubeconfig, Path folder) {
+    /**
+     * Runs the commands with no files but the repository's.
+     *
+     * @param registry replaces the placeholder registry
+     */
+    public DocumentedCommands(Path kubeconfig, Path directory, String registry) {
+        this(kubeconfig, directory, registry, Optional.empty());
+    }
+
+    private DocumentedCommands(
+            Path kubeconfig, Path directory, String registry, Optional<KubernetesClient> withoutKubelets) {
         this.kubeconfig = kubeconfig;
-        this.folder = folder;
+        this.directory = directory;
+        this.registry = registry;
+        this.withoutKubelets = withoutKubelets;
+        link("deploy", ProjectFiles.get("deploy"));
+        useChart(ProjectFiles.get("helm/metallb"));
+    }
+
+    /** Makes {@code helm/metallb} another chart, as checking out another version does. */
+    public void useChart(Path chart) {
+        link("helm/metallb", chart);
+    }
+
+    private void link(String name, Path target) {
         try {
-            Files.createSymbolicLink(folder.resolve("helm"), ProjectFiles.get("helm"));
-            Files.createSymbolicLink(folder.resolve("deploy"), ProjectFiles.get("deploy"));
+            Path link = directory.resolve(name);
+            Files.createDirectories(link.getParent());
+            Files.deleteIfExists(link);
+            Files.createSymbolicLink(link, target);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Adds a code block to the end of a file, which is created if it is missing. */
+    public void save(String marker, String file) {
+        append(file, block(marker).replace(PLACEHOLDER_REGISTRY, registry));
+    }
+
+    private void append(String file, String text) {
+        try {
             Files.writeString(
-                    folder.resolve("values.yaml"), "{frrk8s: {enabled: false}, speaker: {frr: {enabled: true}}}\n");
-            for (String values : List.of("migration-values", "lan", "dmz")) {
-                Files.writeString(folder.resolve(values + ".yaml"), block(values));
-            }
+                    directory.resolve(file), text + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     /**
-     * Runs the code block that follows a marker.
+     * Runs a code block, and returns its output.
      *
-     * @param helm the major version; Helm 4 gets the extra flag that the guide describes
+     * @param helm the major version of the {@code helm} on the PATH
+     * @throws AssertionError if a command fails; the message includes the output
      */
-    void run(String marker, int helm) {
-        String commands = block(marker)
-                .replaceAll("oci://\\S+/metallb\\b", "helm/metallb")
-                .replace(" --wait --timeout 10m", "")
-                .replace("NODE", "node-1")
-                .replace("--take-ownership", helm == 4 ? "--take-ownership --force-conflicts" : "--take-ownership");
-        Path log = folder.resolve("output");
-        ProcessBuilder shell = new ProcessBuilder("bash", "-euo", "pipefail", "-c", commands)
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile());
-        shell.environment().put("KUBECONFIG", kubeconfig.toString());
-        for (String home : List.of("CACHE", "CONFIG", "DATA")) {
-            shell.environment()
-                    .put("HELM_" + home + "_HOME", folder.resolve(home).toString());
-        }
-        shell.environment()
-                .merge(
-                        "PATH",
-                        (helm == 4 ? Helm.version4(folder, kubeconfig) : Helm.of(folder, kubeconfig))
-                                        .executable()
-                                        .getParent()
-                                + ":" + ChartCluster.kubectlPath().getParent(),
-                        (path, own) -> own + ":" + path);
+    public String run(String marker, int helm) {
+        return runShell(block(marker), helm);
+    }
+
+    /** Like {@link #run}, with a node's name in place of {@code NODE}. */
+    public String runForNode(String marker, int helm, String node) {
+        return runShell(block(marker).replace("NODE", node), helm);
+    }
+
+    private String runShell(String block, int helm) {
+        String commands = block.replace(PLACEHOLDER_REGISTRY, registry);
+        Path log = directory.resolve("output");
+        ProcessBuilder shell = shell(commands, helm).redirectOutput(log.toFile());
+        Optional<SimulatedRollouts> rollouts = withoutKubelets.map(SimulatedRollouts::new);
         try {
             Process process = shell.start();
-            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
+            if (!process.waitFor(TIMEOUT)) {
+                List<ProcessHandle> children = process.descendants().toList();
                 process.destroyForcibly();
-                fail(commands + "\n" + Files.readString(log));
+                children.forEach(ProcessHandle::destroyForcibly);
+                fail(commands + "\ndid not exit within " + TIMEOUT.toSeconds() + " s\n" + Files.readString(log));
             }
+            String output = Files.readString(log);
+            return process.exitValue() == 0 ? output : fail(commands + "\n" + output);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(e);
+        } finally {
+            rollouts.ifPresent(SimulatedRollouts::close);
         }
     }
 
-    /** Returns the content of the code block that follows a marker. */
+    private ProcessBuilder shell(String commands, int version) {
+        ProcessBuilder shell = new ProcessBuilder("bash", "-c", SCRIPT.formatted(commands))
+                .directory(directory.toFile())
+                .redirectErrorStream(true);
+        shell.environment().put("KUBECONFIG", kubeconfig.toString());
+        for (String home : List.of("CACHE", "CONFIG", "DATA")) {
+            shell.environment()
+                    .put("HELM_" + home + "_HOME", directory.resolve(home).toString());
+        }
+        Helm helm = version == 4 ? Helm.version4(directory, kubeconfig) : Helm.of(directory, kubeconfig);
+        String tools =
+                helm.executable().getParent() + ":" + ChartCluster.kubectlPath().getParent();
+        shell.environment().merge("PATH", tools, (path, own) -> own + ":" + path);
+        return shell;
+    }
+
+    /** Returns the content of the code block that follows a marker, which must occur once in the manual. */
     static String block(String marker) {
+        Pattern pattern =
+                Pattern.compile("(?ms)<!-- tested: " + Pattern.quote(marker) + " -->\\n *```\\w*\\n(.*?)\\n *```$");
+        List<String> blocks = new ArrayList<>();
         try {
-            StringBuilder pages = new StringBuilder();
-            for (String guide : GUIDES) {
-                pages.append(Files.readString(ProjectFiles.get("docs/guides/" + guide + ".md")));
+            for (Path page : Manual.pages()) {
+                pattern.matcher(Files.readString(page))
+                        .results()
+                        .forEach(block -> blocks.add(block.group(1).stripIndent()));
             }
-            String begin = "<!-- tested: " + marker + " -->\n```";
-            assertTrue(pages.indexOf(begin) >= 0, begin);
-            int start = pages.indexOf("\n", pages.indexOf(begin) + begin.length()) + 1;
-            return pages.substring(start, pages.indexOf("\n```", start));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        assertEquals(1, blocks.size(), "code blocks with the marker \"" + marker + "\"");
+        return blocks.getFirst();
     }
 }

@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.controller.Controller;
-import dev.metallbj.lab.project.ProjectFiles;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +48,12 @@ class MigrationIT {
         MetalLbFixture.runControllerOnce(cluster);
     }
 
+    @BeforeEach
+    void prepareValues() throws IOException {
+        Files.delete(directory.resolve("values.yaml"));
+        commands.run("add image", 3);
+    }
+
     @AfterEach
     void assertMetalLbIsRestored() {
         assertEquals("Webhook [v1beta1, v1beta2]", cluster.conversion());
@@ -75,18 +83,33 @@ class MigrationIT {
     }
 
     @Test
+    void keepsMetalLbIfTheImageCannotBePulled() throws IOException {
+        Files.writeString(directory.resolve("values.yaml"), "");
+        AssertionError failed = assertThrows(AssertionError.class, () -> commands.run("manifests", 3));
+        assertTrue(String.valueOf(failed.getMessage()).contains("progress deadline"), failed::getMessage);
+        cluster.kubectl("get", "deployment/controller", "daemonset/speaker", "-n", SYSTEM);
+        commands.run("back to manifests", 3);
+    }
+
+    @Test
     void migratesNodeByNode() {
         cluster.server()
                 .manifests()
                 .applyText("{apiVersion: v1, kind: Node, metadata: {name: node-1}}", "default", Map.of());
-        commands.run("nodes", 4);
+        commands.save("shared key", "values.yaml");
+        commands.save("migration-values", "migration-values.yaml");
+        commands.run("install beside", 4);
+        commands.run("patch MetalLB", 4);
+        commands.runForNode("label one node", 4, "node-1");
+        commands.run("remove MetalLB", 4);
         cluster.assertMigrated();
         commands.run("back to manifests", 4);
     }
 
     @Test
     void migratesWithKustomize() {
-        cluster.kubectl("apply", "-k", ProjectFiles.get("deploy").toString());
+        commands.run("overlay", 3);
+        commands.run("apply overlay", 3);
         cluster.assertMigrated();
         cluster.kubectl("delete", "deployment/metallb-controller", "daemonset/metallb-speaker", "-n", SYSTEM);
         cluster.kubectl("apply", "-f", directory.resolve("metallb-native.yaml").toString());

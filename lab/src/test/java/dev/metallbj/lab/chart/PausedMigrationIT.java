@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -159,13 +160,11 @@ class PausedMigrationIT {
                     () -> "an Event on the AddressPool",
                     () -> cluster.kubectl("get", "events", "-n", SYSTEM).contains("the controller assigns no IPs"));
             cluster.kubectl("create", "service", "loadbalancer", "new", "--tcp=80");
-            String error = String.valueOf(assertThrows(AssertionError.class, () -> commands.run("print pools", 3))
-                    .getMessage());
+            String pools = printedObjects("print pools", 3);
+            assertEquals(pools, printedObjects("print pools", 4));
             assertEquals(List.of(), ServiceAddresses.of(cluster.client(), "default", "new"));
 
-            Files.writeString(
-                    directory.resolve("pools.yaml"),
-                    error.substring(error.indexOf("apiVersion:")).replaceAll("\nUse --debug .*", ""));
+            Files.writeString(directory.resolve("pools.yaml"), pools);
             commands.run("replace pools", 3);
             ChartCluster.await(
                     () -> "an IP for the new Service",
@@ -179,6 +178,31 @@ class PausedMigrationIT {
                         .strip());
         commands.run("chart", 3);
         cluster.assertMigrated();
+    }
+
+    @Test
+    void convertsAConfigMapConfiguration() {
+        String config = "address-pools: [{name: old, protocol: layer2, addresses: [203.0.113.0/28]}]";
+        cluster.kubectl("create", "configmap", "config", "-n", SYSTEM, "--from-literal=config=" + config);
+        String pools = printedObjects("convert ConfigMap", 3);
+        assertEquals(pools, printedObjects("convert ConfigMap", 4));
+
+        cluster.upgrade(Charts.CHART, "controller: {webhookMode: disabled}");
+        UserObjects.awaitKinds(cluster);
+        cluster.kubectl("apply", "-f", Charts.file(directory, pools));
+        assertEquals(
+                Set.of("IPAddressPool/old", "L2Advertisement/old"),
+                cluster.uids().keySet());
+    }
+
+    /** Returns the objects in the error message of a command that fails on purpose. */
+    private static String printedObjects(String marker, int helm) {
+        String error = String.valueOf(assertThrows(AssertionError.class, () -> commands.run(marker, helm))
+                .getMessage());
+        assertTrue(error.contains("apiVersion:"), error);
+        return error.substring(error.indexOf("apiVersion:"))
+                .replaceAll("\nUse --debug .*", "")
+                .strip();
     }
 
     /** The API server calls a deleted webhook until its cache is updated. */

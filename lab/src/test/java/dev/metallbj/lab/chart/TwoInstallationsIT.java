@@ -31,7 +31,11 @@ class TwoInstallationsIT {
     @Test
     void eachInstallationServesItsClassOnTheSameNodes() {
         try (Lab lab = Lab.builder().nodes(2).withoutDataPath().start()) {
-            new DocumentedCommands(lab.apiServer().kubeconfig(), directory).run("two installations", 3);
+            DocumentedCommands commands = new DocumentedCommands(
+                    lab.apiServer().kubeconfig(), directory, DocumentedCommands.PLACEHOLDER_REGISTRY);
+            commands.save("lan", "lan.yaml");
+            commands.save("dmz", "dmz.yaml");
+            commands.run("two installations", 3);
             InstalledRelease lan = new InstalledRelease(lab, SYSTEM, "metallb-");
             InstalledRelease dmz = new InstalledRelease(lab, "dmz", "dmz-metallb-");
             lan.routeWebhook();

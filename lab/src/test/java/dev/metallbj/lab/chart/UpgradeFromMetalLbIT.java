@@ -118,7 +118,7 @@ class UpgradeFromMetalLbIT {
         MetalLbFixture.runControllerOnce(cluster);
 
         apply(rendered(Charts.CHART), how);
-        cluster.assertMigrated();
+        cluster.assertMigrated(ChartCluster.DEFAULT_REGISTRY);
         apply(metalLb, how);
         assertEquals("Webhook [v1beta1, v1beta2]", cluster.conversion());
         objects.assertPreserved();
@@ -153,7 +153,7 @@ class UpgradeFromMetalLbIT {
         assertEquals(conversion, cluster.conversion());
 
         helm.run("upgrade", "metallb", Charts.CHART, "-n", SYSTEM, "--reuse-values=" + (version == 3));
-        cluster.assertMigrated();
+        cluster.assertMigrated(ChartCluster.DEFAULT_REGISTRY);
         assertTrue(cluster.kubectl("get", "role", "metallb-speaker", "-n", SYSTEM, "-o", "yaml")
                 .contains("bgppeers"));
         cluster.runControllerOnce();

@@ -40,12 +40,12 @@ public final class Disruptions {
 
     /** The operation that disrupts the cluster. */
     @FunctionalInterface
-    interface Operation {
+    public interface Operation {
         void run();
     }
 
     /** Runs the operation, and probes the Service from shortly before until shortly after it. */
-    DisruptionReport measure(Operation operation) {
+    public DisruptionReport measure(Operation operation) {
         try (HttpProbe http = HttpProbe.start(cluster.client(), ip, Installation.PORT);
                 ResolutionProbe arp = ResolutionProbe.start(cluster.client(), ip, HttpProbe.INTERVAL)) {
             Await.pause(LEAD_TIME);
