@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The part of the layer 2 simulation that {@code make check} runs: the scenarios, a sample of the catalog and the first seeds. */
 @Tag("long")
@@ -28,6 +29,14 @@ class Layer2SimulationTest {
             Outcome outcome = scenario.run(family);
             assertTrue(outcome.violation().isEmpty(), () -> scenario + " " + outcome);
         }
+    }
+
+    /** Depending on the timing of gossip, the grace period after the stall delays this failover. */
+    @ParameterizedTest
+    @ValueSource(longs = {2, 3, 4, 5, 6, 7, 8, 9})
+    void aFailureSoonAfterASwitchStallKeepsItsLimitWithOtherSeeds(long seed) {
+        Outcome outcome = Scenario.FAILURE_SOON_AFTER_SWITCH_STALL.run(IpFamily.IPV4, seed);
+        assertTrue(outcome.violation().isEmpty(), outcome::toString);
     }
 
     @ParameterizedTest

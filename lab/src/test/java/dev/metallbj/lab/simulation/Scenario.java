@@ -135,9 +135,7 @@ enum Scenario {
     DEAF_NODE_WHOSE_WITNESS_IS_ONLY_PROVEN("nodes=3 NO_GATEWAY; 15..28 GOSSIP_BLOCKED n2; 18.2..23.5 DEAF n3 eth0"),
     SLOW_GOSSIP_WITH_FAST_FAILOVER("nodes=5 TWO_NETWORKS FAST_FAILOVER; 14.482..23 SLOW n4 eth0 79"),
     FAILURE_SOON_AFTER_SWITCH_STALL(
-            "nodes=4 seed=3; 15..15.8 SWITCH_STALL eth0; 17..30 CABLE n1 eth0",
-            Limits.DEFAULT,
-            failsOverWithin(0.5, 17)),
+            "nodes=4; 15..15.8 SWITCH_STALL eth0; 17..30 CABLE n1 eth0", Limits.DEFAULT, failsOverWithin(1, 17)),
     WHOLE_NETWORK_IS_SLOW("nodes=4 services=20; 15..60 DELAY eth0 140", Limits.DEFAULT, noMovesUntil(65)),
     ONLY_WITNESS_IS_SLOW("nodes=4 services=20; 17.132..30 SLOW n3 eth0 90; 17.329..30 PARTITION n3 eth0 2"),
     FAILURE_SOON_AFTER_A_HANG(
