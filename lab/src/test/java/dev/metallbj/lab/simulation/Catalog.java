@@ -17,7 +17,10 @@ final class Catalog {
     private static final List<Plan> REGRESSIONS = plans(
             "nodes=3 services=3 TWO_NETWORKS; 15..17 CABLE n1 eth1; 20..22 CABLE n1 eth1; 25..27 CABLE n1 eth1;"
                     + " 30..32 CABLE n1 eth1",
-            "nodes=3; 15..60 KILL_ALL n1",
+            "nodes=3; 15..70 KILL_ALL n1",
+            "nodes=3 services=12 TWO_NETWORKS FEW_PODS; 15..85 CABLE n1 eth0",
+            "nodes=3 services=12 TWO_NETWORKS FEW_PODS API_ON_NODE; 15..85 CABLE n1 eth0",
+            "nodes=2 local=6 TWO_NETWORKS; 15..50 CABLE n1 eth0; 30..50 ENDPOINTS n2",
             "nodes=3; 15..160 KILL_ALL n1; 15..160 API_DOWN",
             "nodes=5 services=10 local=7 seed=501399 TWO_NETWORKS; 17.064..24.459 PARTITION n3 eth0 2;"
                     + " 21.938..45.502 REBOOT n4 2675; 44.75..110 DEAD_PORT n3 eth0",
@@ -29,15 +32,22 @@ final class Catalog {
             "nodes=4 local=4 TWO_NETWORKS; 15..27 ISOLATE n1; 23..35 SWITCH_OFF eth0");
 
     private static final List<Plan> SINGLE_LAYOUTS = plans(
-            "nodes=2 local=2",
+            "nodes=2 local=2 SHARED_IP",
             "nodes=3 local=3 IPV6 FLOATING_IP",
             "nodes=3 local=3 ARP_INSPECTION",
-            "nodes=4 local=4 TWO_NETWORKS",
+            "nodes=4 local=4 TWO_NETWORKS FEW_PODS SHARED_IP",
             "nodes=3 local=3 TWO_NETWORKS NAMED_INTERFACE SHARED_MAC NO_ADDRESS",
-            "nodes=3 local=3 IPV6 TWO_NETWORKS NAMED_INTERFACE",
+            "nodes=3 local=3 IPV6 TWO_NETWORKS NAMED_INTERFACE FEW_PODS API_ON_NODE",
             "nodes=4 local=4 TWO_NETWORKS ISOLATED_PORTS");
 
-    private static final List<Plan> PAIR_LAYOUTS = plans("nodes=3 local=3", "nodes=4 local=4 TWO_NETWORKS");
+    private static final List<Plan> PAIR_LAYOUTS =
+            plans("nodes=3 local=3 SHARED_IP", "nodes=4 local=4 TWO_NETWORKS FEW_PODS");
+
+    /** Layouts in which a node can lose the cluster network and still reach the clients. */
+    private static final List<Plan> SPLIT_LAYOUTS = plans(
+            "nodes=2 services=8 local=2 TWO_NETWORKS FEW_PODS",
+            "nodes=3 services=12 local=4 TWO_NETWORKS FEW_PODS API_ON_NODE",
+            "nodes=4 services=16 local=4 TWO_NETWORKS FEW_PODS SHARED_IP");
 
     /** These faults leave nodes with different views of which nodes are reachable. All others are clean. */
     private static final Set<FaultKind> PARTIAL =
@@ -54,13 +64,22 @@ final class Catalog {
     /** Longer than MetalLB's failover time. */
     private static final long LONG = 12 * Scheduler.SECOND;
 
+    /** Long enough for a Node to become NotReady, and for the clients' caches to expire after that. */
+    private static final long LASTING = 95 * Scheduler.SECOND;
+
     /** The second fault of a pair begins when MetalLB too has reacted to the first, and outlasts it. */
     private static final long PAIR_OFFSET = 8 * Scheduler.SECOND;
 
     private Catalog() {}
 
     static List<Plan> all() {
-        return Stream.of(REGRESSIONS, singleFaults(SHORT), singleFaults(MEDIUM), singleFaults(LONG), cleanPairs())
+        return Stream.of(
+                        REGRESSIONS,
+                        singleFaults(SHORT),
+                        singleFaults(MEDIUM),
+                        singleFaults(LONG),
+                        lastingFaults(),
+                        cleanPairs())
                 .flatMap(List::stream)
                 .distinct()
                 .toList();
@@ -76,6 +95,19 @@ final class Catalog {
         List<Plan> plans = new ArrayList<>();
         for (Plan base : SINGLE_LAYOUTS) {
             faults(base.layout(), 1, START, duration).forEach(fault -> plans.add(with(base, fault)));
+        }
+        return plans;
+    }
+
+    /** Every fault of n1 that stops its kubelet's heartbeats, or those of the other nodes. */
+    private static List<Plan> lastingFaults() {
+        List<Plan> plans = new ArrayList<>();
+        for (Plan base : SPLIT_LAYOUTS) {
+            faults(base.layout(), 1, START, LASTING).stream()
+                    .filter(fault -> fault.impairs(Network.ETH0)
+                            || fault.kind() == FaultKind.API_BLOCKED
+                            || fault.kind() == FaultKind.KILL_ALL)
+                    .forEach(fault -> plans.add(with(base, fault)));
         }
         return plans;
     }

@@ -33,6 +33,18 @@ class Layer2BehaviorTest {
         run("nodes=4 TWO_NETWORKS; 15..45 " + fault, Scenario.noMovesUntil(70));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "15..30 GOSSIP_BLOCKED n1",
+                "15..30 API_BLOCKED n1",
+                "15..30 API_DOWN",
+                "15..30 GOSSIP_BLOCKED n2; 15..30 API_BLOCKED n3"
+            })
+    void withoutASplitNoIpFollowsItsPods(String faults) {
+        run("nodes=3 TWO_NETWORKS FEW_PODS API_ON_NODE; " + faults, Scenario.noMovesUntil(35));
+    }
+
     @Test
     void aRollingUpdateMovesNothing() {
         run("nodes=3; 15..19 REPLACE n1; 21..25 REPLACE n2; 27..31 REPLACE n3", Scenario.noMovesUntil(55));

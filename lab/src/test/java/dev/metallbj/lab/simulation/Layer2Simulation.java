@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -88,7 +89,10 @@ public final class Layer2Simulation {
     }
 
     private static long runCatalog() {
-        List<Plan> plans = Catalog.all();
+        Pattern filter = Pattern.compile(property("match").orElse(""));
+        List<Plan> plans = Catalog.all().stream()
+                .filter(plan -> filter.matcher(plan.toString()).find())
+                .toList();
         long failures = 0;
         for (Plan plan : plans) {
             Outcome outcome = History.runStrict(plan);

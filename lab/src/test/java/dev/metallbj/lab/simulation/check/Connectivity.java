@@ -57,6 +57,28 @@ final class Connectivity {
         return false;
     }
 
+    /**
+     * Whether the node reaches running Pods on the other one. A broken path counts as working where speakers
+     * cannot notice it: if a third one relays their gossip, or if it looks like blocked gossip, which must move nothing,
+     * because both nodes reach the API server or no node does.
+     */
+    static boolean reachesPods(Cluster cluster, Node node, Node other) {
+        return other.isForwarding()
+                && (connects(node.managementPort(), other.managementPort())
+                        || (node.reachesApi() && other.reachesApi())
+                        || cluster.nodes().stream().noneMatch(Node::reachesApi)
+                        || hasRelay(cluster, node, other));
+    }
+
+    /** Whether the node reaches neither the API server nor another speaker, while another node reaches the API server. */
+    boolean isAloneWithoutApi(Node node) {
+        return !node.reachesApi()
+                && cluster.nodes().stream().anyMatch(Node::reachesApi)
+                && cluster.nodes().stream()
+                        .noneMatch(other ->
+                                !other.equals(node) && other.hasActiveSpeaker() && canGossipDirectly(node, other));
+    }
+
     /** Whether frames pass between the nodes on the clients' segment. */
     static boolean canHear(Node one, Node other) {
         return other.servicePorts().stream().anyMatch(port -> reaches(one, port));
@@ -73,11 +95,13 @@ final class Connectivity {
 
     /** Whether gossip passes between the nodes, directly or through a third speaker. */
     boolean canGossip(Node one, Node other) {
-        return canGossipDirectly(one, other)
-                || cluster.nodes().stream()
-                        .anyMatch(third -> third.hasActiveSpeaker()
-                                && canGossipDirectly(one, third)
-                                && canGossipDirectly(third, other));
+        return canGossipDirectly(one, other) || hasRelay(cluster, one, other);
+    }
+
+    private static boolean hasRelay(Cluster cluster, Node one, Node other) {
+        return cluster.nodes().stream()
+                .anyMatch(third ->
+                        third.hasActiveSpeaker() && canGossipDirectly(one, third) && canGossipDirectly(third, other));
     }
 
     /** Whether another speaker can show the node that it is not isolated. With two nodes, the gateway can. */

@@ -62,7 +62,7 @@ final class InvariantChecker {
                 obligedNode(seen, client)
                         .ifPresent(candidate -> track(
                                 new Subject(Invariant.AVAILABLE, ip, Optional.of(client)),
-                                connectivity.hasGossipWitness(candidate) ? limits.available() : Limits.WITHOUT_WITNESS,
+                                takeoverLimit(seen, candidate),
                                 () -> candidate + " could serve " + ip + " to " + host + ", but it is announced by "
                                         + seen));
             } else if (!hasCorrectCache(seen, client)) {
@@ -77,6 +77,17 @@ final class InvariantChecker {
         }
     }
 
+    private long takeoverLimit(Observation seen, Node candidate) {
+        if (!connectivity.hasGossipWitness(candidate)) {
+            return Limits.WITHOUT_WITNESS;
+        }
+        boolean isSplit = seen.replies().stream()
+                .anyMatch(reply -> !seen.reachesPod(reply.receiver())
+                        && !connectivity.canGossip(candidate, reply.node())
+                        && Connectivity.canProve(candidate, reply.node()));
+        return isSplit ? Limits.SPLIT_CLUSTER_NETWORK : limits.available();
+    }
+
     /** Checks the state after the faults have ended and the cluster has had time to settle. */
     void checkSettled(Observation seen) {
         long announcers = seen.replies().stream().map(Reply::node).distinct().count();
@@ -84,6 +95,14 @@ final class InvariantChecker {
             onViolation.accept(
                     new Violation(Invariant.SETTLED, "without any fault, " + seen.ip() + " is announced by " + seen));
         }
+        seen.soleReceiver()
+                .filter(owner ->
+                        cluster.nodes().stream().anyMatch(node -> seen.countServed(node) > seen.countServed(owner)))
+                .filter(_ -> cluster.layout().olderSpeakers() == 0)
+                .ifPresent(owner -> onViolation.accept(new Violation(
+                        Invariant.SETTLED,
+                        "without any fault, another node could serve more Services of " + seen.ip() + " than "
+                                + owner)));
     }
 
     private void checkUnique(Observation seen) {
@@ -117,10 +136,10 @@ final class InvariantChecker {
     /** A node that must make the IP available to this client. */
     private Optional<Node> obligedNode(Observation seen, Client client) {
         return cluster.nodes().stream()
-                .filter(node -> node.isForwarding()
+                .filter(node -> seen.reachesPod(node)
                         && node.hasActiveSpeaker()
                         && Connectivity.reaches(node, client)
-                        && node.speaker().orElseThrow().view().isEligible(node.name(), seen.service())
+                        && seen.isEligible(node)
                         && seen.replies().stream().noneMatch(reply -> mustTrust(node, reply, client)))
                 .max(Comparator.comparing(connectivity::hasGossipWitness));
     }

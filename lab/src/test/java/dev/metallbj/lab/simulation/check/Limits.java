@@ -10,6 +10,12 @@ public record Limits(long available, long unique, long correctCaches) {
     /** Replaces {@code available} for a node that cannot rule out its own isolation, and so waits as MetalLB does. */
     static final long WITHOUT_WITNESS = 30 * Scheduler.SECOND;
 
+    /**
+     * Replaces {@code available} while the announcer gives proofs, but reaches no Pod. That shows only when one side has
+     * missed a change in the API for 5 s.
+     */
+    static final long SPLIT_CLUSTER_NETWORK = 7 * Scheduler.SECOND;
+
     public static final Limits DEFAULT = new Limits(5 * Scheduler.SECOND, 3 * Scheduler.SECOND, 5 * Scheduler.SECOND);
 
     /** For a dead uplink with carrier, and for two owners while gossip is blocked. */

@@ -39,6 +39,9 @@ public final class Monitor {
         /** The nodes that lost the IP through their own fault or an API change. A client may learn of that much later. */
         final Set<Node> formerOwners = new HashSet<>();
 
+        /** When each owner was last cut off from the Pods or the cluster, which a fault of another node can cause. */
+        final Map<Node, Long> cutOffAt = new HashMap<>();
+
         List<Reply> replies = List.of();
         Optional<Node> owner = Optional.empty();
         Optional<Node> originalOwner = Optional.empty();
@@ -80,7 +83,7 @@ public final class Monitor {
                 .state()
                 .services()
                 .forEach((key, service) ->
-                        service.view().ips().forEach(ip -> ips.put(ip, new Watched(new IpRecord(key, ip)))));
+                        service.view().ips().forEach(ip -> ips.putIfAbsent(ip, new Watched(new IpRecord(key, ip)))));
         cluster.clients().forEach(client -> client.onRedirect((ip, mac) -> redirected(client, ip, mac)));
         cluster.scheduler().every(IpRecord.SAMPLE_INTERVAL, this::sample);
     }
@@ -104,6 +107,7 @@ public final class Monitor {
             watched.originalOwner
                     .filter(original -> !watched.owner.equals(watched.originalOwner)
                             && !judge.mayHaveLost(watched.record.service(), original)
+                            && !watched.cutOffAt.containsKey(original)
                             && !connectivity.wasEverCutOff(original))
                     .ifPresent(original -> onViolation.accept(new Violation(
                             Invariant.STABLE,
@@ -162,6 +166,10 @@ public final class Monitor {
                 watched.owner.ifPresent(owner -> watched.record.placeOn(owner.name(), sample));
             }
             Observation seen = new Observation(cluster, watched.record.service(), ip);
+            watched.owner
+                    .filter(owner -> isCutOff(owner, seen))
+                    .ifPresent(owner ->
+                            watched.cutOffAt.put(owner, cluster.scheduler().now()));
             boolean repliesChanged = !seen.replies().equals(watched.replies);
             if (repliesChanged || faultsChanged) {
                 cluster.nodes().stream()
@@ -177,6 +185,7 @@ public final class Monitor {
                 watched.owner
                         .filter(owner -> judge.isDisabled(owner)
                                 || judge.hasLostClusterNetwork(owner)
+                                || wasJustCutOff(watched, owner)
                                 || seen.soleReceiver()
                                         .filter(next -> judge.isRequested(seen.service(), owner, next))
                                         .isPresent())
@@ -197,6 +206,16 @@ public final class Monitor {
         if (!changes.isEmpty()) {
             cluster.timeline().add("  announced by " + changes);
         }
+    }
+
+    private boolean isCutOff(Node owner, Observation seen) {
+        return connectivity.isAloneWithoutApi(owner)
+                || (!seen.reachesPod(owner) && cluster.nodes().stream().anyMatch(seen::reachesPod));
+    }
+
+    private boolean wasJustCutOff(Watched watched, Node node) {
+        Long at = watched.cutOffAt.get(node);
+        return at != null && cluster.scheduler().now() - at <= MoveJudge.AFTEREFFECT;
     }
 
     /** No speaker can avoid such a node, so whether an IP goes there is luck, like its placement before a fault. */
@@ -261,7 +280,9 @@ public final class Monitor {
         watched.record.moved(cluster.clients().indexOf(client));
         MoveJudge.Verdict verdict = judge.judge(watched.record.service(), client, from, to);
         boolean returns = watched.vacated.remove(List.of(client, to));
-        if (verdict == MoveJudge.Verdict.JUSTIFIED || watched.formerOwners.contains(from)) {
+        if (verdict == MoveJudge.Verdict.JUSTIFIED
+                || watched.formerOwners.contains(from)
+                || wasJustCutOff(watched, from)) {
             watched.vacated.add(List.of(client, from));
         } else if (!returns) {
             watched.record.movedFromHealthyNode(cluster.clients().indexOf(client));

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 /** Decides from the injected faults whether an IP may move from one node to another now. */
 final class MoveJudge {
     /** How long after its end a fault can still cause a move. */
-    private static final long AFTEREFFECT = 6 * Scheduler.SECOND;
+    static final long AFTEREFFECT = 6 * Scheduler.SECOND;
 
     /** The classes of moves. */
     enum Verdict {

@@ -1,6 +1,7 @@
 package dev.metallbj.lab.simulation.check;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.election.ServiceView.TrafficPolicy;
 import dev.metallbj.lab.simulation.cluster.ApiState;
 import dev.metallbj.lab.simulation.cluster.Cluster;
 import dev.metallbj.lab.simulation.cluster.Layout;
@@ -12,7 +13,7 @@ import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Which nodes announce one IP on the clients' segment at one moment, and whether that serves the clients. */
@@ -56,6 +57,12 @@ public final class Observation {
 
     String service() {
         return service;
+    }
+
+    /** Whether the node's speaker has read objects that allow it to announce the IP. */
+    boolean isEligible(Node node) {
+        ApiState view = node.speaker().orElseThrow().view();
+        return cluster.servicesOf(ip).stream().anyMatch(each -> view.isEligible(node.name(), each));
     }
 
     IpAddress ip() {
@@ -118,21 +125,42 @@ public final class Observation {
         Node node = cluster.nodeOf(mac).orElse(null);
         return node != null
                 && Connectivity.connects(cluster.serviceSegment().portOf(mac).orElseThrow(), client.port())
-                && hasEndpoint(node)
-                && node.isForwarding();
+                && reachesPod(node);
     }
 
-    /** A node with an outdated view cannot know that its endpoint is gone, and neither can its stand-in. */
-    private boolean hasEndpoint(Node node) {
-        Predicate<ApiState> listsEndpoint = state ->
-                state.services().containsKey(service) && state.service(service).canServeFrom(node.name());
-        return listsEndpoint.test(cluster.api().state()) || anyAnnouncerSees(node, listsEndpoint);
+    /** Whether the node forwards the IP's traffic to a running Pod of at least one of its Services. */
+    boolean reachesPod(Node node) {
+        return countServed(node) > 0;
     }
 
-    private boolean anyAnnouncerSees(Node node, Predicate<ApiState> fact) {
-        return replies.stream()
-                .anyMatch(reply -> reply.receiver.equals(node)
-                        && fact.test(reply.node.speaker().orElseThrow().view()));
+    /** The number of the IP's Services whose traffic the node forwards to a running Pod. */
+    int countServed(Node node) {
+        int count = 0;
+        for (String each : cluster.servicesOf(ip)) {
+            count += node.isForwarding() && reachesPod(node, each) ? 1 : 0;
+        }
+        return count;
+    }
+
+    /** A speaker with an outdated view cannot know that an endpoint is gone, whether or not it is a stand-in. */
+    private boolean reachesPod(Node node, String key) {
+        return reachesListedPod(node, key, node.proxyView())
+                || replies.stream()
+                        .anyMatch(reply -> reply.receiver.equals(node)
+                                && reachesListedPod(
+                                        node,
+                                        key,
+                                        reply.node.speaker().orElseThrow().view()));
+    }
+
+    private boolean reachesListedPod(Node node, String key, ApiState view) {
+        if (!view.services().containsKey(key)) {
+            return false;
+        }
+        Set<String> pods = view.service(key).endpoints().servingNodes();
+        return pods.contains(node.name())
+                || (view.service(key).trafficPolicy() == TrafficPolicy.CLUSTER
+                        && pods.stream().anyMatch(pod -> Connectivity.reachesPods(cluster, node, cluster.node(pod))));
     }
 
     /** Whether the node's earlier claims no longer count. They outlast a pause in which no other node takes over. */

@@ -12,13 +12,26 @@ public final class ApiServer {
     private final ReportTable statuses = new ReportTable();
     private final ReportTable awayFromHome = new ReportTable();
     private ApiState state = ApiState.EMPTY;
+    private int outages;
 
+    /** @param port that of a host of its own, or a node's management port */
     ApiServer(Port port) {
         this.port = port;
     }
 
-    public Port port() {
-        return port;
+    /** Stops the API server and Kubernetes' controllers until the returned action runs. */
+    public Runnable stop() {
+        outages++;
+        return () -> outages--;
+    }
+
+    /** Like {@link #stop}, if they run on this node. */
+    public Runnable stopIfOn(Node node) {
+        return port.equals(node.managementPort()) ? stop() : () -> {};
+    }
+
+    boolean isRunning() {
+        return outages == 0;
     }
 
     public ApiState state() {
@@ -36,7 +49,7 @@ public final class ApiServer {
     }
 
     boolean isReachableFrom(Port client) {
-        return port.segment().connects(client, port, Traffic.API);
+        return isRunning() && (client.equals(port) || port.segment().connects(client, port, Traffic.API));
     }
 
     void update(ApiState next) {

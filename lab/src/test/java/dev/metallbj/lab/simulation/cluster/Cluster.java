@@ -10,6 +10,7 @@ import dev.metallbj.config.Pool;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.election.ServiceView;
+import dev.metallbj.election.ServiceView.TrafficPolicy;
 import dev.metallbj.lab.simulation.network.Client;
 import dev.metallbj.lab.simulation.network.Gateway;
 import dev.metallbj.lab.simulation.network.Network;
@@ -55,6 +56,7 @@ public final class Cluster {
     private final Map<MacAddress, Node> nodesByMac = new HashMap<>();
     private final List<Client> clients = new ArrayList<>();
     private final List<SpeakerPod> speakerPods = new ArrayList<>();
+    private final Map<IpAddress, List<String>> servicesByIp = new HashMap<>();
     private final GossipNetwork gossipNetwork;
     private final ApiServer api;
     private final ControlPlane controlPlane;
@@ -98,12 +100,17 @@ public final class Cluster {
                         : Optional.of(serviceSegment))
                 .map(segment -> new Gateway(scheduler, segment.addHost("gateway", GATEWAY_HOST)));
         gossipNetwork = new GossipNetwork(scheduler);
-        api = new ApiServer(segment(Network.ETH0).addHost("api", API_SERVER_HOST));
         config = createConfig();
         for (int number = 1; number <= 2; number++) {
             clients.add(new Client(scheduler, serviceSegment().addHost("client" + number, API_SERVER_HOST + number)));
         }
         IntStream.rangeClosed(1, layout.nodes()).forEach(this::addNode);
+        api = new ApiServer(
+                layout.has(Layout.Option.API_ON_NODE)
+                        ? node(1).managementPort()
+                        : segment(Network.ETH0).addHost("api", API_SERVER_HOST));
+        api.watch(() -> nodes.forEach(Node::syncProxy));
+        nodes.forEach(this::register);
         controlPlane = new ControlPlane(this);
         controller = new HomeController(this);
         controlPlane.sync();
@@ -157,11 +164,14 @@ public final class Cluster {
                     nodesByMac.put(port.mac(), node);
                     nodesByMac.put(port.alias(), node);
                 });
+        scheduler.after(random.nextLong(Scheduler.SECOND), node::startSpeaker);
+    }
+
+    private void register(Node node) {
         List<IpAddress> addresses =
                 List.of(node.address(), node.managementPort().address(IpFamily.IPV6));
         speakerPods.add(new SpeakerPod(node.name(), addresses, ""));
         api.update(api.state().withNode(new NodeView(node.name(), Map.of(), false, false, addresses)));
-        scheduler.after(random.nextLong(Scheduler.SECOND), node::startSpeaker);
     }
 
     /** Creates the Services, with the homes that the controller chooses. The clients begin to use them. */
@@ -169,28 +179,46 @@ public final class Cluster {
         int firstHost = random.nextInt(FIRST_SERVICE_HOST, LAST_SERVICE_HOST - layout.services());
         for (int host = firstHost; host < firstHost + layout.services(); host++) {
             int number = host;
-            String key = "default/s" + host;
-            boolean isLocal = host - firstHost < layout.localServices();
             List<IpAddress> ips = layout.families().stream()
                     .map(family -> serviceSegment().address(family, number))
                     .toList();
             List<String> names = nodes.stream().map(Node::name).collect(Collectors.toCollection(ArrayList::new));
             Collections.shuffle(names, random);
-            controlPlane
-                    .pods(key)
-                    .addAll(names.subList(
-                            0, isLocal ? random.nextInt(1, Math.min(4, names.size() + 1)) : names.size()));
-            ServiceView service = new ServiceView(
-                    "default",
-                    "s" + host,
-                    Map.of(),
-                    isLocal ? ServiceView.TrafficPolicy.LOCAL : ServiceView.TrafficPolicy.CLUSTER,
-                    false,
-                    ips,
-                    controlPlane.endpoints(key));
-            api.update(api.state().withService(service.withHome(controller.place(service))));
+            if (host == firstHost && layout.has(Layout.Option.SHARED_IP)) {
+                createService("s" + host, TrafficPolicy.LOCAL, true, ips, names.subList(0, 2));
+                createService("sharer", TrafficPolicy.LOCAL, true, ips, names.subList(1, Math.min(3, names.size())));
+            } else if (host - firstHost < layout.localServices()) {
+                int pods = random.nextInt(1, Math.min(4, names.size() + 1));
+                createService("s" + host, TrafficPolicy.LOCAL, false, ips, names.subList(0, pods));
+            } else {
+                int pods = layout.has(Layout.Option.FEW_PODS) ? 1 + host % 2 : names.size();
+                createService("s" + host, TrafficPolicy.CLUSTER, false, ips, names.subList(0, pods));
+            }
             clients.forEach(client -> ips.forEach(client::use));
         }
+    }
+
+    private void createService(
+            String name, TrafficPolicy policy, boolean sharesIp, List<IpAddress> ips, List<String> pods) {
+        String key = "default/" + name;
+        controlPlane.pods(key).addAll(pods);
+        ips.forEach(
+                ip -> servicesByIp.computeIfAbsent(ip, _ -> new ArrayList<>()).add(key));
+        ServiceView service =
+                new ServiceView("default", name, Map.of(), policy, sharesIp, ips, controlPlane.endpoints(key));
+        String first = servicesOf(ips.getFirst()).getFirst();
+        Optional<HomeNode> home = first.equals(key)
+                ? controller.place(service)
+                : api.state().service(first).home();
+        api.update(api.state().withService(service.withHome(home)));
+        if (pods.size() < nodes.size() || policy == TrafficPolicy.LOCAL) {
+            timeline.add(ips + " of " + policy + " Service " + key + " has Pods on " + pods);
+        }
+    }
+
+    /** The Services that have the IP, in the order of their names. */
+    public List<String> servicesOf(IpAddress ip) {
+        return Objects.requireNonNull(servicesByIp.get(ip));
     }
 
     /** Changes a Node object. */
@@ -208,6 +236,11 @@ public final class Cluster {
     /** The node with this number, counted from 1. */
     public Node node(int number) {
         return nodes.get(number - 1);
+    }
+
+    /** The node with this name. */
+    public Node node(String name) {
+        return node(Integer.parseInt(name.substring(1)));
     }
 
     /** The node to which this MAC address leads on the clients' segment. */

@@ -16,8 +16,8 @@ import java.util.TreeSet;
 
 /** Kubernetes' own writers: the kubelets' reports, Node and Pod readiness, EndpointSlices and unrelated changes. */
 public final class ControlPlane {
-    /** The default {@code --node-monitor-grace-period} up to Kubernetes 1.31. */
-    private static final long GRACE_PERIOD = 40 * Scheduler.SECOND;
+    /** The default {@code --node-monitor-grace-period} from Kubernetes 1.32 on. */
+    private static final long GRACE_PERIOD = 50 * Scheduler.SECOND;
 
     private static final long SYNC_INTERVAL = 250 * Scheduler.MILLISECOND;
     private static final long UNRELATED_CHANGE_INTERVAL = Scheduler.SECOND;
@@ -60,13 +60,14 @@ public final class ControlPlane {
 
     void sync() {
         ApiServer api = cluster.api();
+        cluster.nodes().forEach(Node::syncProxy);
         Set<String> readyNodes = new TreeSet<>();
         Set<String> readySpeakers = new TreeSet<>();
         for (Node node : cluster.nodes()) {
             if (node.sendsHeartbeats()) {
                 reportAsKubelet(node);
             }
-            if (node.sendsHeartbeats() || !api.port().hasCarrier()) {
+            if (node.sendsHeartbeats() || !api.isRunning()) {
                 heartbeats.put(node.name(), cluster.scheduler().now());
             }
             long silence = cluster.scheduler().now() - heartbeats.getOrDefault(node.name(), Scheduler.ORIGIN);
@@ -100,7 +101,7 @@ public final class ControlPlane {
     /** In a real cluster, resourceVersions advance all the time, and the rules for proven speakers depend on them. */
     private void makeUnrelatedChange() {
         ApiServer api = cluster.api();
-        if (api.port().hasCarrier()) {
+        if (api.isRunning()) {
             api.update(api.state().withUnrelatedChange());
         }
     }

@@ -64,7 +64,7 @@ public final class HomeController {
     private void observe() {
         ApiServer api = cluster.api();
         long now = cluster.scheduler().now();
-        if (outages > 0 || !api.port().hasCarrier()) {
+        if (outages > 0 || !api.isRunning()) {
             tracker = new HomeMoveTracker();
             writesBeginAt = now + NEW_LEADER_DELAY;
             return;

@@ -54,7 +54,13 @@ public record Layout(
         /** The nodes have only link-local addresses on eth1, so their gateway is on eth0. */
         NO_ADDRESS,
         /** Another tool has left the same floating IPs on every interface of every node. */
-        FLOATING_IP
+        FLOATING_IP,
+        /** Each Service with {@code externalTrafficPolicy: Cluster} has one or two Pods, instead of one on every node. */
+        FEW_PODS,
+        /** The only API server runs on n1, instead of on a host of its own. */
+        API_ON_NODE,
+        /** The first Service shares its IPs with one more. Both are {@code Local}, and have one node in common. */
+        SHARED_IP
     }
 
     public boolean has(Option option) {

@@ -47,6 +47,7 @@ public final class Node {
     private final List<Condition> conditions = new ArrayList<>();
     private Optional<SimulatedSpeaker> speaker = Optional.empty();
     private int newestRules;
+    private ApiState proxyView = ApiState.EMPTY;
     private long speakerStartedAt;
     private long speakerExitedAt;
     private int speakerStarts;
@@ -132,6 +133,17 @@ public final class Node {
         return !has(Condition.POWER_OFF) && !has(Condition.NOT_FORWARDING);
     }
 
+    /** The API objects from which kube-proxy has made its rules. */
+    public ApiState proxyView() {
+        return proxyView;
+    }
+
+    void syncProxy() {
+        if (reachesApi()) {
+            proxyView = cluster.api().state();
+        }
+    }
+
     /** Cuts the power. Afterwards the kernel is up for a while before the speaker and the data path start. */
     public Runnable powerOff(long bootTime) {
         Runnable restoreStack = killAll();
@@ -145,10 +157,13 @@ public final class Node {
         };
     }
 
-    /** Stops the speaker, the kubelet and the data path. The kernel continues. */
+    /** Stops the kubelet, the data path and all Pods, including the speaker. The kernel continues. */
     public Runnable killAll() {
-        List<Runnable> repairs =
-                List.of(hold(Condition.NOT_FORWARDING), hold(Condition.KUBELET_STOPPED), killSpeaker());
+        List<Runnable> repairs = List.of(
+                hold(Condition.NOT_FORWARDING),
+                hold(Condition.KUBELET_STOPPED),
+                killSpeaker(),
+                cluster.api().stopIfOn(this));
         return () -> repairs.forEach(Runnable::run);
     }
 
@@ -284,7 +299,7 @@ public final class Node {
         return !cluster.layout().has(Layout.Option.NO_STAND_IN);
     }
 
-    boolean reachesApi() {
+    public boolean reachesApi() {
         return cluster.api().isReachableFrom(managementPort());
     }
 

@@ -170,7 +170,8 @@ final class ReferenceSpeaker implements SimulatedSpeaker, Delegate {
     }
 
     private boolean wins(String service, IpAddress ip) {
-        String first = reference.firstChoices().getOrDefault(service, "");
+        String first =
+                reference.firstChoices().getOrDefault(cluster.servicesOf(ip).getFirst(), "");
         if (members.contains(first) && view.isEligible(first, service)) {
             return first.equals(node.name());
         }

@@ -99,7 +99,8 @@ public final class FaultInjector {
             case REPLACE -> node.replaceSpeaker();
             case REBOOT -> node.powerOff(time);
             case KILL_ALL -> node.killAll();
-            case FREEZE -> all(List.of(isolate(node), node.pauseSpeaker()));
+            case FREEZE ->
+                all(List.of(isolate(node), node.pauseSpeaker(), cluster.api().stopIfOn(node)));
             case CABLE -> port.disconnect();
             case DEAD_PORT -> block(port, Impairment.ALL_TRAFFIC);
             case ISOLATE -> isolate(node);
@@ -127,7 +128,7 @@ public final class FaultInjector {
             case SWITCH_STALL -> segment.impair(Impairment.dropAll((_, _) -> true));
             case SWITCH_OFF -> each(segment.ports(), Port::disconnect);
             case POWER_CUT -> cutPower(time);
-            case API_DOWN -> cluster.api().port().disconnect();
+            case API_DOWN -> cluster.api().stop();
             case CONTROLLER_DOWN -> cluster.controller().stop();
             case GATEWAY_DOWN -> each(gateways(), gateway -> gateway.port().disconnect());
             case DROP, HIDE, PROXY, REWRITE -> addRule(fault, segment);
@@ -205,7 +206,7 @@ public final class FaultInjector {
     private Runnable cutPower(long maxBootTime) {
         SplittableRandom random = new SplittableRandom(plan.seed());
         Runnable bootNodes = each(cluster.nodes(), node -> node.powerOff(random.nextLong(maxBootTime + 1)));
-        Runnable startApi = cluster.api().port().disconnect();
+        Runnable startApi = cluster.api().stop();
         return all(List.of(bootNodes, () -> scheduler.after(random.nextLong(maxBootTime + 1), startApi)));
     }
 

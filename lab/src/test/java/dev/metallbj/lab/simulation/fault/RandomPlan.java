@@ -50,15 +50,15 @@ public final class RandomPlan {
 
     private final SplittableRandom random;
 
-    /** A second sequence, so that a seed has the same faults whatever the nodes' addresses are. */
-    private final SplittableRandom addressing;
+    /** A second sequence, so that a seed has the same faults whatever the addresses and the locations of Pods are. */
+    private final SplittableRandom details;
 
     private final Layout layout;
     private final List<Fault> faults = new ArrayList<>();
 
     private RandomPlan(long seed) {
         random = new SplittableRandom(seed);
-        addressing = new SplittableRandom(~seed);
+        details = new SplittableRandom(~seed);
         layout = layout(seed % LARGE_CLUSTER_PERIOD == 0, seed % FAST_FAILOVER_PERIOD == 1);
     }
 
@@ -89,9 +89,10 @@ public final class RandomPlan {
                 case STORAGE_NETWORK, OVERLAY, LOCAL_BRIDGE, SECOND_NIC -> isLarge ? 0 : 0.1;
                 case SHARED_MAC -> 0.5;
                 case NO_ADDRESS -> options.contains(Option.TWO_NETWORKS) ? 0.2 : 0;
-                case FLOATING_IP -> 0.2;
+                case FLOATING_IP, API_ON_NODE, SHARED_IP -> 0.2;
+                case FEW_PODS -> 0.5;
             };
-            SplittableRandom source = option.compareTo(Option.SHARED_MAC) < 0 ? random : addressing;
+            SplittableRandom source = option.compareTo(Option.SHARED_MAC) < 0 ? random : details;
             if (option == Option.FAST_FAILOVER ? isFast : source.nextDouble() < share) {
                 options.add(option);
             }
@@ -156,7 +157,7 @@ public final class RandomPlan {
                 ? millis(50, 1_000)
                 : percentile < 40
                         ? millis(1_000, 6_000)
-                        : percentile < 95 ? millis(6_000, 25_000) : millis(42_000, 55_000);
+                        : percentile < 95 ? millis(6_000, 25_000) : millis(52_000, 65_000);
     }
 
     /** Adds properties of one port or of all ports. Most are permanent; some begin or end before {@code end}. */
