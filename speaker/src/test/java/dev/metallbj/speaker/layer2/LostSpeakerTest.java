@@ -12,6 +12,8 @@ import dev.metallbj.speaker.layer2.packet.LivenessProbe;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.ProofFrame;
 import dev.metallbj.speaker.layer2.packet.ProofKeys;
+import dev.metallbj.speaker.layer2.packet.Reach;
+import dev.metallbj.speaker.layer2.packet.Reach.ApiAccess;
 import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
@@ -54,6 +56,9 @@ class LostSpeakerTest {
     private int revision;
     private int addressee = ProofFrame.NO_REQUEST;
     private boolean sendsTimestamps = true;
+
+    /** What node-2 reports about its side; empty for a speaker of 0.4.0. */
+    private Optional<Reach> reach = Optional.of(new Reach(ApiAccess.CONNECTED, Set.of()));
 
     /** How far the clock of node-2 is ahead of this node's. */
     private Duration clockLead = Duration.ZERO;
@@ -171,6 +176,7 @@ class LostSpeakerTest {
                         frame.content(),
                         frame.tag(),
                         frame.timestamp().filter(_ -> keepsTimestamps),
+                        frame.trailer().filter(_ -> keepsTimestamps),
                         frame.source(),
                         "eth0"))
                 .toList();
@@ -255,10 +261,11 @@ class LostSpeakerTest {
         loseGossip();
         revision++;
         bench.advance(Duration.ofMillis(4_900));
-        assertTrue(givesProofs());
+        assertEquals(ApiAccess.CONNECTED, ownReach().apiAccess());
 
         bench.advance(Duration.ofSeconds(1));
-        assertFalse(givesProofs());
+        assertEquals(ApiAccess.CUT_OFF_ALONE, ownReach().apiAccess());
+        assertTrue(givesProofs());
         assertTrue(bench.announces(OURS), "no other node has taken over yet");
 
         claim(OURS, FakeGossip.mac(2), Claim.Form.GRATUITOUS_REPLY);
@@ -267,7 +274,50 @@ class LostSpeakerTest {
 
         bench.cluster.revision = revision;
         bench.advance(Duration.ofSeconds(1));
-        assertTrue(givesProofs());
+        assertEquals(ApiAccess.CONNECTED, ownReach().apiAccess());
+    }
+
+    @Test
+    void announcesWithoutTheClusterNetworkWhatTheOtherSideCannotServe() {
+        loseGossip();
+        reach = Optional.of(new Reach(ApiAccess.CONNECTED, Set.of(slot(OURS), slot(THEIRS))));
+        revision++;
+        bench.advance(Duration.ofSeconds(7));
+        claim(OURS, FakeGossip.mac(2), Claim.Form.GRATUITOUS_REPLY);
+
+        assertTrue(bench.announces(OURS));
+        assertTrue(bench.announces(THEIRS));
+        assertFalse(bench.announces(THEIRS_TOO));
+    }
+
+    @Test
+    void reportsTheIpsWithoutAnEndpointUntilTheirServicesAreDeleted() {
+        loseGossip();
+        bench.cluster.service("ours", false, OURS);
+        bench.serviceChanged("ours");
+        bench.advance(Duration.ofSeconds(1));
+        assertEquals(Set.of(slot(OURS)), ownReach().unserved());
+
+        bench.cluster.services.remove("default/ours");
+        bench.serviceChanged("ours");
+        bench.advance(Duration.ofSeconds(1));
+        assertEquals(Set.of(), ownReach().unserved());
+    }
+
+    /** That speaker takes over only when the proofs end, and may withdraw an IP without reporting it. */
+    @Test
+    void besideAnOlderSpeakerEndsItsProofsAndAnnouncesWhatItCanServe() {
+        reach = Optional.empty();
+        loseGossip();
+        assertFalse(bench.announces(THEIRS));
+
+        revision++;
+        bench.advance(Duration.ofSeconds(7));
+        claim(OURS, FakeGossip.mac(2), Claim.Form.GRATUITOUS_REPLY);
+
+        assertFalse(givesProofs());
+        assertTrue(bench.announces(OURS));
+        assertTrue(bench.announces(THEIRS));
     }
 
     @Test
@@ -291,7 +341,7 @@ class LostSpeakerTest {
 
         bench.advance(Duration.ofMinutes(1));
 
-        assertTrue(givesProofs());
+        assertEquals(ApiAccess.CONNECTED, ownReach().apiAccess());
     }
 
     @Test
@@ -302,7 +352,11 @@ class LostSpeakerTest {
 
         bench.advance(Duration.ofMinutes(1));
 
+        claim(OURS, FakeGossip.mac(2), Claim.Form.REPLY);
+
+        assertEquals(ApiAccess.CUT_OFF_TOGETHER, ownReach().apiAccess());
         assertTrue(givesProofs());
+        assertTrue(bench.announces(OURS));
     }
 
     /** Adds a Service that this node announces, and lets gossip lose both peers. Only node-2 gives proofs. */
@@ -314,6 +368,14 @@ class LostSpeakerTest {
         third.status(Status.DEAD);
         status(Status.DEAD);
         bench.advance(Duration.ofSeconds(10));
+    }
+
+    private Reach ownReach() {
+        return requests.getLast().trailer().orElseThrow().reach();
+    }
+
+    private static int slot(String ip) {
+        return Reach.slot(IpAddress.parse(ip));
     }
 
     private boolean givesProofs() {
@@ -524,6 +586,7 @@ class LostSpeakerTest {
                 proof,
                 proof.tag(node, key),
                 Optional.of(proof.timestamp(node, millis, key)).filter(_ -> sendsTimestamps),
+                reach.map(each -> proof.trailer(node, millis, each, key)).filter(_ -> sendsTimestamps),
                 FakeGossip.mac(sender),
                 interfaceName);
     }

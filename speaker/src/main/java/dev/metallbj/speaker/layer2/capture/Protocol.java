@@ -10,8 +10,8 @@ import java.util.List;
 
 /** The two captured protocols and their differences. */
 enum Protocol {
-    /** IPv4 (RFC 826). It ends at byte 42, and a proof frame with a priority tag at byte 76. */
-    ARP(76),
+    /** IPv4 (RFC 826). It ends at byte 42, and a proof frame with a priority tag at byte 115. */
+    ARP(115),
     /** IPv6 (RFC 4861). With one option it ends at byte 86; there may be more. */
     NDP(128);
 

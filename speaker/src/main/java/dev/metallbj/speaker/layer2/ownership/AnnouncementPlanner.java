@@ -8,6 +8,7 @@ import dev.metallbj.election.Members;
 import dev.metallbj.election.NodeSnapshot;
 import dev.metallbj.election.RuleSet;
 import dev.metallbj.election.ServiceView;
+import dev.metallbj.speaker.layer2.packet.Reach;
 import dev.metallbj.speaker.layer2.plan.AnnouncementPlan;
 import dev.metallbj.speaker.layer2.plan.Coverage;
 import dev.metallbj.speaker.layer2.probe.OpenInterfaces;
@@ -281,6 +282,7 @@ public final class AnnouncementPlanner {
             table.passOn(service, List.of());
             table.reset(service, now);
             table.allowed.replace(service.allowed, Interfaces.NONE);
+            context.unserved.replace(service.unservedSlot, ServiceState.NO_SLOT);
             newEndpoints.forget(name);
             foreign.release(name);
         }
@@ -307,6 +309,10 @@ public final class AnnouncementPlanner {
         followInterfaces(service, view, current, now);
         followDecidedIps(service, view, current, now);
         if (service.winner.isEmpty()) {
+            // The time without a candidate must not count as time in which the higher ranks failed to announce.
+            if (service.ownership instanceof Ownership.Waiting waiting) {
+                service.ownership = new Ownership.Waiting(waiting.previous(), now);
+            }
             table.inherit(service, view.home());
         }
 
@@ -326,6 +332,9 @@ public final class AnnouncementPlanner {
             table.passOn(service, List.of());
         }
         service.isCandidate = situation.ranking().contains(node);
+        service.unservedSlot = context.unserved.replace(
+                service.unservedSlot,
+                situation.isServedByOwnSide() ? ServiceState.NO_SLOT : Reach.slot(view.rankingIp()));
         if (!view.home().equals(service.home)) {
             service.homeRequested = isKnown
                     && view.home()

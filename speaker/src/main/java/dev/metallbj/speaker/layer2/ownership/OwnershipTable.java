@@ -3,6 +3,7 @@ package dev.metallbj.speaker.layer2.ownership;
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.Interfaces;
+import dev.metallbj.speaker.layer2.packet.Reach.ApiAccess;
 import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.layer2.probe.Target;
 import dev.metallbj.speaker.layer2.standin.SpoofCheckFrame;
@@ -214,11 +215,11 @@ public final class OwnershipTable {
         if (context.interfaces.conclude(now)) {
             forEachInvolving(Set.of(context.node), urgent, later);
         }
-        boolean wasCutOff = context.proofs.isCutOff();
+        boolean wasConnected = context.proofs.apiAccess() == ApiAccess.CONNECTED;
         if (context.proofs.conclude(now)) {
             forEachService(later);
         }
-        if (context.proofs.isCutOff() && !wasCutOff) {
+        if (wasConnected && context.proofs.apiAccess() != ApiAccess.CONNECTED) {
             context.notices.accept(new Notice.ClusterNetworkLost());
         }
         boolean hasRecovered = context.interfaces.takeRecovered();

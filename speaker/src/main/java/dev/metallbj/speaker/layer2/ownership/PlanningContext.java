@@ -1,6 +1,7 @@
 package dev.metallbj.speaker.layer2.ownership;
 
 import dev.metallbj.election.RuleSet;
+import dev.metallbj.speaker.layer2.packet.Reach;
 import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.layer2.probe.InterfaceMonitor;
 import dev.metallbj.speaker.layer2.probe.OpenInterfaces;
@@ -12,6 +13,7 @@ import dev.metallbj.speaker.layer2.sync.HoldingSync;
 import dev.metallbj.speaker.membership.Gossip;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import java.time.Duration;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** The state that the evaluations of all Services share. Owned by the announcer's loop thread. */
@@ -27,6 +29,8 @@ public final class PlanningContext {
     final ReconnectTracker reconnects = new ReconnectTracker();
     final StandIns standIns;
     final Consumer<Notice> notices;
+    /** The values of {@link ServiceState#unservedSlot}. */
+    final UseCounts<Integer> unserved = new UseCounts<>(ServiceState.NO_SLOT);
 
     GroupSnapshot group = GroupSnapshot.OFF;
     OpenInterfaces open = OpenInterfaces.NONE;
@@ -80,6 +84,11 @@ public final class PlanningContext {
 
     public StandIns standIns() {
         return standIns;
+    }
+
+    /** Returns a live view of {@link Reach#unserved} for this speaker's side. */
+    public Set<Integer> unservedSlots() {
+        return unserved.inUse();
     }
 
     /** Passes on the nodes to which a TCP connection is due now, and requests the Leases that are due. */

@@ -26,7 +26,9 @@ final class ServiceSituation implements Situation {
     private final ServiceState service;
     private final ServiceView view;
     private final long now;
+    private final boolean isServedByOwnSide;
     private final Set<String> proven;
+    private final Sides sides;
     /** The proven speakers that take part in the election. */
     private final Set<String> provenMembers;
 
@@ -38,10 +40,13 @@ final class ServiceSituation implements Situation {
         this.view = view;
         this.now = now;
         this.proven = context.proofs.proven(this::clientInterfaces);
+        Decision ownSide = context.elections.decide(service, view, Set.of());
+        this.isServedByOwnSide = ownSide instanceof Decision.Announce && hasEndpointOnOwnSide(view);
+        this.sides = Sides.of(context.proofs, proven, view.rankingIp(), isServedByOwnSide);
         this.provenMembers = proven.isEmpty()
                 ? proven
-                : proven.stream().filter(context.proofs::hasSameView).collect(Collectors.toSet());
-        Decision elected = elect();
+                : sides.equal().stream().filter(context.proofs::hasSameView).collect(Collectors.toSet());
+        Decision elected = proven.isEmpty() ? ownSide : electWithProofs();
         if (elected instanceof Decision.Unannounced && service.isHeld()) {
             // A speaker that is cut off or has an older view does not take over, so this one continues to reply.
             elected = context.elections.decide(service, view, context.proofs.audible(now));
@@ -52,10 +57,18 @@ final class ServiceSituation implements Situation {
                 : elected;
     }
 
-    /** A node that has lost the cluster network announces only what no other node can. */
-    private Decision elect() {
-        if (context.proofs.isCutOff()
-                && context.elections.decideAmong(service, view, proven) instanceof Decision.Announce others) {
+    /** An endpoint counts unless it is on the node of a lost speaker. Some name no node, or one without a speaker. */
+    private boolean hasEndpointOnOwnSide(ServiceView counted) {
+        if (counted.sharedIp().isPresent()) {
+            return counted.sharedIp().get().services().stream().anyMatch(this::hasEndpointOnOwnSide);
+        }
+        Set<String> nodes = counted.endpoints().servingNodes();
+        return nodes.isEmpty() || !nodes.stream().allMatch(context.proofs::isLost);
+    }
+
+    private Decision electWithProofs() {
+        if (!sides.better().isEmpty()
+                && context.elections.decideAmong(service, view, sides.better()) instanceof Decision.Announce others) {
             return others;
         }
         return context.elections.decide(service, view, provenMembers);
@@ -71,6 +84,11 @@ final class ServiceSituation implements Situation {
 
     Decision decision() {
         return decision;
+    }
+
+    /** Returns whether the gossip members have a candidate and an endpoint for the Service. */
+    boolean isServedByOwnSide() {
+        return isServedByOwnSide;
     }
 
     /** Returns the interfaces through which clients presumably reach the Service. */
@@ -176,9 +194,9 @@ final class ServiceSituation implements Situation {
         return context.proofs.audible(now).contains(node);
     }
 
-    /** Returns whether gossip has lost the node's speaker, but that has proven that it runs. */
+    /** Returns whether gossip has lost the node's speaker, but that has proven that it runs, on no worse a side. */
     boolean isProven(String node) {
-        return proven.contains(node);
+        return sides.equal().contains(node) || sides.better().contains(node);
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.election.NodeOrder;
 import dev.metallbj.election.Placement;
+import dev.metallbj.speaker.layer2.packet.Reach;
 import dev.metallbj.speaker.layer2.plan.Origin;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,8 @@ import java.util.Set;
 
 /** What the planner remembers about a Service between two evaluations. Owned by the announcer's loop thread. */
 final class ServiceState {
+    static final int NO_SLOT = -1;
+
     /** The state of a Service about whose owner nothing is known. */
     static Ownership unowned(long now) {
         return new Ownership.Waiting(Optional.empty(), now);
@@ -46,6 +49,8 @@ final class ServiceState {
     String watched = "";
     /** Whether this node could announce the Service. */
     boolean isCandidate;
+    /** The {@link Reach#slot} of the first IP, if the gossip members cannot serve the Service. */
+    int unservedSlot = NO_SLOT;
     /** How the Service came to this node. */
     Origin origin = Origin.NEW;
     /** Whether no node has announced the Service before this one, as far as this speaker knows. */

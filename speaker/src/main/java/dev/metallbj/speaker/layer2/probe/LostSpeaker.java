@@ -1,6 +1,7 @@
 package dev.metallbj.speaker.layer2.probe;
 
 import dev.metallbj.speaker.layer2.packet.ProofFrame;
+import dev.metallbj.speaker.layer2.packet.Reach;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -54,6 +55,9 @@ final class LostSpeaker {
     /** When any of its frames last arrived. */
     long heardAt = LONG_AGO;
 
+    /** What its last frame has reported; empty if that had no valid trailer, as with speakers up to 0.4.0. */
+    Optional<Reach> reach = Optional.empty();
+
     /** Returns whether the frame is new, rather than a copy of the previous one on that interface. */
     boolean isNew(ProofFrame.Received frame) {
         return !Objects.equals(
@@ -75,6 +79,7 @@ final class LostSpeaker {
         member.heardAt = heardAt;
         member.provenSince = heardAt;
         member.readUpTo = readUpTo;
+        member.reach = reach;
         validUntil.forEach(
                 (name, until) -> member.validUntil.put(name, Math.min(until, heardAt + VALIDITY_WHILE_SUSPECT)));
         return member;
@@ -124,6 +129,11 @@ final class LostSpeaker {
     boolean showsApiLoss(long now) {
         return isProvenAnywhere()
                 && missed.filter(each -> now - each.since >= API_LOSS_TIMEOUT).isPresent();
+    }
+
+    /** Returns whether it was seen to read an object that this speaker has not read. */
+    boolean isAhead() {
+        return missed.isPresent();
     }
 
     boolean isProvenAnywhere() {

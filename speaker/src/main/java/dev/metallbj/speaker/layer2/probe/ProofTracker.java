@@ -2,6 +2,8 @@ package dev.metallbj.speaker.layer2.probe;
 
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.ProofFrame;
+import dev.metallbj.speaker.layer2.packet.Reach;
+import dev.metallbj.speaker.layer2.packet.Reach.ApiAccess;
 import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
@@ -52,7 +54,12 @@ public final class ProofTracker {
     private static final int MAX_MACS = 1_024;
 
     /** A frame to broadcast on an interface. */
-    public record Outgoing(String interfaceName, ProofFrame content, long tag, ProofFrame.Timestamp timestamp) {}
+    public record Outgoing(
+            String interfaceName,
+            ProofFrame content,
+            long tag,
+            ProofFrame.Timestamp timestamp,
+            ProofFrame.Trailer trailer) {}
 
     private static final class Channel {
         /** Since when proofs could have arrived. Their absence before that shows nothing. */
@@ -100,7 +107,7 @@ public final class ProofTracker {
 
     private boolean changed;
     private boolean reconnected;
-    private boolean isCutOff;
+    private ApiAccess apiAccess = ApiAccess.CONNECTED;
 
     private long respondedAt = LostSpeaker.LONG_AGO;
     private long urgentUntil = LostSpeaker.LONG_AGO;
@@ -213,8 +220,7 @@ public final class ProofTracker {
         boolean isRequest = content.addressee() != ProofFrame.NO_REQUEST;
         if (isLost ? isRequest : ProofFrame.addresses(content.addressee(), self)) {
             channel.requestedAt = now;
-            channel.owesResponse |=
-                    channel.mayRespond && !isCutOff && now - channel.respondedAt >= MIN_RESPONSE_INTERVAL;
+            channel.owesResponse |= mayRespond(channel) && now - channel.respondedAt >= MIN_RESPONSE_INTERVAL;
         }
         if (!isRecent(frame, sender.get(), now)) {
             // It may be the sender's clock that is behind. The response sets it.
@@ -240,8 +246,27 @@ public final class ProofTracker {
             channel.usableSince = now + INTERVAL;
         }
         boolean viewChanged = speaker.compareViews(content, (int) revision, (int) readUpTo, now);
-        changed |= (speaker.becomesLasting(now) || isProven || viewChanged) && isDead;
+        Optional<Reach> reach = verifiedReach(frame, sender.get());
+        boolean reachChanged = !reach.equals(speaker.reach);
+        speaker.reach = reach;
+        changed |= (speaker.becomesLasting(now) || isProven || viewChanged || reachChanged) && isDead;
         reconnected |= isDead && (isProven || endsSilence && segments.group().hasLive());
+    }
+
+    private Optional<Reach> verifiedReach(ProofFrame.Received frame, String sender) {
+        return frame.timestamp()
+                .flatMap(time -> frame.trailer()
+                        .filter(claimed ->
+                                claimed.equals(frame.content().trailer(sender, time.millis(), claimed.reach(), key)))
+                        .map(ProofFrame.Trailer::reach));
+    }
+
+    /** Speakers up to 0.4.0 take over from a node that is cut off only when its proofs end. */
+    private boolean mayRespond(Channel channel) {
+        return channel.mayRespond
+                && (apiAccess != ApiAccess.CUT_OFF_ALONE
+                        || lost.values().stream()
+                                .noneMatch(other -> other.isProvenAnywhere() && other.reach.isEmpty()));
     }
 
     /** A frame without a timestamp counts if an older speaker may have sent it, as during an upgrade or a rollback. */
@@ -355,17 +380,24 @@ public final class ProofTracker {
         lost.values().forEach(speaker -> speaker.renew(now));
     }
 
-    /**
-     * Returns whether this node has lost the cluster network: gossip reaches no speaker, and proven ones read the API
-     * while this one does not. It probably reaches no Pod on another node either, so it gives no proofs.
-     */
-    public boolean isCutOff() {
-        return isCutOff;
+    /** Returns whether this speaker's side is cut off from the API server, as the frames of lost speakers show. */
+    public ApiAccess apiAccess() {
+        return apiAccess;
+    }
+
+    /** Returns what a lost speaker has last reported about its side; empty if it reports nothing. */
+    public Optional<Reach> reach(String node) {
+        return Optional.ofNullable(lost.get(node)).flatMap(speaker -> speaker.reach);
+    }
+
+    /** Returns whether the node has a speaker that gossip considers dead, or has never found. */
+    public boolean isLost(String node) {
+        return lost.containsKey(node) && !segments.group().isLive(node);
     }
 
     /**
-     * Processes timeouts. Returns whether {@link #proven}, {@link #hasSameView} or {@link #isCutOff} has changed since the
-     * last call, or a speaker is no longer {@link #audible}.
+     * Processes timeouts. Returns whether {@link #proven}, {@link #hasSameView}, {@link #reach} or {@link #apiAccess} has
+     * changed since the last call, or a speaker is no longer {@link #audible}.
      */
     public boolean conclude(long now) {
         overheard.values().removeIf(speaker -> !speaker.isAudible(now));
@@ -374,10 +406,18 @@ public final class ProofTracker {
         for (Map.Entry<String, LostSpeaker> entry : lost.entrySet()) {
             result |= entry.getValue().expire(now) && !segments.group().isLive(entry.getKey());
         }
-        boolean wasCutOff = isCutOff;
-        isCutOff = lost.values().stream().anyMatch(speaker -> speaker.showsApiLoss(now))
-                && !segments.group().hasLive();
-        return result || isCutOff != wasCutOff;
+        ApiAccess before = apiAccess;
+        apiAccess = findApiAccess(now);
+        return result || apiAccess != before;
+    }
+
+    /** If a member reads the API, only this speaker's connection has failed, and not the cluster network. */
+    private ApiAccess findApiAccess(long now) {
+        if (lost.entrySet().stream().noneMatch(entry -> entry.getValue().showsApiLoss(now) && isLost(entry.getKey()))
+                || overheard.values().stream().anyMatch(LostSpeaker::isAhead)) {
+            return ApiAccess.CONNECTED;
+        }
+        return segments.group().hasLive() ? ApiAccess.CUT_OFF_TOGETHER : ApiAccess.CUT_OFF_ALONE;
     }
 
     /** Returns whether a speaker that may have announced this node's IPs has reappeared since the last call. */
@@ -387,10 +427,15 @@ public final class ProofTracker {
         return taken;
     }
 
-    /** Passes on the frames to send now. The revisions are as in {@link #received}. */
-    public void collect(FrameBudget budget, long revision, long readUpTo, long now, Consumer<Outgoing> out) {
+    /**
+     * Passes on the frames to send now. The revisions are as in {@link #received}.
+     *
+     * @param unserved see {@link Reach#unserved}
+     */
+    public void collect(
+            FrameBudget budget, long revision, long readUpTo, Set<Integer> unserved, long now, Consumer<Outgoing> out) {
         channels.forEach((name, channel) -> {
-            boolean isResponse = channel.mayRespond && !isCutOff && now - channel.requestedAt < REQUEST_VALIDITY;
+            boolean isResponse = mayRespond(channel) && now - channel.requestedAt < REQUEST_VALIDITY;
             if (nextFrame(channel, now) <= now
                     && (isResponse && now - channel.respondedAt >= RESERVE_INTERVAL
                             ? budget.takeForResponse(name, now)
@@ -405,8 +450,13 @@ public final class ProofTracker {
                 channel.sentAt = now;
                 channel.respondedAt = isResponse ? now : channel.respondedAt;
                 channel.owesResponse = false;
+                long millis = clock.millis(now);
                 out.accept(new Outgoing(
-                        name, content, content.tag(self, key), content.timestamp(self, clock.millis(now), key)));
+                        name,
+                        content,
+                        content.tag(self, key),
+                        content.timestamp(self, millis, key),
+                        content.trailer(self, millis, new Reach(apiAccess, unserved), key)));
             }
         });
     }

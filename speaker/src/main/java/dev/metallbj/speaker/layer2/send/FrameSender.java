@@ -77,7 +77,8 @@ public final class FrameSender {
                             link.mac().bits(),
                             ownAddress.map(IpAddress::v4Bits).orElse(0),
                             proof.tag(),
-                            proof.timestamp());
+                            proof.timestamp(),
+                            proof.trailer());
             send(link, frame);
         });
     }

@@ -34,10 +34,11 @@ public final class ProbeSender {
 
     /** Sends the probes, the most urgent first. The capture filter must already pass their replies. */
     public void send(ClusterView cluster, long now) {
-        context.proofs().collect(budget, cluster.revision(), cluster.readUpTo(), now, proof -> {
-            sender.sendProof(proof, context.segments().ownAddress(proof.interfaceName(), LivenessProbe.TARGET));
-            metrics.probeSent(FrameBudget.Purpose.FAILOVER);
-        });
+        context.proofs()
+                .collect(budget, cluster.revision(), cluster.readUpTo(), context.unservedSlots(), now, proof -> {
+                    sender.sendProof(proof, context.segments().ownAddress(proof.interfaceName(), LivenessProbe.TARGET));
+                    metrics.probeSent(FrameBudget.Purpose.FAILOVER);
+                });
         if (context.rules().standsIn()) {
             context.standIns().collectSpoofChecks(ownerships::spoofCheck, budget, now, check -> {
                 sender.sendSpoofCheck(check);

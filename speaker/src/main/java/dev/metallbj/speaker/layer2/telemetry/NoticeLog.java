@@ -32,7 +32,7 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
                 log.atWarn()
                         .addKeyValue("node", node)
                         .log(
-                                "this node reaches neither the other speakers nor the API server, although they reach the API server, so it hands over its IPs; check the node's connection to the cluster network");
+                                "this node reaches neither the API server nor the speakers that still reach it, so IPs move to a side of the split that has their Pods; check the node's connection to the cluster network");
             case Notice.FailoverTimeRaised raised -> write(raised);
             case Unannounced(String service, IpAddress ip, String message) -> announceFailed(service, ip, message);
             case SplitBrainAvoided avoided -> write(avoided);

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Collectors;
 import javax.crypto.Mac;
 import org.junit.jupiter.api.Test;
 
@@ -21,6 +22,8 @@ final class ProofFrameFuzzTest {
 
     private final Random random = new Random(SEED);
     private final Mac key = ProofKeys.of(new byte[] {1, 2, 3});
+    private final Reach reach = new Reach(
+            Reach.ApiAccess.CONNECTED, random.ints(100, 0, 256).boxed().collect(Collectors.toSet()));
 
     @Test
     void proofsRoundTrip() {
@@ -28,7 +31,12 @@ final class ProofFrameFuzzTest {
             ProofFrame proof = proof();
             assertEquals(
                     Optional.of(new ProofFrame.Received(
-                            proof, proof.tag(NODE, key), Optional.of(proof.timestamp(NODE, TIME, key)), MAC, "eth0")),
+                            proof,
+                            proof.tag(NODE, key),
+                            Optional.of(proof.timestamp(NODE, TIME, key)),
+                            Optional.of(proof.trailer(NODE, TIME, reach, key)),
+                            MAC,
+                            "eth0")),
                     read(frame(proof)));
         }
     }
@@ -41,11 +49,13 @@ final class ProofFrameFuzzTest {
 
             ProofFrame.Received received = read(frame).orElseThrow();
             ProofFrame.Timestamp timestamp = received.timestamp().orElseThrow();
+            ProofFrame.Trailer trailer = received.trailer().orElseThrow();
             assertNotEquals(
                     List.of(
                             received.content().tag(NODE, key),
-                            received.content().timestamp(NODE, timestamp.millis(), key)),
-                    List.of(received.tag(), timestamp),
+                            received.content().timestamp(NODE, timestamp.millis(), key),
+                            received.content().trailer(NODE, timestamp.millis(), trailer.reach(), key)),
+                    List.of(received.tag(), timestamp, trailer),
                     received::toString);
         }
     }
@@ -92,7 +102,8 @@ final class ProofFrameFuzzTest {
                 MAC.bits(),
                 random.nextBoolean() ? 0 : 0xc000020b,
                 proof.tag(NODE, key),
-                proof.timestamp(NODE, TIME, key));
+                proof.timestamp(NODE, TIME, key),
+                proof.trailer(NODE, TIME, reach, key));
         return frame;
     }
 

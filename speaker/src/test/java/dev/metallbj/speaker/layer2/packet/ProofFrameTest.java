@@ -9,6 +9,7 @@ import dev.metallbj.config.IpAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.Set;
 import javax.crypto.Mac;
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +24,9 @@ final class ProofFrameTest {
 
     private static final ProofFrame.Timestamp TIMESTAMP = new ProofFrame.Timestamp(0x019b76daa800L, 0x50c2349df102L);
 
+    private static final ProofFrame.Trailer TRAILER =
+            new ProofFrame.Trailer(new Reach(Reach.ApiAccess.CUT_OFF_ALONE, Set.of(0, 9, 255)), 0xb56314345656L);
+
     /** A frame of rule set 5. */
     private static final String FRAME = "ffffffffffff 02005e100201 0806"
             + " 0001 0800 06 04 0001 02005e100201 c000020b 000000000000 cb0071ff"
@@ -36,17 +40,37 @@ final class ProofFrameTest {
                 MAC.bits(),
                 IpAddress.parse("192.0.2.11").v4Bits(),
                 PROOF.tag("n1", key("secret")),
-                PROOF.timestamp("n1", TIMESTAMP.millis(), key("secret")));
+                PROOF.timestamp("n1", TIMESTAMP.millis(), key("secret")),
+                PROOF.trailer("n1", TIMESTAMP.millis(), TRAILER.reach(), key("secret")));
 
-        assertArrayEquals(hex(FRAME + " 019b76daa800 50c2349df102"), written);
+        assertArrayEquals(
+                hex(FRAME + " 019b76daa800 50c2349df102 02 0102" + "00".repeat(29) + "80 b56314345656"), written);
         assertEquals(
-                Optional.of(new ProofFrame.Received(PROOF, TAG, Optional.of(TIMESTAMP), MAC, "eth0")),
+                Optional.of(
+                        new ProofFrame.Received(PROOF, TAG, Optional.of(TIMESTAMP), Optional.of(TRAILER), MAC, "eth0")),
                 ProofFrame.read(written, written.length, "eth0"));
     }
 
     @Test
+    void readsAFrameWithoutATrailer() {
+        byte[] frame = hex(FRAME + " 019b76daa800 50c2349df102");
+
+        assertEquals(
+                Optional.of(new ProofFrame.Received(PROOF, TAG, Optional.of(TIMESTAMP), Optional.empty(), MAC, "eth0")),
+                ProofFrame.read(frame, frame.length, "eth0"));
+    }
+
+    @Test
+    void theSlotOfAnIpIsItsLastByte() {
+        assertEquals(200, Reach.slot(IpAddress.parse("192.0.2.200")));
+        assertEquals(200, Reach.slot(IpAddress.parse("2001:db8::1c8")));
+    }
+
+    @Test
     void readsAFrameWithoutATimestamp() {
-        assertEquals(Optional.of(new ProofFrame.Received(PROOF, TAG, Optional.empty(), MAC, "eth0")), read(FRAME));
+        assertEquals(
+                Optional.of(new ProofFrame.Received(PROOF, TAG, Optional.empty(), Optional.empty(), MAC, "eth0")),
+                read(FRAME));
     }
 
     /** Speakers of rule set 5 ignore a frame whose counter equals the previous one. */

@@ -1,0 +1,66 @@
+package dev.metallbj.speaker.layer2.packet;
+
+import dev.metallbj.config.IpAddress;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Describes what a speaker's side of a split cluster network can reach, for its {@link ProofFrame}s (behaviour 7.2). A
+ * side consists of the speakers that can gossip with each other. Immutable.
+ *
+ * @param unserved the {@link #slot}s of the IPs for which the side lacks a candidate or an endpoint. IPs may share a
+ *     slot, so a side can seem unable to serve an IP that it serves, but not the reverse
+ */
+public record Reach(ApiAccess apiAccess, Set<Integer> unserved) {
+    private static final int SLOTS = 256;
+
+    /** The length on the wire, in bytes. */
+    static final int LENGTH = 1 + SLOTS / Byte.SIZE;
+
+    /** The values of the first byte, from 0. */
+    private static final List<ApiAccess> CODES =
+            List.of(ApiAccess.CONNECTED, ApiAccess.CUT_OFF_TOGETHER, ApiAccess.CUT_OFF_ALONE);
+
+    /** Whether the side reads the API. */
+    public enum ApiAccess {
+        /** Nothing shows that the side has lost the API server. */
+        CONNECTED,
+        /** The side has lost the API server, and has several speakers. */
+        CUT_OFF_TOGETHER,
+        /** The speaker has lost the API server and all other speakers. */
+        CUT_OFF_ALONE
+    }
+
+    public Reach {
+        unserved = Set.copyOf(unserved);
+    }
+
+    /** Returns the last byte of the IP, from 0 to 255. */
+    public static int slot(IpAddress ip) {
+        return (int) (ip.low() & (SLOTS - 1));
+    }
+
+    /** Returns whether the side has a candidate and an endpoint for the Service with this first IP. */
+    public boolean serves(IpAddress ip) {
+        return !unserved.contains(slot(ip));
+    }
+
+    ByteBuffer write(ByteBuffer out) {
+        BitSet bits = new BitSet(SLOTS);
+        unserved.forEach(bits::set);
+        return out.put((byte) CODES.indexOf(apiAccess)).put(Arrays.copyOf(bits.toByteArray(), LENGTH - 1));
+    }
+
+    /** Reads {@link #LENGTH} bytes. An unknown first byte is read as the highest known one. */
+    static Reach read(byte[] frame, int offset) {
+        return new Reach(
+                CODES.get(Math.min(Byte.toUnsignedInt(frame[offset]), CODES.size() - 1)),
+                BitSet.valueOf(ByteBuffer.wrap(frame, offset + 1, LENGTH - 1)).stream()
+                        .boxed()
+                        .collect(Collectors.toSet()));
+    }
+}
