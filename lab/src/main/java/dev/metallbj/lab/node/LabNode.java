@@ -1,5 +1,6 @@
 package dev.metallbj.lab.node;
 
+import dev.metallbj.crd.bgp.ServiceBGPStatus;
 import dev.metallbj.lab.network.AddressPlan;
 import dev.metallbj.lab.network.Host;
 import dev.metallbj.lab.process.Child;
@@ -238,12 +239,16 @@ public final class LabNode {
         client.leases().inNamespace(LEASE_NAMESPACE).withName(name()).delete();
     }
 
-    /** Deletes the speaker Pod immediately, without a grace period. */
+    /** Deletes the speaker Pod without a grace period, and its BGP statuses, because the lab has no garbage collector. */
     public void deleteSpeakerPod(String namespace) {
         client.pods()
                 .inNamespace(namespace)
                 .withName(speakerPod())
                 .withGracePeriod(0)
+                .delete();
+        client.resources(ServiceBGPStatus.class)
+                .inNamespace(namespace)
+                .withLabel(ServiceBGPStatus.NODE_LABEL, name())
                 .delete();
     }
 

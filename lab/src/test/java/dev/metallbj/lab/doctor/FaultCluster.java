@@ -1,6 +1,5 @@
 package dev.metallbj.lab.doctor;
 
-import dev.metallbj.crd.bgp.ServiceBGPStatus;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.network.AddressPlan;
@@ -269,12 +268,6 @@ final class FaultCluster implements AutoCloseable {
         LabNode node = node(name);
         node.terminateSpeakerPod(NAMESPACE);
         Optional.ofNullable(speakers.remove(node)).ifPresent(ComponentProcess::stop);
-        // The old Pod owns these objects, and this cluster has no garbage collector.
-        lab.kubernetes()
-                .resources(ServiceBGPStatus.class)
-                .inNamespace(NAMESPACE)
-                .withLabel(ServiceBGPStatus.NODE_LABEL, name)
-                .delete();
         ComponentProcess speaker = lab.startSpeaker(node, List.of(), environment, Optional.empty());
         speakers.put(node, speaker);
         node.setKubeletRunning(true);
