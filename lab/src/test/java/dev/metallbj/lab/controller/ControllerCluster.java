@@ -101,7 +101,12 @@ final class ControllerCluster implements AutoCloseable {
 
     /** Like {@link #startController}, but connects through the given URL, such as that of a relay. */
     Controller startControllerThrough(String url, String... flags) {
-        Controller started = startReplica("test", url, flags);
+        return startControllerThrough(connect(url), flags);
+    }
+
+    /** Like {@link #startController}, but with the given client. */
+    Controller startControllerThrough(KubernetesClient client, String... flags) {
+        Controller started = startReplica("test", client, flags);
         controller = Optional.of(started);
         return started;
     }
@@ -113,9 +118,13 @@ final class ControllerCluster implements AutoCloseable {
      * @param url the URL at which it reaches the API server
      */
     Controller startReplica(String pod, String url, String... flags) {
+        return startReplica(pod, connect(url), flags);
+    }
+
+    private KubernetesClient connect(String url) {
         Config config = Config.fromKubeconfig(server.kubeconfig().toFile());
         config.setMasterUrl(url + "/");
-        return startReplica(pod, Clients.connect(config, "metallb-controller"), flags);
+        return Clients.connect(config, "metallb-controller");
     }
 
     /** Starts one more controller with the given client. The caller closes the controller. */

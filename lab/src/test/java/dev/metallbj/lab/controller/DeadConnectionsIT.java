@@ -140,13 +140,15 @@ class DeadConnectionsIT {
     @Test
     void theControllerRecoversWithinSeconds() throws IOException {
         try (FaultInjectingRelay relay =
-                        new FaultInjectingRelay(cluster.server().url());
-                Controller controller = startWithoutTimeouts(relay)) {
+                new FaultInjectingRelay(cluster.server().url())) {
+            Controller controller = startWithoutTimeouts(relay);
             relay.blackholeConnections();
             cluster.create("shop", "web");
 
             cluster.awaitIps("shop", "web", "192.0.2.0");
             assertTrue(controller.health().readinessFailures().isEmpty(), "the controller stays ready");
+        } finally {
+            cluster.stopController();
         }
     }
 
@@ -158,21 +160,14 @@ class DeadConnectionsIT {
         for (int i = 0; i < MAX_STARTS; i++) {
             relay.cut();
             relay.restore();
-            Controller controller = cluster.startReplica("test", connect(relay, SHORT_RESPONSE_TIMEOUT), LEASE_FLAGS);
-            boolean usable = false;
-            try {
-                ControllerCluster.awaitLeading(controller);
-                awaitLeaseRenewalsOnExistingConnection(relay);
-                // A request that times out closes its connection.
-                usable = !relay.hasClosedConnection();
-                if (usable) {
-                    return controller;
-                }
-            } finally {
-                if (!usable) {
-                    controller.close();
-                }
+            Controller controller = cluster.startControllerThrough(connect(relay, SHORT_RESPONSE_TIMEOUT), LEASE_FLAGS);
+            ControllerCluster.awaitLeading(controller);
+            awaitLeaseRenewalsOnExistingConnection(relay);
+            // A request that times out closes its connection.
+            if (!relay.hasClosedConnection()) {
+                return controller;
             }
+            cluster.stopController();
         }
         throw new AssertionError("a request timed out in each of " + MAX_STARTS + " starts of the controller");
     }
