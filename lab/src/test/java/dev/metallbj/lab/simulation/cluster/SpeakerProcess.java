@@ -23,6 +23,7 @@ import dev.metallbj.speaker.layer2.table.Announcements;
 import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
 import dev.metallbj.speaker.layer2.telemetry.OwnershipMetrics;
 import dev.metallbj.speaker.membership.GossipInbox;
+import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.agent.GossipCallbacks;
 import dev.metallbj.speaker.membership.agent.MemberlistGossip;
 import dev.metallbj.speaker.membership.agent.MemberlistMetrics;
@@ -203,6 +204,10 @@ final class SpeakerProcess implements SimulatedSpeaker {
     @Override
     public boolean reportsAnnouncing(String service) {
         return reporter.isAnnounced(service);
+    }
+
+    GroupSnapshot group() {
+        return gossip.group();
     }
 
     StatusReporter reporter() {
