@@ -75,6 +75,16 @@ final class EtcdSnapshot implements AutoCloseable {
         }
     }
 
+    /** Writes a key in the running etcd. The snapshot does not change. */
+    void put(String key, String value) throws IOException {
+        post("put", Map.of("key", base64(key), "value", base64(value)));
+    }
+
+    /** Deletes a key in the running etcd. The snapshot does not change. */
+    void delete(String key) throws IOException {
+        post("deleterange", Map.of("key", base64(key)));
+    }
+
     private Map<String, String> read() throws IOException {
         Map<String, String> objects = new HashMap<>();
         for (JsonNode entry : post("range", ALL_OBJECTS).path("kvs")) {

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.EventList;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * A real etcd and kube-apiserver with RBAC. There is no controller manager, scheduler or kubelet, so Pods do not start,
@@ -190,6 +192,30 @@ public final class LocalApiServer implements AutoCloseable {
         copy.restore(storeDirectory());
     }
 
+    /**
+     * Stores an object that the API server cannot decode, so that it cannot fill its cache for that kind. It then
+     * responds as it does in the first moments after a restart, for as long as a test needs.
+     *
+     * @param resources the keys of namespaced kinds in etcd, such as {@code metallb.io/ipaddresspools}
+     * @return deletes the objects again
+     */
+    public Closeable keepCachesCold(String... resources) throws IOException {
+        EtcdSnapshot etcdClient = new EtcdSnapshot(endpoint);
+        List<String> keys = Stream.of(resources)
+                .map(resource -> "/registry/" + resource + "/no-namespace/invalid")
+                .toList();
+        for (String key : keys) {
+            etcdClient.put(key, "invalid");
+        }
+        return () -> {
+            try (etcdClient) {
+                for (String key : keys) {
+                    etcdClient.delete(key);
+                }
+            }
+        };
+    }
+
     /** Makes the next start create a new CA and serving certificate. Call it while the server is stopped. */
     public void rotateCa() throws IOException {
         closeClient();
@@ -219,7 +245,10 @@ public final class LocalApiServer implements AutoCloseable {
         Config config = Config.fromKubeconfig(kubeconfigText(endpoint.hostUrl(), user));
         // Disable retries, so that a test that stops the API server sees the failure.
         config.setRequestRetryBackoffLimit(0);
-        return new KubernetesClientBuilder().withConfig(config).build();
+        return new KubernetesClientBuilder()
+                .withConfig(config)
+                .withHttpClientBuilderConsumer(RetryInterceptor::addTo)
+                .build();
     }
 
     /** Returns the administrator's kubeconfig file for tools on the host, as in {@code kubectl --kubeconfig FILE}. */

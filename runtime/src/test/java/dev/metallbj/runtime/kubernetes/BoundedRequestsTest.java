@@ -25,6 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /** Tests that a write to a misbehaving server ends in time and is sent only once. */
 class BoundedRequestsTest {
@@ -84,6 +85,24 @@ class BoundedRequestsTest {
             Thread.sleep(300);
             assertEquals(1, received.get(), status);
         }
+    }
+
+    @Test
+    void repeatsOnlyAReadThatAColdCacheRejects() {
+        BoundedRequests requests = new BoundedRequests(client, GENEROUS);
+        Executable read = () -> requests.send(bounded -> DirectRequests.get(bounded, "api/v1/services", Object.class));
+        String rejection = "HTTP/1.1 429 Too Many Requests\r\nContent-Type: %s\r\nContent-Length: 2\r\n\r\n{}";
+
+        answer = rejection.formatted("text/plain; charset=utf-8");
+        assertEquals(429, assertThrows(KubernetesClientException.class, read).getCode());
+        assertEquals(1, received.getAndSet(0), "reads from an overloaded server");
+
+        answer = rejection.formatted("application/json");
+        assertEquals(429, assertThrows(KubernetesClientException.class, read).getCode());
+        assertEquals(6, received.getAndSet(0), "reads from a cold cache");
+
+        assertThrows(KubernetesClientException.class, () -> write(requests));
+        assertEquals(1, received.get(), "writes");
     }
 
     @Test

@@ -79,6 +79,14 @@ final class ApiHttpClient extends StandardHttpClient<ApiHttpClient, ApiHttpClien
     }
 
     @Override
+    public CompletableFuture<HttpResponse<AsyncBody>> consumeBytes(
+            HttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
+        return request.method().equals("GET")
+                ? ColdCacheRetry.send(() -> super.consumeBytes(request, consumer))
+                : super.consumeBytes(request, consumer);
+    }
+
+    @Override
     public CompletableFuture<HttpResponse<AsyncBody>> consumeBytesDirect(
             StandardHttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
         Duration requested = request.getTimeout();
