@@ -87,6 +87,28 @@ class PausedMigrationIT {
         assertEquals("", keptObjects());
     }
 
+    /** Helm compares with the last deployed revision, which is MetalLB's and does not contain the migration's roles. */
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void repeatingAFailedUpgradeRemovesThePermissions(int version) {
+        Helm helm = cluster.helm(version);
+        helm.run("install", "metallb", MetalLbFixture.chart(directory, "0.15.2", List.of()), "-n", SYSTEM);
+        helm.tryRun("upgrade", "metallb", Charts.CHART, "-n", SYSTEM, "--wait", "--timeout=1s");
+        assertTrue(helm.run("status", "metallb", "-n", SYSTEM).contains("STATUS: failed"));
+        assertEquals(8, migrationRoles().size());
+
+        commands.run("chart", version);
+        assertEquals(List.of(), migrationRoles());
+        assertNarrow("metallb-");
+    }
+
+    private static List<String> migrationRoles() {
+        return cluster.kubectl("get", "clusterroles,clusterrolebindings,roles,rolebindings", "-n", SYSTEM, "-o=name")
+                .lines()
+                .filter(name -> name.endsWith("-migration"))
+                .toList();
+    }
+
     @Test
     void aNewInstallationIsNarrowAndOneValueServesToolsThatOnlyRender() {
         cluster.upgrade(Charts.CHART, "");
