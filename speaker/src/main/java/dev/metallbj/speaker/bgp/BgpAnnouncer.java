@@ -20,6 +20,7 @@ import dev.metallbj.speaker.bgp.peering.PeerMetrics;
 import dev.metallbj.speaker.bgp.peering.SessionLoop;
 import dev.metallbj.speaker.bgp.routes.AdvertisingNodes;
 import dev.metallbj.speaker.bgp.routes.LocalDelay;
+import dev.metallbj.speaker.bgp.routes.PathAttributes;
 import dev.metallbj.speaker.bgp.routes.Route;
 import dev.metallbj.speaker.bgp.routes.RouteDecision;
 import dev.metallbj.speaker.bgp.routes.RouteDecision.Announce;
@@ -252,6 +253,11 @@ public final class BgpAnnouncer implements ClusterListener {
             advertisedPools = advertised;
             cluster.listenerPoolsChanged();
         }
+        // With a higher preference than MetalLB's speakers, the first migrated node would receive all traffic.
+        table.setDefaultLocalPref(
+                cluster.hasNativeMetalLbSpeaker()
+                        ? PathAttributes.NATIVE_METALLB_LOCAL_PREF
+                        : PathAttributes.DEFAULT_LOCAL_PREF);
         RouteRules next = new RouteRules(
                 pools, own.isPresent() ? parsed.config() : BgpConfig.EMPTY, node, settings.ignoreExcludeLabel());
         if (!rules.equals(Optional.of(next))) {

@@ -70,6 +70,7 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     private final ObjectCache<Service> services;
     private final RevisionTracker revisions = new RevisionTracker();
     private final SpeakerRestartTracker restarts = new SpeakerRestartTracker(System::nanoTime);
+    private final NativeSpeakerTracker nativeSpeakers;
     private final NodeLeaseReader leases;
     private final LastValidConfig config;
     private volatile Optional<PodMembers> members = Optional.empty();
@@ -95,12 +96,15 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
             inbox.clusterChanged();
             speakerPodListener.run();
         });
+        this.nativeSpeakers =
+                new NativeSpeakerTracker(scope.ownPod(), () -> listener.ifPresent(ClusterListener::clusterChanged));
         // The caches sync in this order: the speaker Pods, which are all that gossip needs, then the small kinds, then
         // the large ones.
         this.speakerPodCache = scope.speakers().map(labels -> {
             Selection<Pod> speakers = Selection.in(scope.namespace(), Pod.class).with(labels);
             return informers.add(speakers, counted(metrics, change -> {
                 restarts.accept(change);
+                nativeSpeakers.accept(change);
                 speakerPods.accept(change);
             }));
         });
@@ -239,6 +243,12 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     /** Sets the source of membership without gossip. By default, every node counts. Call it before {@link #start}. */
     public void setMemberSource(PodMembers source) {
         members = Optional.of(source);
+        source.onPods(nativeSpeakers::accept);
+    }
+
+    /** Returns whether a speaker Pod runs MetalLB with its native BGP backend. Thread-safe. */
+    public boolean hasNativeMetalLbSpeaker() {
+        return nativeSpeakers.anyRemains();
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.metallbj.speaker.cluster;
 
 import dev.metallbj.election.Members;
+import dev.metallbj.runtime.kubernetes.informer.Change;
 import dev.metallbj.runtime.kubernetes.informer.Informers;
 import dev.metallbj.runtime.kubernetes.informer.ObjectCache;
 import dev.metallbj.runtime.kubernetes.informer.Selection;
@@ -11,6 +12,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +36,7 @@ public final class PodMembers implements AutoCloseable {
     private final MemberTable table = new MemberTable(this::changed);
     private final Informers informers;
     private final ObjectCache<Pod> pods;
+    private volatile Consumer<Change<Pod>> podListener = _ -> {};
     private boolean awaited;
     private long awaitedSince;
     private boolean timedOut;
@@ -62,7 +65,13 @@ public final class PodMembers implements AutoCloseable {
         this.pods = informers.add(Selection.in(namespace, Pod.class).with(labels), change -> {
             metrics.updated();
             table.accept(change);
+            podListener.accept(change);
         });
+    }
+
+    /** Registers a listener for each change of a speaker Pod. Call it before {@link #start}. */
+    void onPods(Consumer<Change<Pod>> listener) {
+        podListener = listener;
     }
 
     /** Starts the watch. Returns immediately, even if the API server is unreachable. */

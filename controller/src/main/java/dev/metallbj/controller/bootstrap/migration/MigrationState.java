@@ -7,8 +7,6 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * What is left of MetalLB in the controller's namespace.
@@ -26,8 +24,6 @@ public record MigrationState(List<RemainingPod> pods, Permissions permissions, L
     private static final List<String> LABEL_SELECTORS = List.of(
             "app.kubernetes.io/component in (controller,speaker),!component",
             "component in (controller,speaker),!app.kubernetes.io/component");
-
-    private static final Set<String> ENDED_PHASES = Set.of("Succeeded", "Failed");
 
     /** The extent of a service account's RBAC permissions. */
     public enum Permissions {
@@ -67,19 +63,14 @@ public record MigrationState(List<RemainingPod> pods, Permissions permissions, L
                                 .list()
                                 .getItems()
                                 .stream())
-                .filter(pod -> !ENDED_PHASES.contains(pod.getStatus().phase()))
-                .filter(pod -> pod.getSpec().containers().stream().anyMatch(MigrationState::runsMetalLb))
+                .filter(pod -> !pod.hasEnded())
+                .filter(pod -> pod.getSpec().containers().stream().anyMatch(Container::runsMetalLb))
                 .map(pod -> new RemainingPod(
                         pod.getMetadata().getName(),
                         pod.getMetadata().getOwnerReferences().stream()
                                 .map(OwnerReference::getName)
                                 .toList()))
                 .toList();
-    }
-
-    private static boolean runsMetalLb(Container container) {
-        return Stream.of("METALLB_NODE_NAME", "METALLB_DEPLOYMENT").anyMatch(container::hasVariable)
-                && !container.hasVariable("METALLB_NAMESPACE");
     }
 
     /** The controller of every MetalLB release may update Secrets, and that of neither project may update Pods. */

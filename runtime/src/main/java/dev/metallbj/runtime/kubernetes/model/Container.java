@@ -45,6 +45,16 @@ public record Container(
     }
 
     /**
+     * Returns whether this is a speaker or controller container of MetalLB's chart or manifests. Each of this project's
+     * has the namespace in its environment or a named probe port.
+     */
+    public boolean runsMetalLb() {
+        return (hasVariable("METALLB_NODE_NAME") || hasVariable("METALLB_DEPLOYMENT"))
+                && !hasVariable("METALLB_NAMESPACE")
+                && !hasPort("health");
+    }
+
+    /**
      * Returns a flag's value, or an empty string. As in Go, a flag has one or two dashes, and its value follows an
      * equals sign or is the next argument.
      */

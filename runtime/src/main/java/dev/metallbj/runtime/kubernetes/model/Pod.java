@@ -59,6 +59,11 @@ public final class Pod extends SlimObject implements Namespaced {
         return getMetadata().getDeletionTimestamp() != null;
     }
 
+    /** Returns whether all containers have terminated and none will be restarted. */
+    public boolean hasEnded() {
+        return status.phase().equals("Succeeded") || status.phase().equals("Failed");
+    }
+
     /** Returns whether the Pod is scheduled, Ready and not terminating. It stops being Ready if its node goes down. */
     @JsonIgnore
     public boolean isReady() {

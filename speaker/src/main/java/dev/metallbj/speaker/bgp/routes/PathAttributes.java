@@ -15,13 +15,16 @@ public record PathAttributes(long localPref, List<CommunityValue> communities) {
     /** The value that routers use by default, so that a lower value makes a route less preferred. */
     public static final long DEFAULT_LOCAL_PREF = 100;
 
+    /** The value that MetalLB's native backend sends by default. */
+    public static final long NATIVE_METALLB_LOCAL_PREF = 0;
+
     public PathAttributes {
         communities = communities.stream().distinct().sorted().toList();
     }
 
-    static PathAttributes of(Advertisement advertisement) {
+    static PathAttributes of(Advertisement advertisement, long defaultLocalPref) {
         return new PathAttributes(
-                advertisement.localPref() == 0 ? DEFAULT_LOCAL_PREF : advertisement.localPref(),
+                advertisement.localPref() == 0 ? defaultLocalPref : advertisement.localPref(),
                 advertisement.communities());
     }
 

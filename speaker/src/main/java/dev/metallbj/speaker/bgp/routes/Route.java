@@ -25,12 +25,18 @@ public record Route(Map<String, PathAttributes> byPeer, List<String> conflicting
      *
      * @param ready names of the advertisements with a Service behind the prefix that is not draining. A peer that gets
      *     the route from none of them gets it at the lowest preference.
+     * @param defaultLocalPref applies to an advertisement that sets none
      */
-    static Route of(IpFamily family, List<Advertisement> advertisements, Set<String> ready, List<Peer> peers) {
+    static Route of(
+            IpFamily family,
+            List<Advertisement> advertisements,
+            Set<String> ready,
+            List<Peer> peers,
+            long defaultLocalPref) {
         Map<String, PathAttributes> byPeer = new HashMap<>();
         boolean conflict = false;
         for (Advertisement advertisement : advertisements) {
-            PathAttributes own = PathAttributes.of(advertisement);
+            PathAttributes own = PathAttributes.of(advertisement, defaultLocalPref);
             for (Peer peer : peers) {
                 if (advertisement.isFor(peer.name()) && peer.carries(family)) {
                     conflict |= byPeer.getOrDefault(peer.name(), own).localPref() != own.localPref();

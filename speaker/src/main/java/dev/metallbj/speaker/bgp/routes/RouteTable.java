@@ -35,6 +35,7 @@ public final class RouteTable {
 
     private Set<Cidr> changed = new HashSet<>();
     private BgpConfig config = BgpConfig.EMPTY;
+    private long defaultLocalPref = PathAttributes.DEFAULT_LOCAL_PREF;
 
     /**
      * Sets the configuration and marks every prefix as changed. Call {@link #put} for all Services before
@@ -44,6 +45,14 @@ public final class RouteTable {
         config = next;
         routes.clear();
         changed.addAll(uses.keySet());
+    }
+
+    /** Sets the local preference for advertisements that have none. A new value marks every prefix as changed. */
+    public void setDefaultLocalPref(long next) {
+        if (next != defaultLocalPref) {
+            defaultLocalPref = next;
+            configure(config);
+        }
     }
 
     /** Returns a view of the namespace/name of each announced Service. */
@@ -128,6 +137,7 @@ public final class RouteTable {
                         .filter(ad -> all.contains(ad.name()))
                         .toList(),
                 ready,
-                config.peers());
+                config.peers(),
+                defaultLocalPref);
     }
 }
