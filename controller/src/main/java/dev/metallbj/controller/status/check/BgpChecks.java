@@ -44,7 +44,8 @@ final class BgpChecks {
             sessionDown(context, peer).ifPresent(context::add);
             BgpState.PeerInfo info = bgp.peers().get(peer);
             boolean isDue = info == null || context.snapshot.hasElapsed(info.created(), CONNECT_TIMEOUT);
-            if (sessions.isEmpty() && isComplete && isDue && !context.nodes.isAnyRestarting()) {
+            boolean mayBeUnreported = context.nodes.isAnyRestarting() || !context.metalLbNodes.isEmpty();
+            if (sessions.isEmpty() && isComplete && isDue && !mayBeUnreported) {
                 String text = "No speaker has a session with BGPPeer \"" + peer + "\"";
                 context.add(Cause.warning(ProblemCode.NO_SESSION, ObjectName.peer(peer), text)
                         .fix("check that spec.nodeSelectors selects a node, and that BGP is enabled in the speakers"));
@@ -151,6 +152,9 @@ final class BgpChecks {
         TreeMap<Obstacle, List<String>> nodes = new TreeMap<>();
         for (NodeInfo node : snapshot.nodes().values()) {
             Obstacle obstacle = context.bgp.findObstacle(service, node);
+            if (obstacle.compareTo(Obstacle.NO_PEER) >= 0 && context.metalLbNodes.contains(node.name())) {
+                return Optional.empty(); // MetalLB may have a session and a route without reporting them.
+            }
             nodes.computeIfAbsent(obstacle, _ -> new ArrayList<>()).add(node.name());
         }
         // The nodes that pass the most conditions show what is missing.

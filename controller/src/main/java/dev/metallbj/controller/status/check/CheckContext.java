@@ -36,6 +36,10 @@ final class CheckContext {
     final ElectionModel election;
     final BgpModel bgp;
     final ClientNetworks networks;
+
+    /** The nodes whose speaker is MetalLB's. It reports no node status and, depending on its version, no other. */
+    final Set<String> metalLbNodes;
+
     final Map<String, Set<String>> problemsByNode = new HashMap<>();
     final Map<String, Cause> speakerFailures = new HashMap<>();
     final Map<Object, Instant> observedSince = new HashMap<>();
@@ -51,6 +55,7 @@ final class CheckContext {
         election = new ElectionModel(snapshot, nodes);
         bgp = new BgpModel(snapshot, nodes, election);
         networks = new ClientNetworks(snapshot);
+        metalLbNodes = MigrationChecks.findMetalLbNodes(snapshot);
     }
 
     /** Records that a possibly transient condition holds now, and returns whether it has outlasted the grace period. */

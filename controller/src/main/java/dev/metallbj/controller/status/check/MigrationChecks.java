@@ -3,18 +3,24 @@ package dev.metallbj.controller.status.check;
 import dev.metallbj.controller.bootstrap.migration.LeftoverPool;
 import dev.metallbj.controller.bootstrap.migration.MigrationState;
 import dev.metallbj.controller.bootstrap.migration.MigrationState.Permissions;
+import dev.metallbj.controller.placement.SpeakerInfo;
 import dev.metallbj.controller.status.problem.Cause;
 import dev.metallbj.controller.status.problem.Level;
 import dev.metallbj.controller.status.problem.ObjectName;
+import dev.metallbj.controller.status.problem.Phrases;
 import dev.metallbj.controller.status.problem.ProblemCode;
+import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.OnDemandState.Polled;
+import java.util.Set;
+import java.util.stream.Collectors;
 
-/** Checks what is left of MetalLB: the RBAC permissions of its Pods, and pools of the kind AddressPool. */
+/** Checks what is left of MetalLB: its speakers, their RBAC permissions, and pools of the kind AddressPool. */
 final class MigrationChecks {
     private MigrationChecks() {}
 
     static void run(CheckContext context) {
         Polled polled = context.snapshot.onDemand().polled();
+        reportProgress(context);
         checkPermissions(context, polled);
         for (LeftoverPool leftover : polled.migration().pools()) {
             ObjectName pool = new ObjectName("AddressPool", leftover.name());
@@ -22,6 +28,30 @@ final class MigrationChecks {
             context.add(Cause.error(ProblemCode.ADDRESS_POOL, pool, leftover.message())
                     .withLevel(leftover.isInUse() ? Level.ERROR : Level.WARNING)
                     .fix(leftover.isInUse() ? LeftoverPool.FIX : "no Service depends on it, so " + delete));
+        }
+    }
+
+    /** A Pod that reports its version runs this project's image, even if it has the spec of MetalLB's. */
+    static Set<String> findMetalLbNodes(ClusterSnapshot snapshot) {
+        Set<String> pods = snapshot.onDemand().polled().migration().pods().stream()
+                .map(MigrationState.RemainingPod::name)
+                .collect(Collectors.toSet());
+        return snapshot.speakers().values().stream()
+                .filter(speaker -> pods.contains(speaker.pod()))
+                .map(SpeakerInfo::node)
+                .filter(node -> snapshot.report(node).version().isEmpty())
+                .collect(Collectors.toSet());
+    }
+
+    private static void reportProgress(CheckContext context) {
+        Set<String> remaining = context.metalLbNodes;
+        if (!remaining.isEmpty()) {
+            int total = context.snapshot.speakers().size();
+            String text = "The migration from MetalLB has replaced " + (total - remaining.size()) + " of "
+                    + Phrases.count(total, "speaker") + ". MetalLB still runs on " + Phrases.and(remaining);
+            context.add(Cause.note(ProblemCode.MIGRATION, ObjectName.CLUSTER, text)
+                    .fix("wait for the rollout. If you have paused it, replace the remaining speakers one node at a "
+                            + "time, as in the migration guide"));
         }
     }
 

@@ -97,6 +97,7 @@ final class NodeChecks {
             }
         } else if (state == State.RUNNING
                 && !hasReported
+                && !context.metalLbNodes.contains(node.name())
                 && context.snapshot.hasElapsed(speaker.since(), REPORT_TIMEOUT)) {
             String text = pod + " is ready but has not reported its node's status";
             context.add(Cause.warning(ProblemCode.NO_REPORT, ObjectName.node(node.name()), text)

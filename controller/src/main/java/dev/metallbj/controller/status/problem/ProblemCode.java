@@ -16,6 +16,7 @@ public enum ProblemCode {
     RIGHTS(Check.INSTALLATION, "Missing RBAC permissions"),
     STATUS_UNKNOWN(Check.INSTALLATION, "Status unknown"),
     VERSIONS(Check.INSTALLATION, "Version mismatch"),
+    MIGRATION(Check.INSTALLATION, "Migration in progress"),
     METALLB_PERMISSIONS(Check.INSTALLATION, "MetalLB's RBAC permissions"),
     ADDRESS_POOL(Check.INSTALLATION, "Leftover AddressPool"),
 
