@@ -9,6 +9,8 @@
 {{- range $component := list "controller" "speaker" -}}
 {{- if (index $.Values $component).enabled }}{{ include "metallb.checkStartup" (dict "root" $ "component" $component) }}{{ end -}}
 {{- end -}}
+{{- /* This check comes last, so that the values are known to be valid before the user changes the cluster. */ -}}
+{{- include "metallb.validateFrrK8s" . -}}
 {{- end -}}
 
 {{/* Reports all MetalLB images in one error. MetalLB's chart defaults are exempt; see metallb.imageOverride. */}}

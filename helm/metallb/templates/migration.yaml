@@ -39,8 +39,7 @@ namespace and name, and the field to copy. The Secret's data was never part of t
 {{- range list
   (list "v1" "ConfigMap" .Release.Namespace (printf "%s-frr-startup" $fullname) "data")
   (list "v1" "Secret" .Release.Namespace "webhook-server-cert" "type")
-  (list "apiextensions.k8s.io/v1" "CustomResourceDefinition" "" "addresspools.metallb.io" "spec")
-  (list "apiextensions.k8s.io/v1" "CustomResourceDefinition" "" "frrconfigurations.frrk8s.metallb.io" "spec") }}
+  (list "apiextensions.k8s.io/v1" "CustomResourceDefinition" "" "addresspools.metallb.io" "spec") }}
 {{- $live := lookup (index . 0) (index . 1) (index . 2) (index . 3) }}
 {{- if include "metallb.ownedByRelease" (dict "root" $ "object" $live) }}
 ---
