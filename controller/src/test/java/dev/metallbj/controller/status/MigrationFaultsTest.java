@@ -58,6 +58,17 @@ class MigrationFaultsTest {
         assertEquals(List.of(), cluster.notes());
     }
 
+    @Test
+    void aMissingLayer2StatusIsAnErrorOnlyIfMetalLbWritesOthers() {
+        runMetalLbOn("a", "b", "c");
+        cluster.service("web").local("b");
+        cluster.waitForGracePeriod();
+        assertEquals(List.of(), cluster.problems());
+
+        cluster.service("other").on("b");
+        assertEquals(List.of("error not-announced/b"), cluster.problems());
+    }
+
     /** The native backend writes no BGPSessionState, and before 0.15 no ServiceBGPStatus. */
     @Test
     void missingBgpStatusesOfMetalLbAreNotAnOutage() {

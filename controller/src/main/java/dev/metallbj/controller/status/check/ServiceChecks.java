@@ -304,7 +304,10 @@ final class ServiceChecks {
         // A speaker writes only a few dozen statuses per second, so a large failover takes a while to appear.
         String node = decision.winner();
         SpeakerInfo speaker = snapshot.speakers().get(node);
+        // MetalLB before 0.14 writes no status at all.
+        boolean writesNoStatus = context.metalLbNodes.contains(node) && !lastWriteByNode.containsKey(node);
         if (speaker == null
+                || writesNoStatus
                 || !snapshot.hasElapsed(lastWriteByNode.getOrDefault(node, Instant.EPOCH), Diagnosis.GRACE_PERIOD)) {
             return Optional.empty();
         }
