@@ -9,6 +9,7 @@ import dev.metallbj.election.ServiceView;
 import dev.metallbj.election.ServiceView.TrafficPolicy;
 import dev.metallbj.runtime.report.Move;
 import dev.metallbj.runtime.report.NodeReport.Problem;
+import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -82,19 +83,26 @@ public final class ApiClient {
 
     /** The moves that the node's running speaker has described in Events. */
     public List<Move> moveEvents(Node node) {
-        return reporter(node).moves();
+        return process(node).reporter().moves();
     }
 
     /** The Warning Events of the running speakers on Services, as {@code NAMESPACE/NAME REASON: MESSAGE}. */
     public List<String> warningEvents() {
         return cluster.nodes().stream()
-                .flatMap(node -> reporter(node).serviceWarnings().stream())
+                .flatMap(node -> process(node).reporter().serviceWarnings().stream())
                 .toList();
     }
 
     /** The kinds of the problems that the node's running speaker reports. */
     public List<String> problems(Node node) {
-        return reporter(node).currentProblems().stream().map(Problem::kind).toList();
+        return process(node).reporter().currentProblems().stream()
+                .map(Problem::kind)
+                .toList();
+    }
+
+    /** Whether gossip on any node suspects this node's speaker. */
+    public boolean isSuspected(String name) {
+        return cluster.nodes().stream().anyMatch(node -> process(node).group().status(name) == Status.SUSPECT);
     }
 
     private void placePods(String name, Collection<String> serving, Collection<String> ready) {
@@ -106,8 +114,8 @@ public final class ApiClient {
         serving.stream().filter(node -> !ready.contains(node)).forEach(terminating::add);
     }
 
-    private static StatusReporter reporter(Node node) {
-        return ((SpeakerProcess) node.speaker().orElseThrow()).reporter();
+    private static SpeakerProcess process(Node node) {
+        return (SpeakerProcess) node.speaker().orElseThrow();
     }
 
     private ApiState state() {

@@ -112,7 +112,13 @@ class StandInTest {
     /** Simulates CPU throttling: gossip suspects the speaker while it still replies to ARP requests. */
     @Test
     void crashOfASuspectedSpeakerMovesNoIp() {
-        script.during(200, "GOSSIP_BLOCKED n2");
+        // A longer block would also drop the kernel checks, which a throttled speaker's kernel responds to.
+        script.begin("GOSSIP_BLOCKED n2");
+        for (int millis = 0; !script.api().isSuspected("n2"); millis++) {
+            assertTrue(millis < FAILOVER_MILLIS, "no speaker suspects n2");
+            script.run(1);
+        }
+        script.end("GOSSIP_BLOCKED n2");
         script.during(5_000, "KILL n2");
 
         script.assertNoMoves();
