@@ -4,12 +4,14 @@ import io.fabric8.kubernetes.client.http.BasicBuilder;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.fabric8.kubernetes.client.http.Interceptor;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Repeats a read that gets status 429, as {@code kubectl} does. The API server responds so until it has filled its cache
- * for a kind, which it starts at the first request after a restart or after the CRD was created. Thread-safe.
+ * Repeats a read or deletion that gets status 429, as {@code kubectl} does. The API server responds so until it has
+ * filled its cache for a kind, which it starts at the first request after a restart or after the CRD was created.
+ * Thread-safe.
  */
 final class RetryInterceptor implements Interceptor {
     private static final int TOO_MANY_REQUESTS = 429;
@@ -34,7 +36,7 @@ final class RetryInterceptor implements Interceptor {
     @Override
     public CompletableFuture<Boolean> afterFailure(BasicBuilder builder, HttpResponse<?> response, RequestTags tags) {
         return response.code() == TOO_MANY_REQUESTS
-                        && response.request().method().equals("GET")
+                        && List.of("GET", "DELETE").contains(response.request().method())
                 ? new CompletableFuture<Boolean>().completeOnTimeout(true, delayMillis, TimeUnit.MILLISECONDS)
                 : CompletableFuture.completedFuture(false);
     }
