@@ -25,12 +25,15 @@ import org.jspecify.annotations.Nullable;
 public final class LinkTable {
     private record Row(LinkState state, boolean excluded, int listing) {}
 
+    /** An interface can have the same IPv4 address with several prefix lengths, each added and removed separately. */
+    private record AddressKey(IpAddress ip, int prefixLength) {}
+
     private record Address(AddressState state, int listing) {}
 
     private final InterfaceExcludes excludes;
     // Both maps are sorted by index, so that an address on two interfaces always resolves to the same one.
     private final Map<Integer, Row> links = new TreeMap<>();
-    private final Map<Integer, Map<IpAddress, Address>> addresses = new TreeMap<>();
+    private final Map<Integer, Map<AddressKey, Address>> addresses = new TreeMap<>();
     private int listing;
     private boolean changed;
 
@@ -65,16 +68,17 @@ public final class LinkTable {
         // The kernel lists IPv4 addresses in the order in which they were added.
         Address before = addresses
                 .computeIfAbsent(state.index(), _ -> new LinkedHashMap<>())
-                .put(state.ip(), new Address(state, listing));
+                .put(new AddressKey(state.ip(), state.prefixLength()), new Address(state, listing));
         changed |= (before == null || !before.state.equals(state)) && isRelevant(state);
     }
 
     void remove(AddressRemoved removed) {
-        Map<IpAddress, Address> byIp = addresses.getOrDefault(removed.index(), Map.of());
-        Address before = byIp.get(removed.ip());
+        Map<AddressKey, Address> ofLink = addresses.getOrDefault(removed.index(), Map.of());
+        AddressKey key = new AddressKey(removed.ip(), removed.prefixLength());
+        Address before = ofLink.get(key);
         if (before != null) {
-            byIp.remove(removed.ip());
-            if (byIp.isEmpty()) {
+            ofLink.remove(key);
+            if (ofLink.isEmpty()) {
                 addresses.remove(removed.index());
             }
             changed |= isRelevant(before.state);
@@ -101,8 +105,8 @@ public final class LinkTable {
             }
         });
         removed.forEach(this::removeLink);
-        for (Map<IpAddress, Address> byIp : addresses.values()) {
-            changed |= byIp.values().removeIf(address -> address.listing != listing);
+        for (Map<AddressKey, Address> ofLink : addresses.values()) {
+            changed |= ofLink.values().removeIf(address -> address.listing != listing);
         }
         addresses.values().removeIf(Map::isEmpty);
     }
@@ -125,18 +129,18 @@ public final class LinkTable {
         }
         Map<IpAddress, String> local = new HashMap<>();
         List<LocalAddress> list = new ArrayList<>();
-        addresses.forEach((index, byIp) -> {
+        addresses.forEach((index, ofLink) -> {
             Row row = links.get(index);
             if (row != null) {
-                collect(row.state, byIp, local, list);
+                collect(row.state, ofLink, local, list);
             }
         });
         return new NodeNetwork(new Links(all, local, primary), list);
     }
 
     private static void collect(
-            LinkState link, Map<IpAddress, Address> byIp, Map<IpAddress, String> local, List<LocalAddress> list) {
-        for (Address address : byIp.values()) {
+            LinkState link, Map<AddressKey, Address> ofLink, Map<IpAddress, String> local, List<LocalAddress> list) {
+        for (Address address : ofLink.values()) {
             AddressState state = address.state;
             if (!isLinkLocal(state.ip()) && !state.isDuplicate()) {
                 local.putIfAbsent(state.ip(), link.name());

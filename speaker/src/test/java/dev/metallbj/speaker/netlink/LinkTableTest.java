@@ -68,6 +68,27 @@ class LinkTableTest {
     }
 
     @Test
+    void anIpv4AddressStaysUntilItsLastPrefixLengthIsRemoved() {
+        IpAddress ip = IpAddress.parse("192.0.2.3");
+        table.put(eth(7, "eth0"));
+        table.put(new AddressState(7, ip, 24, 0));
+        NodeNetwork before = table.snapshot();
+
+        table.put(new AddressState(7, ip, 32, 0));
+        assertEquals(before.links(), table.snapshot().links());
+        table.remove(new AddressRemoved(7, ip, 32));
+        assertEquals(before, table.snapshot());
+
+        table.put(new AddressState(7, ip, 25, 0));
+        table.remove(new AddressRemoved(7, ip, 24));
+        assertEquals(
+                Set.of(Cidr.containing(ip, 25)),
+                table.snapshot().links().all().getFirst().networks());
+        table.remove(new AddressRemoved(7, ip, 25));
+        assertEquals(Map.of(), table.snapshot().links().local());
+    }
+
+    @Test
     void anIndexCanBeReusedWithAnotherName() {
         table.put(eth(7, "eth0"));
         table.put(address(7, "198.51.100.7", 0));
@@ -92,8 +113,8 @@ class LinkTableTest {
         assertEquals(Optional.of(IpAddress.parse("fe80::7")), linkLocal());
         table.put(address(7, "fe80::3", 0));
         assertEquals(Optional.of(IpAddress.parse("fe80::7")), linkLocal(), "a lower address may be a floating one");
-        table.remove(new AddressRemoved(7, IpAddress.parse("fe80::3"), 64));
-        table.remove(new AddressRemoved(7, IpAddress.parse("fe80::7"), 64));
+        table.remove(new AddressRemoved(7, IpAddress.parse("fe80::3"), 24));
+        table.remove(new AddressRemoved(7, IpAddress.parse("fe80::7"), 24));
         assertEquals(Optional.empty(), linkLocal());
     }
 
