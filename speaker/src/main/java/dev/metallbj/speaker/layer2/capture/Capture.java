@@ -114,14 +114,26 @@ final class Capture {
         }
     }
 
-    /** Ends the loop, joins its thread and then frees the handle. Closing the handle of a running loop hangs. */
+    /**
+     * Ends the loop without waiting. The capture thread then frees the handle, which blocks in the kernel for tens of
+     * milliseconds, so stop all captures before you close the first.
+     */
+    void stop() {
+        if (!closing) {
+            closing = true;
+            try {
+                handle.breakLoop();
+            } catch (NotOpenException _) {
+                // The loop has just ended, and its thread has freed the handle.
+            }
+        }
+    }
+
+    /** Ends the loop, and waits until the handle is freed. Closing the handle of a running loop hangs. */
     void close() {
-        closing = true;
+        stop();
         try {
-            handle.breakLoop();
             thread.join(JOIN_TIMEOUT_MILLIS);
-        } catch (NotOpenException _) {
-            return;
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
@@ -129,9 +141,9 @@ final class Capture {
             LOG.atWarn()
                     .addKeyValue("thread", thread.getName())
                     .log("packet capture did not stop; its handle stays open");
-            return;
+        } else if (handle.isOpen()) {
+            handle.close(); // The loop had failed before.
         }
-        handle.close();
     }
 
     private void run() {
@@ -143,7 +155,9 @@ final class Capture {
         } catch (PcapNativeException | NotOpenException e) {
             LOG.debug("capture {} ended: {}", thread.getName(), e.getMessage());
         }
-        if (!closing) {
+        if (closing) {
+            handle.close();
+        } else {
             failed = true;
             dependencies.onFailure().run();
         }

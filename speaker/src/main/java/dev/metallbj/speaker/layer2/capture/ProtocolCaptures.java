@@ -119,14 +119,20 @@ final class ProtocolCaptures {
     }
 
     void close() {
-        slots.values().forEach(ProtocolCaptures::close);
-        slots.clear();
+        closeUnwanted(List.of());
     }
 
     private void closeUnwanted(List<Link> wanted) {
         Set<Integer> unwanted = new HashSet<>(slots.keySet());
         wanted.forEach(link -> unwanted.remove(link.index()));
-        unwanted.forEach(index -> close(Objects.requireNonNull(slots.remove(index))));
+        List<Slot> removed = new ArrayList<>();
+        unwanted.forEach(index -> removed.add(Objects.requireNonNull(slots.remove(index))));
+        for (Slot slot : removed) {
+            if (slot.capture != null) {
+                slot.capture.stop();
+            }
+        }
+        removed.forEach(ProtocolCaptures::close);
     }
 
     private static void updateLink(Slot slot, Link link) {
