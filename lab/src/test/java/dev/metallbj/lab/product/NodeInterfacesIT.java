@@ -9,6 +9,7 @@ import dev.metallbj.lab.Alone;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.network.AddressPlan;
+import dev.metallbj.lab.network.Namespace;
 import dev.metallbj.lab.network.NetworkSegment;
 import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.node.ServiceHome;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -38,6 +40,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks probes and stand-ins on interfaces as real nodes have them. Each of three nodes has eth1 on a second segment,
@@ -56,6 +60,9 @@ class NodeInterfacesIT {
 
     /** Longer than the checks at the start of a stand-in. */
     private static final Duration WATCH_PERIOD = Duration.ofSeconds(3);
+
+    /** The chart's {@code terminationGracePeriodSeconds}. */
+    private static final Duration TERMINATION_GRACE_PERIOD = Duration.ofSeconds(5);
 
     private static final String CONFIGURATION = """
             apiVersion: metallb.io/v1beta1
@@ -234,6 +241,49 @@ class NodeInterfacesIT {
 
         assertReplies(ON_ETH1, visitor, macs -> macs.size() == 1 && !macs.contains(mac(owner)));
         assertReplies(ON_ETH0, lab.client(), Set.of(mac(owner))::equals);
+    }
+
+    /** The other VLANs are older than the one with the Service, so the kernel lists them first. */
+    @ParameterizedTest
+    @ValueSource(ints = {40, 100})
+    @Order(5)
+    void aNodeWithManyInterfacesGetsAStandInAndExitsWithinItsGracePeriod(int count) {
+        Namespace inside = owner.host().namespace();
+        inside.ipBatch(IntStream.range(10, 10 + count)
+                .boxed()
+                .flatMap(i -> Stream.of(
+                        "link add vlan" + i + " group 77 up type veth peer name veth" + i,
+                        "link set veth" + i + " up",
+                        "addr add 2001:db8:200:" + i + "::1/64 dev vlan" + i + " nodad"))
+                .toList());
+        NetworkSegment segment = NetworkSegment.createAdditional(lab.run(), "last" + count);
+        ClientHost client = new ClientHost(segment.addClient("guest" + count, 1), lab.run());
+        for (int i = 0; i < lab.nodes().size(); i++) {
+            segment.addInterface(lab.nodes().get(i).host(), "eth2", AddressPlan.node(i, 2));
+        }
+        onEachNode(i -> List.of(
+                "addr flush dev eth2 scope global",
+                "addr add 203.0.113." + (101 + i) + "/25 dev eth2",
+                "addr add 2001:db8:100::2:" + (101 + i) + "/112 dev eth2 nodad"));
+        create(ANYWHERE, "");
+        Set<MacAddress> onEth2 = Set.of(ProductFixture.mac(owner, "eth2"));
+        try {
+            bringHome(ON_ETH0, lab.client(), Set.of(mac(owner)));
+            bringHome(ANYWHERE, client, onEth2);
+
+            long begin = System.nanoTime();
+            stopForReplacement();
+            Duration exit = Duration.ofNanos(System.nanoTime() - begin);
+
+            assertReplies(ON_ETH0, lab.client(), Set.of(mac(owner))::equals);
+            assertReplies(ANYWHERE, client, onEth2::equals);
+            assertTrue(exit.compareTo(TERMINATION_GRACE_PERIOD) < 0, () -> "exited after " + exit);
+        } finally {
+            inside.ip("link", "del", "group", "77");
+            lab.nodes()
+                    .forEach(node ->
+                            segment.removeInterface(node.host(), node.host().port("eth2")));
+        }
     }
 
     private void stopForReplacement() {

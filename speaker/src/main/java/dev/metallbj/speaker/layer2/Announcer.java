@@ -202,6 +202,8 @@ public final class Announcer {
                 inputs.open(),
                 planner.ownAddresses(),
                 planner.failedInterfaces(),
+                carrier.interfaceName(),
+                dependencies.cluster().config(),
                 !dependencies.cluster().hasBeenReady());
         OptionalLong begun = decide(before);
         long written = dependencies.nanoTime().getAsLong();

@@ -1,5 +1,6 @@
 package dev.metallbj.speaker.layer2.members;
 
+import dev.metallbj.config.Config;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.speaker.layer2.probe.OpenInterfaces;
@@ -7,6 +8,7 @@ import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.membership.Gossip;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
+import dev.metallbj.speaker.membership.meta.InterfaceSelection;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
 import dev.metallbj.speaker.membership.meta.MemberMeta.Reach;
 import dev.metallbj.speaker.membership.meta.MemberMeta.StandInState;
@@ -14,6 +16,7 @@ import dev.metallbj.speaker.membership.meta.MemberMetaCodec;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.speaker.netlink.OwnAddresses;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,9 +24,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Maintains the metadata that this speaker gossips about itself. Owned by the announcer's loop thread. */
 public final class OwnMetadataPublisher {
+    private static final Logger LOG = LoggerFactory.getLogger(OwnMetadataPublisher.class);
+
     /** How long the metadata shows that this speaker announced alone, so that members claim their IPs again. */
     private static final long ALONE_FLAG_DURATION = Duration.ofSeconds(30).toNanos();
 
@@ -37,7 +44,10 @@ public final class OwnMetadataPublisher {
     private Optional<MemberMeta> published = Optional.empty();
     private long publishedAt;
     private OpenInterfaces known = OpenInterfaces.NONE;
-    private List<MemberMeta.Interface> interfaces = List.of();
+    private InterfaceSelection interfaces = InterfaceSelection.NONE;
+    private Config knownConfig = Config.EMPTY;
+    private String knownGossipInterface = "";
+    private List<String> omitted = List.of();
     private Set<String> failed = Set.of();
     private boolean starting = true;
     private StandInState absence = StandInState.NONE;
@@ -60,31 +70,57 @@ public final class OwnMetadataPublisher {
      * @param open the interfaces on which it can announce
      * @param addresses the node's own addresses
      * @param failedInterfaces those on which no host replies any more
+     * @param gossipInterface the name of the interface that has the gossip address; empty if it is not known
+     * @param config the pools and advertisements, which decide the interfaces to list if not all fit
      * @param isStarting whether its Node has not been Ready since this speaker started
      * @return whether election results may change
      */
     public boolean update(
-            OpenInterfaces open, OwnAddresses addresses, Set<String> failedInterfaces, boolean isStarting) {
+            OpenInterfaces open,
+            OwnAddresses addresses,
+            Set<String> failedInterfaces,
+            String gossipInterface,
+            Config config,
+            boolean isStarting) {
         if (open.equals(known)
                 && failedInterfaces.equals(failed)
                 && addresses.equals(local)
+                && gossipInterface.equals(knownGossipInterface)
+                && config.equals(knownConfig)
                 && isStarting == starting) {
             return false;
         }
         known = open;
         failed = failedInterfaces;
         local = addresses;
+        knownGossipInterface = gossipInterface;
+        knownConfig = config;
         starting = isStarting;
         // The interfaces that are open for at least one family, by index.
         Map<Integer, Link> any = new TreeMap<>();
         for (IpFamily family : IpFamily.values()) {
             open.of(family).forEach(link -> any.put(link.index(), link));
         }
-        interfaces = any.values().stream()
+        List<MemberMeta.Interface> all = any.values().stream()
                 .map(link -> new MemberMeta.Interface(
                         link.name(), link.mac(), reach(link), local.probeTarget(link), failed.contains(link.name())))
                 .toList();
+        List<String> preferred = PreferredInterfaces.of(any.values(), gossipInterface, config);
+        interfaces = InterfaceSelection.of(all, preferred);
+        logOmitted(preferred);
         return updateVisible();
+    }
+
+    private void logOmitted(List<String> preferred) {
+        List<String> missing = new ArrayList<>(preferred);
+        interfaces.interfaces().forEach(listed -> missing.remove(listed.name()));
+        if (!omitted.containsAll(missing)) {
+            LOG.atWarn()
+                    .addKeyValue("interfaces", missing)
+                    .log("the gossip metadata has no room for these interfaces, so no speaker can stand in on them:"
+                            + " their IPs move when this speaker restarts");
+        }
+        omitted = missing;
     }
 
     private boolean updateVisible() {
@@ -145,8 +181,11 @@ public final class OwnMetadataPublisher {
                 && now - publishedAt < INTERFACES_INTERVAL_WITH_METALLB
                 && group.peers().values().stream().anyMatch(peer -> peer.isLive() && peer.isMetalLb());
         boolean isCurrent = published
-                .filter(last -> last.equals(
-                        meta(rules, isAlone, interfacesMayWait ? last.interfaces() : interfaces, servicesFirst)))
+                .filter(last -> last.equals(meta(
+                        rules,
+                        isAlone,
+                        interfacesMayWait ? new InterfaceSelection(last.interfaces(), last.truncated()) : interfaces,
+                        servicesFirst)))
                 .isPresent();
         if (!isCurrent) {
             published = Optional.of(meta(rules, isAlone, interfaces, servicesFirst));
@@ -155,14 +194,13 @@ public final class OwnMetadataPublisher {
         }
     }
 
-    private MemberMeta meta(
-            int rules, boolean announcedAlone, List<MemberMeta.Interface> listed, Set<Integer> servicesFirst) {
+    private MemberMeta meta(int rules, boolean announcedAlone, InterfaceSelection listed, Set<Integer> servicesFirst) {
         return new MemberMeta(
                 newestRules,
                 rules,
                 announcedAlone,
-                listed,
-                false,
+                listed.interfaces(),
+                listed.truncated(),
                 starting,
                 servicesFirst,
                 absence,

@@ -73,12 +73,40 @@ public final class MemberMetaCodec {
     private static final int FLAGS_FIELD_LENGTH = FIELD_HEADER_LENGTH + 1;
     private static final int MAX_NAME_LENGTH = 15;
 
+    /** The bytes that remain for interfaces with the most stand-in entries and a failover time. */
+    static final int INTERFACES_LENGTH = MAX_LENGTH
+            - HEADER_LENGTH
+            - FLAGS_FIELD_LENGTH
+            - (FIELD_HEADER_LENGTH + StandInState.MAX_NODES * STAND_IN_LENGTH)
+            - (FIELD_HEADER_LENGTH + Long.BYTES);
+
     private MemberMetaCodec() {}
+
+    /** Returns the bytes needed for an interface's name and MAC address. */
+    static int nameLength(Interface entry) {
+        return FIELD_HEADER_LENGTH + MacAddress.LENGTH + entry.name().getBytes(UTF_8).length;
+    }
+
+    /** Returns the bytes needed for an interface with its reach and address. */
+    static int fullLength(Interface entry) {
+        int address = entry.address().isPresent() ? FIELD_HEADER_LENGTH + addressLength(entry) : 0;
+        return nameLength(entry) + FIELD_HEADER_LENGTH + reachLength(entry) + address;
+    }
+
+    private static int addressLength(Interface entry) {
+        return 1 + entry.address().map(ip -> ip.family().byteLength()).orElse(0);
+    }
+
+    private static int reachLength(Interface entry) {
+        return entry.reach()
+                .map(reach -> 1 + NETWORK_LENGTH * reach.networks().size())
+                .orElse(0);
+    }
 
     /**
      * Encodes the metadata in at most {@link #MAX_LENGTH} bytes. Interfaces that do not fit, or whose name is empty or
-     * longer than 15 bytes, are omitted, which sets {@code truncated}. Their reach follows all interfaces, as space
-     * permits.
+     * longer than 15 bytes, are omitted, which sets {@code truncated}. Their addresses and reach follow all interfaces,
+     * as space permits; see {@link InterfaceSelection}.
      */
     public static Bytes encode(MemberMeta meta) {
         byte[] buffer = new byte[MAX_LENGTH];
@@ -94,7 +122,7 @@ public final class MemberMetaCodec {
         List<Interface> listed = new ArrayList<>(meta.interfaces().size());
         for (Interface entry : meta.interfaces()) {
             byte[] name = entry.name().getBytes(UTF_8);
-            if (isValidName(name) && end + FIELD_HEADER_LENGTH + MacAddress.LENGTH + name.length <= MAX_LENGTH) {
+            if (isValidName(name) && end + nameLength(entry) <= MAX_LENGTH) {
                 end = writeInterface(buffer, end, name, entry.mac());
                 listed.add(entry);
             } else {
@@ -103,8 +131,8 @@ public final class MemberMetaCodec {
         }
         end = writeFailed(buffer, end, listed);
         end = writeServicesFirst(buffer, end, meta.servicesFirst());
-        end = writeReach(buffer, end, listed);
         end = writeAddresses(buffer, end, listed);
+        end = writeReach(buffer, end, listed);
         buffer[HEADER_LENGTH] = TAG_FLAGS;
         buffer[HEADER_LENGTH + 1] = 1;
         buffer[HEADER_LENGTH + 2] = (byte) ((meta.announcedAlone() ? FLAG_ANNOUNCED_ALONE : 0)
@@ -175,7 +203,7 @@ public final class MemberMetaCodec {
         ByteBuffer buffer = ByteBuffer.wrap(target).position(from);
         for (int i = 0; i < interfaces.size(); i++) {
             Optional<IpAddress> address = interfaces.get(i).address();
-            int length = 1 + address.map(ip -> ip.family().byteLength()).orElse(0);
+            int length = addressLength(interfaces.get(i));
             if (address.isPresent() && buffer.remaining() >= FIELD_HEADER_LENGTH + length) {
                 buffer.put((byte) TAG_ADDRESS).put((byte) length).put((byte) i);
                 if (address.get().isV4()) {
@@ -223,9 +251,7 @@ public final class MemberMetaCodec {
         int at = from;
         int end = from;
         for (Interface entry : interfaces) {
-            int length = entry.reach()
-                    .map(reach -> 1 + NETWORK_LENGTH * reach.networks().size())
-                    .orElse(0);
+            int length = reachLength(entry);
             if (length > MAX_FIELD_LENGTH || at + FIELD_HEADER_LENGTH + length > MAX_LENGTH) {
                 return end;
             }

@@ -34,6 +34,9 @@ final class MemberMetaCodecTest {
     private static final Reach REACH = new Reach(
             Set.of(IpFamily.IPV4, IpFamily.IPV6), List.of(network("198.51.100.7", 24), network("2001:db8:51::7", 64)));
 
+    private static final Interface COMPLETE =
+            new Interface("eth0", MAC, Optional.of(REACH), Optional.of(IpAddress.parse("198.51.100.7")), false);
+
     private static NetworkDigest network(String address, int prefixLength) {
         return NetworkDigest.containing(IpAddress.parse(address), prefixLength);
     }
@@ -95,6 +98,10 @@ final class MemberMetaCodecTest {
                                 StandInState.NONE,
                                 new MemberMeta.Takeovers(true, 0, false))),
                 Arguments.of(
+                        "6d6c6a 01 06 06  01 01 02  02 0a 02005e005301 65746830  08 05 00 c6336407"
+                                + "  03 0b 03 18 c6336400 c0 b1a5822a",
+                        new MemberMeta(6, 6, false, List.of(COMPLETE), true)),
+                Arguments.of(
                         "6d6c6a 01 02 02  01 01 00  04 08 01020304 c6336407",
                         new MemberMeta(2, 2, false, List.of(), false, false, Set.of(0x0102_0304, 0xc633_6407))),
                 Arguments.of(
@@ -125,6 +132,11 @@ final class MemberMetaCodecTest {
                         "6d6c6a 01 03 02  01 01 30  05 10 0000000000000102 0000000000000304"
                                 + "  07 08 0000000000000506  09 08 0000000000000708",
                         plain),
+                Arguments.of(
+                        "the address after the reach, as older speakers write it",
+                        "6d6c6a 01 03 02  02 0a 02005e005301 65746830  03 0b 03 18 c6336400 c0 b1a5822a"
+                                + "  08 05 00 c6336407",
+                        new MemberMeta(3, 2, false, List.of(COMPLETE), false)),
                 Arguments.of("a failure without an interface", "6d6c6a 01 03 02  0a 01 07  0a 00", plain),
                 Arguments.of("longer flags", "6d6c6a 01 03 02  01 03 00ffff", plain),
                 Arguments.of("empty flags", "6d6c6a 01 03 02  01 00", plain),

@@ -1,0 +1,90 @@
+package dev.metallbj.speaker.membership.meta;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.config.NetworkDigest;
+import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.membership.meta.MemberMeta.Interface;
+import dev.metallbj.speaker.membership.meta.MemberMeta.Reach;
+import dev.metallbj.speaker.membership.meta.MemberMeta.StandInState;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Checks what other speakers read about a node whose interfaces are named bond0.100 and up, with one subnet each. */
+class InterfaceSelectionTest {
+    @Test
+    void thePreferredInterfacesAreCompleteForAnyNumberOfInterfaces() {
+        for (int count = 2; count <= 120; count++) {
+            List<Interface> all = vlans(count);
+            List<Interface> preferred = List.of(all.getLast(), all.getFirst());
+            MemberMeta read = gossip(all, preferred, StandInState.MAX_NODES);
+            assertTrue(read.interfaces().containsAll(preferred), count + " interfaces");
+            assertEquals(read.interfaces().size() < count, read.truncated(), count + " interfaces");
+        }
+    }
+
+    @Test
+    void fourteenInterfacesFitInTheirOwnOrder() {
+        List<Interface> all = vlans(14);
+        assertEquals(all, gossip(all, List.of(all.getLast()), 0).interfaces());
+    }
+
+    @Test
+    void theElectionKnowsTheSubnetsOf19InterfacesAndTheNamesOf25() {
+        List<Interface> preferred = vlans(1);
+        MemberMeta withSubnets = gossip(vlans(19), preferred, 0);
+        assertFalse(withSubnets.truncated());
+        assertTrue(withSubnets.interfaces().stream().allMatch(one -> one.reach().isPresent()));
+        assertFalse(gossip(vlans(25), preferred, 0).truncated());
+        assertTrue(gossip(vlans(26), preferred, 0).truncated());
+    }
+
+    @Test
+    void theLastPreferredInterfacesAreOmittedIfThereAreTooMany() {
+        List<Interface> all = vlans(40);
+        MemberMeta read = gossip(all, all.reversed(), 0);
+        assertEquals(all.reversed().subList(0, 14), read.interfaces());
+        assertTrue(read.truncated());
+    }
+
+    private static MemberMeta gossip(List<Interface> all, List<Interface> preferred, int standIns) {
+        InterfaceSelection selection = InterfaceSelection.of(
+                all, preferred.stream().map(Interface::name).toList());
+        Map<Integer, Integer> standsInFor =
+                IntStream.range(0, standIns).boxed().collect(Collectors.toMap(i -> i, _ -> 0));
+        MemberMeta meta = new MemberMeta(
+                6,
+                6,
+                false,
+                selection.interfaces(),
+                selection.truncated(),
+                false,
+                Set.of(),
+                new StandInState(true, standsInFor),
+                new MemberMeta.Takeovers(false, 2_000, false));
+        return MemberMetaCodec.decode(MemberMetaCodec.encode(meta)).orElseThrow();
+    }
+
+    private static List<Interface> vlans(int count) {
+        return IntStream.range(0, count).mapToObj(InterfaceSelectionTest::vlan).toList();
+    }
+
+    private static Interface vlan(int i) {
+        IpAddress address = IpAddress.parse("198.18." + i + ".1");
+        return new Interface(
+                "bond0." + (100 + i),
+                new MacAddress(0x0200_5e00_5300L + i),
+                Optional.of(new Reach(Set.of(IpFamily.IPV4), List.of(NetworkDigest.containing(address, 24)))),
+                Optional.of(address),
+                false);
+    }
+}
