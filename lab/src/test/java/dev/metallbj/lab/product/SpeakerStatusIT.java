@@ -180,6 +180,22 @@ class SpeakerStatusIT {
 
     @Test
     @Order(5)
+    void theNodeOwnsItsConfigurationState() {
+        awaitResult(other, ConfigurationState.Result.VALID);
+        String uid = product.lab()
+                .kubernetes()
+                .nodes()
+                .withName(other.name())
+                .require()
+                .getMetadata()
+                .getUid();
+        assertEquals(
+                List.of(new OwnerReference("v1", null, null, "Node", other.name(), uid)),
+                state(other).require().getMetadata().getOwnerReferences());
+    }
+
+    @Test
+    @Order(5)
     void eachSpeakerReportsWhetherTheConfigurationIsValid() {
         for (LabNode node : List.of(owner, other)) {
             awaitResult(node, ConfigurationState.Result.VALID);

@@ -5,6 +5,7 @@ import dev.metallbj.crd.ParsedConfig;
 import dev.metallbj.runtime.kubernetes.informer.Informers;
 import dev.metallbj.runtime.kubernetes.informer.ObjectCache;
 import dev.metallbj.runtime.kubernetes.informer.Selection;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /**
  * Reports in a component's ConfigurationState whether the configuration is valid, and if not, why. While the component
@@ -50,6 +52,7 @@ public final class ConfigurationReport {
     private final KubernetesClient client;
     private final String namespace;
     private final Component component;
+    private final Supplier<List<OwnerReference>> ownerReferences;
     private final Executor owner;
     private final InstantSource clock;
     private final BatchedWrites writes;
@@ -64,6 +67,7 @@ public final class ConfigurationReport {
      * Creates an instance that neither watches nor writes until {@link #begin}.
      *
      * @param namespace the component's namespace
+     * @param ownerReferences returns the owners with which the object is created; called on a request thread
      * @param executors provides the owning thread
      * @param clock for {@code lastTransitionTime}
      */
@@ -71,11 +75,13 @@ public final class ConfigurationReport {
             KubernetesClient client,
             String namespace,
             Component component,
+            Supplier<List<OwnerReference>> ownerReferences,
             BatchedWrites.Scheduling executors,
             InstantSource clock) {
         this.client = client;
         this.namespace = namespace;
         this.component = component;
+        this.ownerReferences = ownerReferences;
         this.owner = executors.owner();
         this.clock = clock;
         this.writes = new BatchedWrites("configuration state", executors, this::pendingWrites);
@@ -175,6 +181,7 @@ public final class ConfigurationReport {
             object.getMetadata().setNamespace(namespace);
             object.getMetadata().setName(component.name());
             object.getMetadata().setLabels(component.labels());
+            object.getMetadata().setOwnerReferences(ownerReferences.get());
             return writer.resource(object).create();
         }
 

@@ -5,6 +5,7 @@ import dev.metallbj.config.ConfigProblem;
 import dev.metallbj.crd.ParsedConfig;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.runtime.kubernetes.Failure;
+import dev.metallbj.runtime.kubernetes.model.Node;
 import dev.metallbj.runtime.kubernetes.model.Pod;
 import dev.metallbj.runtime.metrics.ClientMetrics;
 import dev.metallbj.runtime.report.BatchedWrites;
@@ -19,6 +20,7 @@ import dev.metallbj.speaker.datapath.analysis.Risk;
 import dev.metallbj.speaker.layer2.telemetry.AnnouncedServices;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.netlink.Link;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -91,8 +93,8 @@ public final class StatusReporter implements AnnouncedServices {
         this.machine = BatchedWrites.Scheduling.onOneThread("speaker-reports");
         this.context = new StatusSynchronizer.Context(client, namespace, node, machine);
         this.statuses = new Layer2Statuses(context, this::owners, metrics::updateFailed);
-        this.configuration =
-                new ConfigurationReport(client, namespace, Component.speaker(node), machine, InstantSource.system());
+        this.configuration = new ConfigurationReport(
+                client, namespace, Component.speaker(node), this::nodeAsOwner, machine, InstantSource.system());
         this.nodeReports = new NodeReportAggregator(version, machine, configuration::node);
         machine.timer().after(STARTUP_TIMEOUT, this::startConfigurationReport);
     }
@@ -237,6 +239,27 @@ public final class StatusReporter implements AnnouncedServices {
     private Owners owners() {
         String uid = pod.isEmpty() ? "" : podUid().orElse("");
         return new Owners(pod, uid, node, nodeUid.get().orElse(""));
+    }
+
+    /** The garbage collector deletes the ConfigurationState with the Node. A replaced Pod must not remove it. */
+    private List<OwnerReference> nodeAsOwner() {
+        return nodeUid.get().or(this::readNodeUid).stream()
+                .map(uid -> new OwnerReference("v1", null, null, "Node", node, uid))
+                .toList();
+    }
+
+    /** A speaker whose startup is blocked reports before it has cached its Node, and cannot add the owner later. */
+    private Optional<String> readNodeUid() {
+        try {
+            return client.resources(Node.class).withField("metadata.name", node).list().getItems().stream()
+                    .findFirst()
+                    .map(found -> found.getMetadata().getUid());
+        } catch (KubernetesClientException e) {
+            if (Failure.of(e) == Failure.SERVER) {
+                throw e; // The write is retried.
+            }
+            return Optional.empty();
+        }
     }
 
     private Optional<String> podUid() {

@@ -41,7 +41,7 @@ public final class PoolReports implements TermListener, ConfigSource.Observer {
                 () -> ThreadLocalRandom.current().nextDouble());
         statuses = new PoolStatuses(machine);
         configuration = new ConfigurationReport(
-                client, namespace, ConfigurationReport.Component.CONTROLLER, machine, InstantSource.system());
+                client, namespace, ConfigurationReport.Component.CONTROLLER, List::of, machine, InstantSource.system());
     }
 
     @Override
