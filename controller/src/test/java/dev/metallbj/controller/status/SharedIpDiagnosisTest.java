@@ -54,6 +54,27 @@ class SharedIpDiagnosisTest {
                         "shop/web 198.18.0.1 b b");
     }
 
+    @Test
+    void theFixForASingleNodeCoversAllServicesOfTheIp() {
+        mail.on("b").local("b");
+        web.on("b").local("a", "b", "c");
+        cluster.waitForGracePeriod();
+
+        cluster.run("/doctor")
+                .assertHas(0, "Only node b can announce the IP", "run Pods of all Services that share the IP on");
+    }
+
+    @Test
+    void aServiceWhoseOnlyNodeHasFailedIsNotLeftOut() {
+        mail.local("b");
+        web.on("a").local("a", "b", "c");
+        List.of("a", "c").forEach(node -> cluster.report(node).deadPeers.put("b", cluster.now));
+        cluster.waitForGracePeriod();
+
+        assertEquals(List.of("error no-local-endpoint/no_live_speaker", "warning node-down/b"), cluster.problems());
+        cluster.run(WHY).assertHas(1, "the only node with a ready Pod is b");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aServiceThatIsLeftOutNamesTheOther(boolean usesBgp) {

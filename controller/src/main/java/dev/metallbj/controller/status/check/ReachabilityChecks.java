@@ -134,6 +134,11 @@ final class ReachabilityChecks {
         }
         String text = "Only node " + nodes.iterator().next() + " can announce the IP, so it has no failover";
         Cause note = Cause.note(ProblemCode.SINGLE_NODE, ObjectName.CLUSTER, text);
+        if (service.isLocal() && context.election.sharing(service).size() > 1) {
+            return Optional.of(note.fix("run Pods of all Services that share the IP on the same two or more eligible"
+                            + " nodes, for example with DaemonSets. Pod affinity keeps all replicas on one node")
+                    .groupedBy("shared"));
+        }
         return Optional.of(
                 service.isLocal()
                         ? note.fix("run Pods on at least two eligible nodes, or set externalTrafficPolicy: Cluster")

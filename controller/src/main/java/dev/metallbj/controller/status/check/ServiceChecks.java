@@ -230,9 +230,13 @@ final class ServiceChecks {
         return causes;
     }
 
-    /** Returns whether other Services keep the IP on nodes where this one has no endpoint. */
+    /**
+     * Returns whether other Services keep the IP on nodes where this one has no endpoint. If none of its own nodes has
+     * a live speaker, that is the cause instead.
+     */
     private boolean isLeftOut(ServiceInfo service, EndpointInfo endpoints) {
-        if (!service.isLocal()) {
+        if (!service.isLocal()
+                || endpoints.serving().servingNodes().stream().noneMatch(context.nodes::hasLiveSpeaker)) {
             return false;
         }
         Set<String> announcers = new HashSet<>();
