@@ -81,19 +81,18 @@ public final class AnnounceFailedMessage {
                         + " its Pods";
             case IP_NOT_ALLOWED -> ip + " is not announced: no IPAddressPool contains it; add it to a pool";
             case NO_MATCHING_ADVERTISEMENT ->
-                "no L2Advertisement covers " + ip
-                        + placement.map(p -> " of pool \"" + p.pool() + "\"").orElse("") + " for this service: "
-                        + missingAdvertisementFix();
+                missingAdvertisement(
+                        ip + placement.map(p -> " of pool \"" + p.pool() + "\"").orElse(""));
         };
     }
 
-    private String missingAdvertisementFix() {
+    private String missingAdvertisement(String ip) {
         if (poolAdvertisements().isEmpty()) {
-            return "create one whose ipAddressPools or ipAddressPoolSelectors select the pool (or that has neither),"
-                    + " and whose serviceSelectors match the service's labels (or that has none); to use BGP"
-                    + " instead, the pool needs both a BGPAdvertisement and a BGPPeer";
+            return "no advertisement covers " + ip + ": add the pool to spec.ipAddressPools of an L2Advertisement or"
+                    + " a BGPAdvertisement, or create one that selects it; BGP also needs a BGPPeer";
         }
-        return describe(poolAdvertisements(), "selects only services with", AnnounceFailedMessage::serviceSelectors)
+        return "no L2Advertisement covers " + ip + " for this service: "
+                + describe(poolAdvertisements(), "selects only services with", AnnounceFailedMessage::serviceSelectors)
                 + "label the service, or change spec.serviceSelectors";
     }
 

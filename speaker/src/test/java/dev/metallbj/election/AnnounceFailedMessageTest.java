@@ -70,8 +70,11 @@ class AnnounceFailedMessageTest {
         Optional<Placement> placed = Optional.of(new Placement("main", List.of()));
         String none =
                 AnnounceFailedMessage.of(WEB, placed, new Unannounced(Reason.NO_MATCHING_ADVERTISEMENT, List.of()));
-        assertTrue(none.startsWith("no L2Advertisement covers LB IP \"198.51.100.7\" of pool \"main\""), none);
-        assertTrue(none.endsWith("the pool needs both a BGPAdvertisement and a BGPPeer"), none);
+        assertEquals(
+                "no advertisement covers LB IP \"198.51.100.7\" of pool \"main\": add the pool to spec.ipAddressPools"
+                        + " of an L2Advertisement or a BGPAdvertisement, or create one that selects it; BGP also needs"
+                        + " a BGPPeer",
+                none);
         String shared = AnnounceFailedMessage.of(
                 WEB, placed, new Unannounced(Reason.SHARED_IP_WITH_SERVICE_SELECTOR, List.of()));
         assertTrue(shared.contains("allow-shared-ip") && shared.contains("serviceSelectors"), shared);

@@ -170,7 +170,7 @@ class UnannouncedTest {
         bench.advance(Duration.ofSeconds(5));
         assertEquals(1, bench.events.size());
         assertTrue(
-                bench.events.getFirst().contains("announceFailed: no L2Advertisement covers"), bench.events.getFirst());
+                bench.events.getFirst().contains("announceFailed: no advertisement covers"), bench.events.getFirst());
     }
 
     @Test
