@@ -99,7 +99,7 @@ class ServiceHomesTest {
         on(() -> loop.configure(new Config(List.of(), List.of()), Map.of()));
         on(() -> loop.writes().close());
         loop = loop();
-        annotate(web, Map.of("metallb.io/address-pool", "none"));
+        annotate(web, Map.of("metallb.io/loadBalancerIPs", "203.0.113.1"));
         configure();
         assertEquals(List.of(), services.ips(web));
         assertEquals("", home(web));

@@ -29,6 +29,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -346,9 +347,12 @@ class StoredStateHistoryTest {
         private void assertNothingMoved(ServiceKey key, Service before) {
             List<String> ips = ServiceViews.ingress(before);
             boolean lacksFamily = before.getSpec().ipFamilyPolicy().equals("RequireDualStack") && ips.size() == 1;
+            // A Service that requests another pool than that of its IPs has them only for a grace period.
+            String requested = ServiceViews.of(before).annotations().addressPool();
+            Predicate<Pool> isAllowed = pool -> requested.isEmpty() || requested.equals(pool.name());
             if (!ips.isEmpty()
                     && !lacksFamily
-                    && ips.stream().allMatch(ip -> poolOf(ip).isPresent())) {
+                    && ips.stream().allMatch(ip -> poolOf(ip).filter(isAllowed).isPresent())) {
                 assertTrue(services.ips(key).containsAll(ips), () -> key + " lost " + ips + ": " + services.ips(key));
                 assertEquals(before.home(), service(key).home(), () -> "the home node of " + key);
             }

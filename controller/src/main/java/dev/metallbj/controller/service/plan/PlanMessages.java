@@ -8,6 +8,7 @@ import dev.metallbj.controller.allocator.Families;
 import dev.metallbj.controller.allocator.SuggestedFix;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.text.Truncation;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -53,6 +54,12 @@ public final class PlanMessages {
 
     static String keptPart(Assignment assignment, String problem) {
         return assigned(assignment) + "; the service keeps it although its request cannot be met: " + problem;
+    }
+
+    static String keptUnknownPool(Assignment assignment, String pool, Duration gracePeriod) {
+        return assigned(assignment) + ", but the service requests the unknown pool " + Truncation.quote(pool)
+                + ". It loses the IP within " + gracePeriod.toSeconds() + " s, unless you create that pool or correct"
+                + " the annotation metallb.io/address-pool";
     }
 
     static String nodeAddress(IpAddress address, String node) {

@@ -145,6 +145,10 @@ final class PlanningPass {
                             + failure.message()));
         }
         Optional<Assignment> kept = keptAll.filter(Assignment.class::isInstance).map(Assignment.class::cast);
+        Optional<Plan> keptForNow = kept.flatMap(assignment -> keepDespiteUnknownPool(assignment, requested));
+        if (keptForNow.isPresent()) {
+            return keptForNow.get();
+        }
         return switch (requested) {
             case Invalid(String problem) -> keepAfterInvalidRequest(kept.or(() -> keepOne(current, families)), problem);
             case Specific _, None _
@@ -153,6 +157,24 @@ final class PlanningPass {
             case Specific(List<IpAddress> addresses) -> assign(addresses, families, current);
             case None _ -> choose(families, current);
         };
+    }
+
+    /** Starts a grace period if the requested pool is unknown, because a pool may be in the middle of a rename. */
+    private Optional<Plan> keepDespiteUnknownPool(Assignment kept, RequestedAddresses requested) {
+        if (moment.isEmpty()
+                || !requestsUnknownPool()
+                || requested instanceof Invalid
+                || !requestsNothingElse(kept.addresses(), kept.pool())) {
+            return Optional.empty();
+        }
+        ReassignmentGracePeriod period = moment.get().gracePeriod();
+        return waitUntil(List.of(), period.endForEdit(key, moment.get().now())).map(waiting -> {
+            String message = builder.withOverriddenAnnotations(
+                    PlanMessages.keptUnknownPool(kept, service.annotations().addressPool(), period.duration()));
+            builder.addEvent(warning(EventReason.ALLOCATION_FAILED, message));
+            return builder.assigned(
+                    kept, Optional.of(waiting), AssignedCondition.partial(PendingReason.UNKNOWN_POOL, message));
+        });
     }
 
     /** Handles an invalid request. The Service keeps its IPs. */
@@ -192,21 +214,28 @@ final class PlanningPass {
         return history;
     }
 
-    /** Starts a grace period if the Service's pool is missing, because the pool may only be being replaced. */
+    /** Starts a grace period if the Service's pool was deleted, because the pool may only be being replaced. */
     private Optional<Waiting> gracePeriodForMissingPool(List<String> present) {
         String pool = service.annotations().allocatedFrom().orElse("");
         if (moment.isEmpty()
                 || present.isEmpty()
                 || pool.isEmpty()
-                || allocator.hasPool(pool)
                 || !(ParsedAddresses.of(present) instanceof ParsedAddresses.Parsed(List<IpAddress> current))
                 || !requestsNothingElse(current, pool)
                 || current.stream().allMatch(address -> isInPool(address))) {
             return Optional.empty();
         }
-        return waitUntil(
-                List.of(),
-                moment.get().gracePeriod().endForMissingPool(pool, moment.get().now()));
+        ReassignmentGracePeriod period = moment.get().gracePeriod();
+        long now = moment.get().now();
+        OptionalLong end =
+                allocator.hasPool(pool) ? period.endForRecreatedPool(pool, now) : period.endForMissingPool(pool, now);
+        return end.isPresent() && reserveIpsInPools(current) ? waitUntil(List.of(), end) : Optional.empty();
+    }
+
+    /** Keeps other Services from getting an IP that stays in the status. Returns false if this one may not have it. */
+    private boolean reserveIpsInPools(List<IpAddress> current) {
+        List<IpAddress> inPools = current.stream().filter(this::isInPool).toList();
+        return inPools.isEmpty() || allocator.assign(request, inPools) instanceof Assignment;
     }
 
     /** Starts a grace period for a Service without an IP if the pool of its last IP may be about to be restored. */
@@ -239,8 +268,7 @@ final class PlanningPass {
             return Optional.empty();
         }
         return waitUntil(
-                current,
-                moment.get().gracePeriod().endForSharedIp(key, moment.get().now()));
+                current, moment.get().gracePeriod().endForEdit(key, moment.get().now()));
     }
 
     private static Optional<Waiting> waitUntil(List<IpAddress> shared, OptionalLong until) {
@@ -257,9 +285,15 @@ final class PlanningPass {
         return AddressHistory.isAvailableAnyway(service, address, allocator);
     }
 
+    private boolean requestsUnknownPool() {
+        String pool = service.annotations().addressPool();
+        return !pool.isEmpty() && !allocator.hasPool(pool);
+    }
+
+    /** An unknown pool does not count as something else, because it may be the old or the new name of this pool. */
     private boolean requestsNothingElse(List<IpAddress> current, String pool) {
         String requestedPool = service.annotations().addressPool();
-        return (requestedPool.isEmpty() || requestedPool.equals(pool))
+        return (requestedPool.isEmpty() || requestedPool.equals(pool) || requestsUnknownPool())
                 && (!(RequestedAddresses.of(service) instanceof Specific(List<IpAddress> addresses))
                         || current.containsAll(addresses));
     }

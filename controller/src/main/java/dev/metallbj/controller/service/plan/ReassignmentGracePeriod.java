@@ -9,9 +9,9 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * Tracks how long Services keep IPs that they could not be assigned now. Replacing a pool, or editing Services that
- * share an IP one after another, is invalid only briefly, but an IP change would be permanent. For the same reason, a
- * Service without an IP waits for the pool of its last IP while pools are being restored.
+ * Tracks how long Services keep IPs that they could not be assigned now. Replacing or renaming a pool, or editing
+ * Services that share an IP one after another, is invalid only briefly, but an IP change would be permanent. For the
+ * same reason, a Service without an IP waits for the pool of its last IP while pools are being restored.
  *
  * <p>Pure; used on the reconciler thread. Times are monotonic nanoseconds.
  */
@@ -27,7 +27,8 @@ final class ReassignmentGracePeriod {
 
     // The start times. An expired entry stays, because a failed write would otherwise restart the period.
     private final Map<String, Long> missingPools = new HashMap<>();
-    private final Map<ServiceKey, Long> sharingConflicts = new HashMap<>();
+    private final Map<String, Long> recreatedPools = new HashMap<>();
+    private final Map<ServiceKey, Long> edits = new HashMap<>();
     private final Map<ServiceKey, Long> restores = new HashMap<>();
     private final Duration limit;
     private Optional<Set<String>> pools = Optional.empty();
@@ -42,9 +43,21 @@ final class ReassignmentGracePeriod {
         return until(missingPools.computeIfAbsent(pool, _ -> now), now);
     }
 
-    /** Returns until when a Service keeps a shared IP that it may no longer share; empty if the period is over. */
-    OptionalLong endForSharedIp(ServiceKey service, long now) {
-        return until(sharingConflicts.computeIfAbsent(service, _ -> now), now);
+    /**
+     * Returns until when the Services of a pool that was just created again keep the IPs that it no longer contains,
+     * because the other parts of a split may follow; empty if there is no such period.
+     */
+    OptionalLong endForRecreatedPool(String pool, long now) {
+        Long since = recreatedPools.get(pool);
+        return since == null ? OptionalLong.empty() : until(since, OTHER_POOLS_TIMEOUT, now);
+    }
+
+    /**
+     * Returns until when a Service keeps a shared IP that it may no longer share, or an IP although it requests an
+     * unknown pool; empty if the period is over.
+     */
+    OptionalLong endForEdit(ServiceKey service, long now) {
+        return until(edits.computeIfAbsent(service, _ -> now), now);
     }
 
     /** Returns until when a restored Service waits for its pool; empty if the period is over. */
@@ -64,7 +77,13 @@ final class ReassignmentGracePeriod {
      * that a restore is still in progress, so the restored Services start to wait again.
      */
     void poolsChanged(Set<String> names, long now) {
-        missingPools.keySet().removeAll(names);
+        recreatedPools.keySet().retainAll(names);
+        for (String name : names) {
+            Long since = missingPools.remove(name);
+            if (since != null && until(since, now).isPresent()) {
+                recreatedPools.put(name, now);
+            }
+        }
         if (pools.isPresent() && !pools.get().containsAll(names)) {
             restores.clear();
             if (pools.get().isEmpty()) {
@@ -76,8 +95,13 @@ final class ReassignmentGracePeriod {
 
     /** Ends the period of a Service that has a valid assignment or was deleted. */
     void settled(ServiceKey service) {
-        sharingConflicts.remove(service);
+        edits.remove(service);
         restores.remove(service);
+    }
+
+    /** Returns the length of a period. */
+    Duration duration() {
+        return limit;
     }
 
     private OptionalLong until(long since, long now) {

@@ -38,9 +38,9 @@ public sealed interface Waiting {
     }
 
     /**
-     * Waits for the end of a grace period, because its pool is gone or the Services that share its IP have changed.
+     * Waits for the end of a grace period, because a pool is missing or the Services that share its IP have changed.
      *
-     * @param shared the shared IPs; empty if the pool is gone
+     * @param shared the shared IPs; empty if a pool is missing
      * @param until when to plan it again, in monotonic nanoseconds
      */
     record ForGracePeriod(List<IpAddress> shared, long until) implements Waiting {

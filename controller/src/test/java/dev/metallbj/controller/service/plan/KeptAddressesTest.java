@@ -11,16 +11,20 @@ import dev.metallbj.config.ServiceAllocation;
 import dev.metallbj.controller.allocator.ServicePort;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks when the IPs of a Service change and when they stay (behaviour 4.2). */
 class KeptAddressesTest {
     private static final Pool HOME = pool("home", "192.0.2.10-192.0.2.20", "2001:db8::a0/124");
     private static final Duration WITHIN_GRACE_PERIOD = Duration.ofSeconds(20);
+    private static final String POOL = "metallb.io/address-pool";
     private static final String SHARE = "metallb.io/allow-shared-ip";
 
     private final PlannedCluster cluster = new PlannedCluster();
@@ -128,6 +132,88 @@ class KeptAddressesTest {
         assertEquals(List.of("198.51.100.0"), ips());
         cluster.pools(spare, HOME);
         assertEquals(List.of("198.51.100.0"), ips(), "it keeps its new IP");
+    }
+
+    /** The annotation is edited before the old pool is deleted (0), before the new one is created (1), or last (2). */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void aServiceThatRequestsItsPoolKeepsItsIpInARename(int editedAt) {
+        cluster.pools(pool("first", "198.51.100.16/32"));
+        assertEquals(List.of("198.51.100.16"), cluster.apply(web.annotated(Map.of(POOL, "first"))));
+        PlanFixtures.TestService pending = svc("pending").created(0);
+        cluster.apply(pending);
+        List<Runnable> steps =
+                new ArrayList<>(List.of(cluster::pools, () -> cluster.pools(pool("lan", "198.51.100.16/32"))));
+        steps.add(editedAt, () -> requestPool("lan"));
+
+        for (Runnable step : steps) {
+            step.run();
+            cluster.pass(WITHIN_GRACE_PERIOD.dividedBy(2));
+            assertEquals(List.of("198.51.100.16"), ips());
+            assertEquals(List.of(), pending.view().ingress());
+        }
+        cluster.pass(WITHIN_GRACE_PERIOD.multipliedBy(2));
+        assertEquals(List.of("198.51.100.16"), ips());
+        assertEquals("lan", web.view().annotations().allocatedFrom().orElseThrow());
+    }
+
+    private void requestPool(String pool) {
+        String allocatedFrom = web.view().annotations().allocatedFrom().orElseThrow();
+        cluster.apply(web.annotated(Map.of(POOL, pool, "metallb.io/ip-allocated-from-pool", allocatedFrom)));
+    }
+
+    @Test
+    void aServiceThatStillRequestsTheOldPoolIsWarnedAndThenLosesItsIp() {
+        serve(web.annotated(Map.of(POOL, "home")), "192.0.2.11");
+        cluster.pools(pool("lan", "192.0.2.11/32"));
+        assertEquals("UnknownPool", web.condition().orElseThrow().reason());
+        assertEquals(
+                List.of("AllocationFailed: Assigned IP [\"192.0.2.11\"] from the pool \"lan\", but the service requests"
+                        + " the unknown pool \"home\". It loses the IP within 30 s, unless you create that pool or"
+                        + " correct the annotation metallb.io/address-pool"),
+                cluster.takeEvents());
+        PlanFixtures.TestService pending = svc("pending").created(0);
+        cluster.apply(pending);
+        cluster.restart();
+        cluster.pass(WITHIN_GRACE_PERIOD);
+        assertEquals(List.of("192.0.2.11"), ips());
+        assertEquals(List.of(), pending.view().ingress());
+
+        cluster.pass(WITHIN_GRACE_PERIOD);
+        assertEquals(List.of(), ips());
+        assertEquals(List.of("192.0.2.11"), pending.view().ingress());
+    }
+
+    @Test
+    void anIpStaysReservedWhileOnlyOneFamilyOfARenamedPoolExists() {
+        serve(web.preferDual().annotated(Map.of(POOL, "home")), "192.0.2.11", "2001:db8::a1");
+        cluster.pools();
+        PlanFixtures.TestService pending = svc("pending").created(0);
+        cluster.apply(pending);
+        cluster.pools(pool("lan", "192.0.2.11/32"));
+        assertEquals(List.of("192.0.2.11", "2001:db8::a1"), ips());
+        assertEquals(List.of(), pending.view().ingress());
+    }
+
+    @Test
+    void anIpStaysWhenItsPoolReturnsJustBeforeTheOtherHalfOfASplit() {
+        serve(web, "192.0.2.11");
+        Pool half = pool("home", "192.0.2.10/32");
+        cluster.pools();
+        cluster.pools(half);
+        cluster.pass(Duration.ofSeconds(4));
+        cluster.pools(half, pool("second", "192.0.2.11-192.0.2.20"));
+        cluster.pass(WITHIN_GRACE_PERIOD.multipliedBy(2));
+        assertEquals(List.of("192.0.2.11"), ips());
+    }
+
+    @Test
+    void aPoolThatReturnsWithAnotherRangeShortensTheGracePeriod() {
+        serve(web, "192.0.2.11");
+        cluster.pools();
+        cluster.pools(pool("home", "198.51.100.0/28"));
+        cluster.pass(Duration.ofSeconds(5));
+        assertEquals(List.of("198.51.100.0"), ips());
     }
 
     @Test
