@@ -47,6 +47,11 @@ record PoolValidator(
     private static final String GRACE_PERIOD_NOTE =
             " after " + ServicePlanner.GRACE_PERIOD.toSeconds() + " s, unless another pool contains them by then";
 
+    private static final String RENAME_NOTE = ". To rename or split a pool and keep its Services' IPs, add the new"
+            + " names to its advertisements, delete it, and create the new pools within "
+            + ServicePlanner.GRACE_PERIOD.toSeconds() + " s; shrinking it instead changes the IPs."
+            + " See \"Rename or split a pool\" in docs/guides/requesting-ips.md";
+
     /** The number of Services or node addresses that a warning lists. */
     private static final int MAX_LISTED = 10;
 
@@ -77,7 +82,9 @@ record PoolValidator(
     private static Decision validateInInvalidConfig(IPAddressPool pool, List<ConfigProblem> problems) {
         List<ConfigProblem> own = ProblemFormatter.of(pool.describe(), problems);
         if (!own.isEmpty()) {
-            return new Decision.Denied(ProblemFormatter.message(own));
+            boolean overlapsAnother = parse(pool).isPresent()
+                    && own.stream().anyMatch(problem -> problem.rule() == ConfigProblem.Rule.OVERLAP);
+            return new Decision.Denied(ProblemFormatter.message(own) + (overlapsAnother ? RENAME_NOTE : ""));
         }
         List<String> warnings = new ArrayList<>(ConfigWarnings.of(pool));
         warnings.add(pool.describe() + " will have no effect until this is corrected: "

@@ -52,6 +52,17 @@ class PoolValidatorTest {
     }
 
     @Test
+    void anOverlapWithAnotherPoolExplainsHowToRenameOrSplit() {
+        assertAllowed(webhook.pool("first", "{addresses: [198.51.100.16/28]}"));
+        assertDenied(
+                webhook.pool("second", "{addresses: [198.51.100.24/29]}"),
+                "one pool. To rename or split a pool and keep its Services' IPs, add the new names to its"
+                        + " advertisements, delete it, and create the new pools within 30 s");
+        Response withinPool = webhook.pool("third", "{addresses: [192.0.2.0/28, 192.0.2.8/29]}");
+        assertTrue(withinPool.message().endsWith("only one entry of one pool"), withinPool.message());
+    }
+
+    @Test
     void warnsAboutNodeAddresses() {
         webhook.nodes.put(IpAddress.parse("192.0.2.12"), "node-b");
         webhook.nodes.put(IpAddress.parse("192.0.2.11"), "node-a");
