@@ -18,7 +18,7 @@ public final class CgroupHierarchy {
     /** The mount point of the v2 hierarchy, or the parent directory of the v1 hierarchies. */
     public static final Path ROOT = Path.of("/sys/fs/cgroup");
 
-    /** The v2 controllers that the kubelet requires. Resource limits use a subset of them. */
+    /** The v2 controllers that nodes and resource limits use. A kernel for one CPU has no {@code cpuset}. */
     private static final List<String> V2_CONTROLLERS = List.of("cpu", "cpuset", "memory", "pids");
 
     private static final Duration MOVE_TIMEOUT = Duration.ofSeconds(10);
@@ -38,11 +38,11 @@ public final class CgroupHierarchy {
     /**
      * Returns the reason why the current user cannot create cgroups, or empty if the user can. Changes nothing.
      *
-     * @param v1Controllers the controllers that the caller needs on a v1 host
+     * @param controllers the controllers that the caller needs, including those that exist only with cgroup v1
      */
-    public static Optional<String> unavailable(List<String> v1Controllers) {
+    public static Optional<String> unavailable(List<String> controllers) {
         if (!isV2()) {
-            return v1Controllers.stream()
+            return controllers.stream()
                     .map(ROOT::resolve)
                     .filter(hierarchy -> !Files.isWritable(hierarchy.resolve("cgroup.procs")))
                     .findFirst()
@@ -54,6 +54,7 @@ public final class CgroupHierarchy {
         }
         List<String> available = words(ROOT.resolve("cgroup.controllers"));
         return V2_CONTROLLERS.stream()
+                .filter(controllers::contains)
                 .filter(controller -> !available.contains(controller))
                 .findFirst()
                 .map(controller -> "the cgroup v2 controller " + controller + " is missing from " + ROOT
@@ -84,11 +85,14 @@ public final class CgroupHierarchy {
         }
     }
 
-    /** Makes the controllers available to the children of a v2 cgroup, which must not contain processes. */
+    /** Passes the controllers that a v2 cgroup has on to its children. It must not contain processes. */
     public static void enableControllers(Path cgroup) throws IOException {
         Files.writeString(
                 cgroup.resolve("cgroup.subtree_control"),
-                V2_CONTROLLERS.stream().map(controller -> "+" + controller).collect(Collectors.joining(" ")));
+                words(cgroup.resolve("cgroup.controllers")).stream()
+                        .filter(V2_CONTROLLERS::contains)
+                        .map(controller -> "+" + controller)
+                        .collect(Collectors.joining(" ")));
     }
 
     /** Returns the mount options of the v2 hierarchy, such as {@code rw,nsdelegate}. */
