@@ -421,7 +421,7 @@ public final class LocalApiServer implements AutoCloseable {
         boolean inTime = Await.until(READY_TIMEOUT, () -> !store.isAlive() || !server.isAlive() || isReady());
         // Check etcd first, because kube-apiserver also exits without it.
         for (Child child : List.of(store, server)) {
-            if (!child.isAlive() || !inTime) {
+            if (!child.isAlive() || (!inTime && child.equals(server))) {
                 String state =
                         child.isAlive() ? "is not ready after " + READY_TIMEOUT.toSeconds() + " s" : "has exited";
                 throw new IllegalStateException(child + " " + state + "; the end of " + child.log() + ":\n"
