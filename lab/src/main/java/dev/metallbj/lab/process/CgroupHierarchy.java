@@ -85,7 +85,7 @@ public final class CgroupHierarchy {
         }
     }
 
-    /** Passes the controllers that a v2 cgroup has on to its children. It must not contain processes. */
+    /** Makes the controllers of a v2 cgroup, which must not contain processes, available to its children. */
     public static void enableControllers(Path cgroup) throws IOException {
         Files.writeString(
                 cgroup.resolve("cgroup.subtree_control"),
