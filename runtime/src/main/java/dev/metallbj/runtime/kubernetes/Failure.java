@@ -18,6 +18,14 @@ public enum Failure {
 
     private static final int TOO_MANY_REQUESTS = 429;
 
+    /**
+     * Returns whether the API server is reachable and asks for a retry. It does so if it is overloaded, and for most
+     * lists until it has filled its cache for that kind, as after a restart.
+     */
+    public static boolean isThrottled(KubernetesClientException e) {
+        return e.getCode() == TOO_MANY_REQUESTS;
+    }
+
     /** Classifies an exception by its status code. A code of 0 or less means that there was no response. */
     public static Failure of(KubernetesClientException e) {
         int code = e.getCode();

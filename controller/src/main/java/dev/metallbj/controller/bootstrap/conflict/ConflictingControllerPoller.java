@@ -4,10 +4,11 @@ import dev.metallbj.controller.bootstrap.conflict.ControllerLister.Pods;
 import dev.metallbj.controller.bootstrap.migration.LeftoverPool;
 import dev.metallbj.controller.leader.Leadership;
 import dev.metallbj.controller.leader.Term;
+import dev.metallbj.controller.operator.RetryLog;
 import dev.metallbj.runtime.kubernetes.Causes;
+import dev.metallbj.runtime.kubernetes.Failure;
 import dev.metallbj.runtime.kubernetes.events.EventRecorder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -25,19 +26,25 @@ final class ConflictingControllerPoller {
 
     private static final Duration IDLE_INTERVAL = Duration.ofMinutes(1);
     private static final Duration CONFLICT_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
     private static final Duration ADDRESS_POOL_INTERVAL = Duration.ofSeconds(5);
 
     /** Applies if RBAC denies listing Pods. Allocation then proceeds without the check. */
     private static final Duration FORBIDDEN_INTERVAL = Duration.ofMinutes(10);
 
-    /** If the API server granted the Lease but fails this many Pod lists in a row, it is unlikely to recover soon. */
-    private static final int MAX_ATTEMPTS = 3;
+    /**
+     * After this many failed Pod lists in a row, allocation proceeds without the check. A restarted API server grants
+     * the Lease at once, but rejects these lists until it has filled its cache.
+     */
+    private static final int MAX_ATTEMPTS = 20;
 
     private final ConflictGuard.ControllerIdentity own;
     private final Leadership.Listener delegate;
     private final Term term;
     private final ControllerLister lister;
     private final ConflictReporter report;
+    private final RetryLog podRetries;
+    private final RetryLog addressPoolRetries;
     // Guarded by this object's lock.
     private boolean allocating;
     private boolean ended;
@@ -60,6 +67,16 @@ final class ConflictingControllerPoller {
         this.lastWrite = lastWrite;
         this.lister = new ControllerLister(own, term::read);
         this.report = new ConflictReporter(own, events, lister);
+        this.podRetries = new RetryLog(
+                LOG,
+                "namespace",
+                own.namespace(),
+                "cannot check for conflicting controllers, so no IPs are assigned yet; trying again");
+        this.addressPoolRetries = new RetryLog(
+                LOG,
+                "namespace",
+                own.namespace(),
+                "cannot check for AddressPools of MetalLB 0.13, so no IPs are assigned yet; trying again");
     }
 
     /** Polls once and returns the delay until the next poll, or empty once the term has ended. */
@@ -90,53 +107,72 @@ final class ConflictingControllerPoller {
         try {
             pods = lister.pods();
             failures = 0;
+            podRetries.reset();
         } catch (KubernetesClientException e) {
             return podListFailed(e);
         }
+        Duration delay = CONFLICT_INTERVAL;
         if (pods.running().isEmpty()) {
             if (waiting) {
                 // The Service cache may not contain the other controller's last writes yet.
                 lastWrite = Optional.of(pods.resourceVersion());
             }
-            if (isAllocating() || !isAddressPoolInUse()) {
-                startAllocating();
-            }
+            delay = allocateUnlessAddressPoolInUse(IDLE_INTERVAL);
         } else {
             stopAllocating();
         }
         waiting = !pods.running().isEmpty();
         report.podsListed(pods.running());
-        if (waiting || pods.anyPending()) {
-            return CONFLICT_INTERVAL;
-        }
-        return isAllocating() ? IDLE_INTERVAL : ADDRESS_POOL_INTERVAL;
+        return pods.anyPending() ? CONFLICT_INTERVAL : delay;
     }
 
-    /** Allocation would give the Services of such a pool other IPs. After a failed request, the last result holds. */
-    private boolean isAddressPoolInUse() {
-        try {
-            List<LeftoverPool> found = term.read(client -> LeftoverPool.find(client, own.namespace(), own.lbClass()));
-            found.stream().filter(pool -> !addressPools.contains(pool)).forEach(report::addressPoolFound);
-            addressPools = found;
-        } catch (KubernetesClientException e) {
-            LOG.atDebug().addKeyValue("cause", Causes.line(e)).log("cannot check for AddressPools");
+    /**
+     * Starts allocation once it is certain that no Service depends on an AddressPool, because such a Service would get
+     * another IP. Returns the delay until the next poll.
+     *
+     * @param idleInterval the delay while allocation runs
+     */
+    private Duration allocateUnlessAddressPoolInUse(Duration idleInterval) {
+        if (isAllocating()) {
+            return idleInterval;
         }
-        return addressPools.stream().anyMatch(LeftoverPool::isInUse);
+        List<LeftoverPool> found;
+        try {
+            found = term.read(client -> LeftoverPool.find(client, own.namespace(), own.lbClass()));
+            addressPoolRetries.reset();
+        } catch (KubernetesClientException e) {
+            return retry(addressPoolRetries, e);
+        }
+        found.stream().filter(pool -> !addressPools.contains(pool)).forEach(report::addressPoolFound);
+        addressPools = found;
+        if (found.stream().anyMatch(LeftoverPool::isInUse)) {
+            return ADDRESS_POOL_INTERVAL;
+        }
+        startAllocating();
+        return idleInterval;
     }
 
     private Duration podListFailed(KubernetesClientException failed) {
-        if (failed.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+        boolean isForbidden = Failure.of(failed) == Failure.FORBIDDEN;
+        if (!isForbidden) {
             if (isAllocating()) {
                 // The API server is unreachable, which other parts of the controller already log.
                 return IDLE_INTERVAL;
             }
             if (waiting || ++failures < MAX_ATTEMPTS) {
-                return CONFLICT_INTERVAL;
+                return retry(podRetries, failed);
             }
         }
         waiting = false;
-        startAllocating();
-        return report.podListFailed(failed) ? IDLE_INTERVAL : FORBIDDEN_INTERVAL;
+        boolean hasConflict = report.podListFailed(failed);
+        return allocateUnlessAddressPoolInUse(isForbidden && !hasConflict ? FORBIDDEN_INTERVAL : IDLE_INTERVAL);
+    }
+
+    private Duration retry(RetryLog log, KubernetesClientException e) {
+        if (!term.isOver()) {
+            log.warn(Causes.line(e));
+        }
+        return RETRY_INTERVAL;
     }
 
     private synchronized boolean isAllocating() {
