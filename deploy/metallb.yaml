@@ -124,49 +124,39 @@ spec:
                 format: int64
                 maximum: 255
                 minimum: 2
-                x-kubernetes-preserve-unknown-fields: true
               echoInterval:
                 description: Accepted for compatibility; has no effect.
                 type: integer
                 format: int64
                 maximum: 60000
                 minimum: 10
-                x-kubernetes-preserve-unknown-fields: true
               echoMode:
                 description: Accepted for compatibility; no echo packets are sent. Not allowed for a peer that receives routes from a pool with IPv6 addresses.
                 type: boolean
-                x-kubernetes-preserve-unknown-fields: true
               minimumTtl:
                 description: Minimum TTL accepted in a multi-hop session. Defaults to 254.
                 type: integer
                 format: int64
                 maximum: 254
                 minimum: 1
-                x-kubernetes-preserve-unknown-fields: true
               passiveMode:
                 description: "If true, the node sends no BFD packets until it has received one from the router."
                 type: boolean
-                x-kubernetes-preserve-unknown-fields: true
               receiveInterval:
                 description: "Minimum interval between packets received from the router, in milliseconds. Defaults to 300."
                 type: integer
                 format: int64
                 maximum: 60000
                 minimum: 10
-                x-kubernetes-preserve-unknown-fields: true
               transmitInterval:
                 description: "Minimum interval between packets sent by the node, in milliseconds. Defaults to 300."
                 type: integer
                 format: int64
                 maximum: 60000
                 minimum: 10
-                x-kubernetes-preserve-unknown-fields: true
-            x-kubernetes-preserve-unknown-fields: true
           status:
             description: Not used.
             type: object
-            x-kubernetes-preserve-unknown-fields: true
-        x-kubernetes-preserve-unknown-fields: true
 ---
 # Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` regenerates it.
 apiVersion: apiextensions.k8s.io/v1
@@ -229,7 +219,6 @@ spec:
                 default: 32
                 maximum: 32
                 minimum: 1
-                x-kubernetes-preserve-unknown-fields: true
               aggregationLengthV6:
                 description: Prefix length of IPv6 routes. Must be at least the prefix length of the largest block in each pool entry.
                 type: integer
@@ -237,14 +226,11 @@ spec:
                 default: 128
                 maximum: 128
                 minimum: 0
-                x-kubernetes-preserve-unknown-fields: true
               communities:
                 description: "Communities to attach to the routes. Each is a value such as 64512:100 or large:64512:1:2, a name defined in a Community, or one of no-export, no-advertise, no-peer, blackhole and graceful-shutdown."
                 type: array
                 items:
                   type: string
-                  x-kubernetes-preserve-unknown-fields: true
-                x-kubernetes-preserve-unknown-fields: true
               ipAddressPoolSelectors:
                 description: Label selectors for the IPAddressPools to announce. A pool must match at least one selector.
                 type: array
@@ -260,7 +246,6 @@ spec:
                           key:
                             description: The label key.
                             type: string
-                            x-kubernetes-preserve-unknown-fields: true
                           operator:
                             description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                             type: string
@@ -269,45 +254,33 @@ spec:
                             - NotIn
                             - Exists
                             - DoesNotExist
-                            x-kubernetes-preserve-unknown-fields: true
                           values:
                             description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                             type: array
                             items:
                               type: string
-                              x-kubernetes-preserve-unknown-fields: true
                             x-kubernetes-list-type: atomic
-                            x-kubernetes-preserve-unknown-fields: true
                         required:
                         - key
                         - operator
-                        x-kubernetes-preserve-unknown-fields: true
                       x-kubernetes-list-type: atomic
-                      x-kubernetes-preserve-unknown-fields: true
                     matchLabels:
                       description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                       type: object
                       additionalProperties:
                         type: string
-                        x-kubernetes-preserve-unknown-fields: true
-                      x-kubernetes-preserve-unknown-fields: true
                   x-kubernetes-map-type: atomic
-                  x-kubernetes-preserve-unknown-fields: true
-                x-kubernetes-preserve-unknown-fields: true
               ipAddressPools:
                 description: "Names of the IPAddressPools to announce, in addition to those that match ipAddressPoolSelectors. If both fields are empty, all pools are announced."
                 type: array
                 items:
                   type: string
-                  x-kubernetes-preserve-unknown-fields: true
-                x-kubernetes-preserve-unknown-fields: true
               localPref:
                 description: "The BGP local preference, sent only to iBGP peers. Routers prefer higher values. If omitted or 0, 100 is sent."
                 type: integer
                 format: int64
                 maximum: 4294967295
                 minimum: 0
-                x-kubernetes-preserve-unknown-fields: true
               nodeSelectors:
                 description: "Label selectors for the nodes that announce. A node must match at least one selector. If empty, all nodes match."
                 type: array
@@ -323,7 +296,6 @@ spec:
                           key:
                             description: The label key.
                             type: string
-                            x-kubernetes-preserve-unknown-fields: true
                           operator:
                             description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                             type: string
@@ -332,38 +304,27 @@ spec:
                             - NotIn
                             - Exists
                             - DoesNotExist
-                            x-kubernetes-preserve-unknown-fields: true
                           values:
                             description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                             type: array
                             items:
                               type: string
-                              x-kubernetes-preserve-unknown-fields: true
                             x-kubernetes-list-type: atomic
-                            x-kubernetes-preserve-unknown-fields: true
                         required:
                         - key
                         - operator
-                        x-kubernetes-preserve-unknown-fields: true
                       x-kubernetes-list-type: atomic
-                      x-kubernetes-preserve-unknown-fields: true
                     matchLabels:
                       description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                       type: object
                       additionalProperties:
                         type: string
-                        x-kubernetes-preserve-unknown-fields: true
-                      x-kubernetes-preserve-unknown-fields: true
                   x-kubernetes-map-type: atomic
-                  x-kubernetes-preserve-unknown-fields: true
-                x-kubernetes-preserve-unknown-fields: true
               peers:
                 description: "Names of the BGPPeers to announce to. If empty, all peers are used."
                 type: array
                 items:
                   type: string
-                  x-kubernetes-preserve-unknown-fields: true
-                x-kubernetes-preserve-unknown-fields: true
               serviceSelectors:
                 description: "Label selectors for the Services to announce. A Service must match at least one selector. If empty, all Services match. Cannot be combined with aggregation."
                 type: array
@@ -379,7 +340,6 @@ spec:
                           key:
                             description: The label key.
                             type: string
-                            x-kubernetes-preserve-unknown-fields: true
                           operator:
                             description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                             type: string
@@ -388,40 +348,28 @@ spec:
                             - NotIn
                             - Exists
                             - DoesNotExist
-                            x-kubernetes-preserve-unknown-fields: true
                           values:
                             description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                             type: array
                             items:
                               type: string
-                              x-kubernetes-preserve-unknown-fields: true
                             x-kubernetes-list-type: atomic
-                            x-kubernetes-preserve-unknown-fields: true
                         required:
                         - key
                         - operator
-                        x-kubernetes-preserve-unknown-fields: true
                       x-kubernetes-list-type: atomic
-                      x-kubernetes-preserve-unknown-fields: true
                     matchLabels:
                       description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                       type: object
                       additionalProperties:
                         type: string
-                        x-kubernetes-preserve-unknown-fields: true
-                      x-kubernetes-preserve-unknown-fields: true
                   x-kubernetes-map-type: atomic
-                  x-kubernetes-preserve-unknown-fields: true
-                x-kubernetes-preserve-unknown-fields: true
             x-kubernetes-validations:
             - message: serviceSelectors need aggregationLength 32 and aggregationLengthV6 128
               rule: '!has(self.serviceSelectors) || size(self.serviceSelectors) == 0 || (self.aggregationLength == 32 && self.aggregationLengthV6 == 128)'
-            x-kubernetes-preserve-unknown-fields: true
           status:
             description: Not used.
             type: object
-            x-kubernetes-preserve-unknown-fields: true
-        x-kubernetes-preserve-unknown-fields: true
 ---
 # Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` regenerates it.
 apiVersion: apiextensions.k8s.io/v1
@@ -491,68 +439,56 @@ spec:
               bfdProfile:
                 description: "Name of a BFDProfile. If omitted, the session does not use BFD."
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               connectTime:
                 description: "Maximum interval between connection attempts, in whole seconds from 1s to 65535s. Defaults to 30s."
                 type: string
                 x-kubernetes-validations:
                 - message: "connectTime must be whole seconds, 1s to 65535s"
                   rule: duration(self).getSeconds() >= 1 && duration(self).getSeconds() <= 65535 && duration(self).getMilliseconds() % 1000 == 0
-                x-kubernetes-preserve-unknown-fields: true
               disableMP:
                 description: "If true, the node offers only the IP families that the session carries."
                 type: boolean
                 default: false
-                x-kubernetes-preserve-unknown-fields: true
               dualStackAddressFamily:
                 description: "If true, the session carries both IPv4 and IPv6 routes. Otherwise it carries only routes in the IP family of peerAddress."
                 type: boolean
                 default: false
-                x-kubernetes-preserve-unknown-fields: true
               dynamicASN:
                 description: "Accepts the AS number that the router reports: internal requires the same number as the nodes, and external requires a different one."
                 type: string
                 enum:
                 - internal
                 - external
-                x-kubernetes-preserve-unknown-fields: true
               ebgpMultiHop:
                 description: Set to true if the router is in another AS and more than one hop away. Also selects multi-hop BFD.
                 type: boolean
-                x-kubernetes-preserve-unknown-fields: true
               enableGracefulRestart:
                 description: Asks the router to keep the routes while a speaker restarts. Cannot be changed once it is set.
                 type: boolean
                 x-kubernetes-validations:
                 - message: enableGracefulRestart cannot be changed; delete the BGPPeer and create it again
                   rule: self == oldSelf
-                x-kubernetes-preserve-unknown-fields: true
               holdTime:
                 description: "How long the session stays up without a message from the router: 3s to 65535s, or 0s for no timeout. Defaults to three times keepaliveTime, or to 90s if that is not set."
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               interface:
                 description: The node's interface for an unnumbered session. The speaker discovers the router from its router advertisements.
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               keepaliveTime:
                 description: Interval between keepalive messages. Must not exceed holdTime. Defaults to a third of holdTime.
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               localASN:
                 description: "The AS number to present to this router instead of myASN, in the session and in the AS path."
                 type: integer
                 format: int64
                 maximum: 4294967295
                 minimum: 1
-                x-kubernetes-preserve-unknown-fields: true
               myASN:
                 description: The AS number of the nodes. Must not be 0.
                 type: integer
                 format: int64
                 maximum: 4294967295
                 minimum: 0
-                x-kubernetes-preserve-unknown-fields: true
               nodeSelectors:
                 description: "Label selectors for the nodes that connect to this router. A node must match at least one selector. If empty, all nodes match."
                 type: array
@@ -568,7 +504,6 @@ spec:
                           key:
                             description: The label key.
                             type: string
-                            x-kubernetes-preserve-unknown-fields: true
                           operator:
                             description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                             type: string
@@ -577,35 +512,25 @@ spec:
                             - NotIn
                             - Exists
                             - DoesNotExist
-                            x-kubernetes-preserve-unknown-fields: true
                           values:
                             description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                             type: array
                             items:
                               type: string
-                              x-kubernetes-preserve-unknown-fields: true
                             x-kubernetes-list-type: atomic
-                            x-kubernetes-preserve-unknown-fields: true
                         required:
                         - key
                         - operator
-                        x-kubernetes-preserve-unknown-fields: true
                       x-kubernetes-list-type: atomic
-                      x-kubernetes-preserve-unknown-fields: true
                     matchLabels:
                       description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                       type: object
                       additionalProperties:
                         type: string
-                        x-kubernetes-preserve-unknown-fields: true
-                      x-kubernetes-preserve-unknown-fields: true
                   x-kubernetes-map-type: atomic
-                  x-kubernetes-preserve-unknown-fields: true
-                x-kubernetes-preserve-unknown-fields: true
               password:
                 description: "The TCP MD5 password, at most 80 bytes. It is visible to any user who can read this object, so prefer passwordSecret."
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               passwordSecret:
                 description: A Secret of type kubernetes.io/basic-auth whose key password holds the TCP MD5 password. Cannot be combined with the password field.
                 type: object
@@ -613,50 +538,38 @@ spec:
                   name:
                     description: The Secret's name.
                     type: string
-                    x-kubernetes-preserve-unknown-fields: true
                   namespace:
                     description: Ignored. The Secret must be in the same namespace as the BGPPeer.
                     type: string
-                    x-kubernetes-preserve-unknown-fields: true
-                x-kubernetes-preserve-unknown-fields: true
               peerASN:
                 description: The AS number of the router. Set either this or dynamicASN.
                 type: integer
                 format: int64
                 maximum: 4294967295
                 minimum: 0
-                x-kubernetes-preserve-unknown-fields: true
               peerAddress:
                 description: The router's IPv4 or IPv6 address. Set either this or interface.
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               peerPort:
                 description: The router's TCP port.
                 type: integer
                 format: int64
                 maximum: 16384
                 minimum: 0
-                x-kubernetes-preserve-unknown-fields: true
               routerID:
                 description: "The BGP identifier of the nodes, as an IPv4 address. If omitted, each node uses one of its own addresses."
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               sourceAddress:
                 description: The address to connect from. It must exist on every selected node.
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               vrf:
                 description: The node's VRF device that the session and BFD use.
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
             required:
             - myASN
-            x-kubernetes-preserve-unknown-fields: true
           status:
             description: Not used.
             type: object
-            x-kubernetes-preserve-unknown-fields: true
-        x-kubernetes-preserve-unknown-fields: true
   - name: v1beta2
     served: true
     storage: true
@@ -695,68 +608,56 @@ spec:
               bfdProfile:
                 description: "Name of a BFDProfile. If omitted, the session does not use BFD."
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               connectTime:
                 description: "Maximum interval between connection attempts, in whole seconds from 1s to 65535s. Defaults to 30s."
                 type: string
                 x-kubernetes-validations:
                 - message: "connectTime must be whole seconds, 1s to 65535s"
                   rule: duration(self).getSeconds() >= 1 && duration(self).getSeconds() <= 65535 && duration(self).getMilliseconds() % 1000 == 0
-                x-kubernetes-preserve-unknown-fields: true
               disableMP:
                 description: "If true, the node offers only the IP families that the session carries."
                 type: boolean
                 default: false
-                x-kubernetes-preserve-unknown-fields: true
               dualStackAddressFamily:
                 description: "If true, the session carries both IPv4 and IPv6 routes. Otherwise it carries only routes in the IP family of peerAddress."
                 type: boolean
                 default: false
-                x-kubernetes-preserve-unknown-fields: true
               dynamicASN:
                 description: "Accepts the AS number that the router reports: internal requires the same number as the nodes, and external requires a different one."
                 type: string
                 enum:
                 - internal
                 - external
-                x-kubernetes-preserve-unknown-fields: true
               ebgpMultiHop:
                 description: Set to true if the router is in another AS and more than one hop away. Also selects multi-hop BFD.
                 type: boolean
-                x-kubernetes-preserve-unknown-fields: true
               enableGracefulRestart:
                 description: Asks the router to keep the routes while a speaker restarts. Cannot be changed once it is set.
                 type: boolean
                 x-kubernetes-validations:
                 - message: enableGracefulRestart cannot be changed; delete the BGPPeer and create it again
                   rule: self == oldSelf
-                x-kubernetes-preserve-unknown-fields: true
               holdTime:
                 description: "How long the session stays up without a message from the router: 3s to 65535s, or 0s for no timeout. Defaults to three times keepaliveTime, or to 90s if that is not set."
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               interface:
                 description: The node's interface for an unnumbered session. The speaker discovers the router from its router advertisements.
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               keepaliveTime:
                 description: Interval between keepalive messages. Must not exceed holdTime. Defaults to a third of holdTime.
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               localASN:
                 description: "The AS number to present to this router instead of myASN, in the session and in the AS path."
                 type: integer
                 format: int64
                 maximum: 4294967295
                 minimum: 1
-                x-kubernetes-preserve-unknown-fields: true
               myASN:
                 description: The AS number of the nodes. Must not be 0.
                 type: integer
                 format: int64
                 maximum: 4294967295
                 minimum: 0
-                x-kubernetes-preserve-unknown-fields: true
               nodeSelectors:
                 description: "Label selectors for the nodes that connect to this router. A node must match at least one selector. If empty, all nodes match."
                 type: array
@@ -772,7 +673,6 @@ spec:
                           key:
                             description: The label key.
                             type: string
-                            x-kubernetes-preserve-unknown-fields: true
                           operator:
                             description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                             type: string
@@ -781,35 +681,25 @@ spec:
                             - NotIn
                             - Exists
                             - DoesNotExist
-                            x-kubernetes-preserve-unknown-fields: true
                           values:
                             description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                             type: array
                             items:
                               type: string
-                              x-kubernetes-preserve-unknown-fields: true
                             x-kubernetes-list-type: atomic
-                            x-kubernetes-preserve-unknown-fields: true
                         required:
                         - key
                         - operator
-                        x-kubernetes-preserve-unknown-fields: true
                       x-kubernetes-list-type: atomic
-                      x-kubernetes-preserve-unknown-fields: true
                     matchLabels:
                       description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                       type: object
                       additionalProperties:
                         type: string
-                        x-kubernetes-preserve-unknown-fields: true
-                      x-kubernetes-preserve-unknown-fields: true
                   x-kubernetes-map-type: atomic
-                  x-kubernetes-preserve-unknown-fields: true
-                x-kubernetes-preserve-unknown-fields: true
               password:
                 description: "The TCP MD5 password, at most 80 bytes. It is visible to any user who can read this object, so prefer passwordSecret."
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               passwordSecret:
                 description: A Secret of type kubernetes.io/basic-auth whose key password holds the TCP MD5 password. Cannot be combined with the password field.
                 type: object
@@ -817,23 +707,18 @@ spec:
                   name:
                     description: The Secret's name.
                     type: string
-                    x-kubernetes-preserve-unknown-fields: true
                   namespace:
                     description: Ignored. The Secret must be in the same namespace as the BGPPeer.
                     type: string
-                    x-kubernetes-preserve-unknown-fields: true
-                x-kubernetes-preserve-unknown-fields: true
               peerASN:
                 description: The AS number of the router. Set either this or dynamicASN.
                 type: integer
                 format: int64
                 maximum: 4294967295
                 minimum: 0
-                x-kubernetes-preserve-unknown-fields: true
               peerAddress:
                 description: The router's IPv4 or IPv6 address. Set either this or interface.
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               peerPort:
                 description: The router's TCP port.
                 type: integer
@@ -841,27 +726,20 @@ spec:
                 default: 179
                 maximum: 16384
                 minimum: 1
-                x-kubernetes-preserve-unknown-fields: true
               routerID:
                 description: "The BGP identifier of the nodes, as an IPv4 address. If omitted, each node uses one of its own addresses."
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               sourceAddress:
                 description: The address to connect from. It must exist on every selected node.
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               vrf:
                 description: The node's VRF device that the session and BFD use.
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
             required:
             - myASN
-            x-kubernetes-preserve-unknown-fields: true
           status:
             description: Not used.
             type: object
-            x-kubernetes-preserve-unknown-fields: true
-        x-kubernetes-preserve-unknown-fields: true
 ---
 # Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` regenerates it.
 apiVersion: apiextensions.k8s.io/v1
@@ -990,19 +868,12 @@ spec:
                     name:
                       description: The name by which BGPAdvertisements refer to the community.
                       type: string
-                      x-kubernetes-preserve-unknown-fields: true
                     value:
                       description: "A standard community of two 16-bit numbers, such as 64512:100, or a large community of three 32-bit numbers, such as large:64512:1:2."
                       type: string
-                      x-kubernetes-preserve-unknown-fields: true
-                  x-kubernetes-preserve-unknown-fields: true
-                x-kubernetes-preserve-unknown-fields: true
-            x-kubernetes-preserve-unknown-fields: true
           status:
             description: Not used.
             type: object
-            x-kubernetes-preserve-unknown-fields: true
-        x-kubernetes-preserve-unknown-fields: true
 ---
 # Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` regenerates it.
 apiVersion: apiextensions.k8s.io/v1
@@ -1610,7 +1481,6 @@ spec:
           spec:
             description: Not used. May be omitted.
             type: object
-            x-kubernetes-preserve-unknown-fields: true
           status:
             description: Where the Service is announced.
             type: object
@@ -1621,30 +1491,23 @@ spec:
                 x-kubernetes-validations:
                 - message: node cannot be changed
                   rule: self == oldSelf
-                x-kubernetes-preserve-unknown-fields: true
               peers:
                 description: "Names of the BGPPeers that should receive the routes, whether or not their sessions are established."
                 type: array
                 items:
                   type: string
-                  x-kubernetes-preserve-unknown-fields: true
-                x-kubernetes-preserve-unknown-fields: true
               serviceName:
                 description: The Service's name.
                 type: string
                 x-kubernetes-validations:
                 - message: serviceName cannot be changed
                   rule: self == oldSelf
-                x-kubernetes-preserve-unknown-fields: true
               serviceNamespace:
                 description: The Service's namespace.
                 type: string
                 x-kubernetes-validations:
                 - message: serviceNamespace cannot be changed
                   rule: self == oldSelf
-                x-kubernetes-preserve-unknown-fields: true
-            x-kubernetes-preserve-unknown-fields: true
-        x-kubernetes-preserve-unknown-fields: true
 ---
 # Generated from the Java classes in dev.metallbj.crd. Do not edit; `make crds` regenerates it.
 apiVersion: apiextensions.k8s.io/v1

@@ -55,7 +55,6 @@ spec:
                 default: 32
                 maximum: 32
                 minimum: 1
-                x-kubernetes-preserve-unknown-fields: true
               aggregationLengthV6:
                 description: Prefix length of IPv6 routes. Must be at least the prefix length of the largest block in each pool entry.
                 type: integer
@@ -63,14 +62,11 @@ spec:
                 default: 128
                 maximum: 128
                 minimum: 0
-                x-kubernetes-preserve-unknown-fields: true
               communities:
                 description: "Communities to attach to the routes. Each is a value such as 64512:100 or large:64512:1:2, a name defined in a Community, or one of no-export, no-advertise, no-peer, blackhole and graceful-shutdown."
                 type: array
                 items:
                   type: string
-                  x-kubernetes-preserve-unknown-fields: true
-                x-kubernetes-preserve-unknown-fields: true
               ipAddressPoolSelectors:
                 description: Label selectors for the IPAddressPools to announce. A pool must match at least one selector.
                 type: array
@@ -86,7 +82,6 @@ spec:
                           key:
                             description: The label key.
                             type: string
-                            x-kubernetes-preserve-unknown-fields: true
                           operator:
                             description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                             type: string
@@ -95,45 +90,33 @@ spec:
                             - NotIn
                             - Exists
                             - DoesNotExist
-                            x-kubernetes-preserve-unknown-fields: true
                           values:
                             description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                             type: array
                             items:
                               type: string
-                              x-kubernetes-preserve-unknown-fields: true
                             x-kubernetes-list-type: atomic
-                            x-kubernetes-preserve-unknown-fields: true
                         required:
                         - key
                         - operator
-                        x-kubernetes-preserve-unknown-fields: true
                       x-kubernetes-list-type: atomic
-                      x-kubernetes-preserve-unknown-fields: true
                     matchLabels:
                       description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                       type: object
                       additionalProperties:
                         type: string
-                        x-kubernetes-preserve-unknown-fields: true
-                      x-kubernetes-preserve-unknown-fields: true
                   x-kubernetes-map-type: atomic
-                  x-kubernetes-preserve-unknown-fields: true
-                x-kubernetes-preserve-unknown-fields: true
               ipAddressPools:
                 description: "Names of the IPAddressPools to announce, in addition to those that match ipAddressPoolSelectors. If both fields are empty, all pools are announced."
                 type: array
                 items:
                   type: string
-                  x-kubernetes-preserve-unknown-fields: true
-                x-kubernetes-preserve-unknown-fields: true
               localPref:
                 description: "The BGP local preference, sent only to iBGP peers. Routers prefer higher values. If omitted or 0, 100 is sent."
                 type: integer
                 format: int64
                 maximum: 4294967295
                 minimum: 0
-                x-kubernetes-preserve-unknown-fields: true
               nodeSelectors:
                 description: "Label selectors for the nodes that announce. A node must match at least one selector. If empty, all nodes match."
                 type: array
@@ -149,7 +132,6 @@ spec:
                           key:
                             description: The label key.
                             type: string
-                            x-kubernetes-preserve-unknown-fields: true
                           operator:
                             description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                             type: string
@@ -158,38 +140,27 @@ spec:
                             - NotIn
                             - Exists
                             - DoesNotExist
-                            x-kubernetes-preserve-unknown-fields: true
                           values:
                             description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                             type: array
                             items:
                               type: string
-                              x-kubernetes-preserve-unknown-fields: true
                             x-kubernetes-list-type: atomic
-                            x-kubernetes-preserve-unknown-fields: true
                         required:
                         - key
                         - operator
-                        x-kubernetes-preserve-unknown-fields: true
                       x-kubernetes-list-type: atomic
-                      x-kubernetes-preserve-unknown-fields: true
                     matchLabels:
                       description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                       type: object
                       additionalProperties:
                         type: string
-                        x-kubernetes-preserve-unknown-fields: true
-                      x-kubernetes-preserve-unknown-fields: true
                   x-kubernetes-map-type: atomic
-                  x-kubernetes-preserve-unknown-fields: true
-                x-kubernetes-preserve-unknown-fields: true
               peers:
                 description: "Names of the BGPPeers to announce to. If empty, all peers are used."
                 type: array
                 items:
                   type: string
-                  x-kubernetes-preserve-unknown-fields: true
-                x-kubernetes-preserve-unknown-fields: true
               serviceSelectors:
                 description: "Label selectors for the Services to announce. A Service must match at least one selector. If empty, all Services match. Cannot be combined with aggregation."
                 type: array
@@ -205,7 +176,6 @@ spec:
                           key:
                             description: The label key.
                             type: string
-                            x-kubernetes-preserve-unknown-fields: true
                           operator:
                             description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                             type: string
@@ -214,37 +184,25 @@ spec:
                             - NotIn
                             - Exists
                             - DoesNotExist
-                            x-kubernetes-preserve-unknown-fields: true
                           values:
                             description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                             type: array
                             items:
                               type: string
-                              x-kubernetes-preserve-unknown-fields: true
                             x-kubernetes-list-type: atomic
-                            x-kubernetes-preserve-unknown-fields: true
                         required:
                         - key
                         - operator
-                        x-kubernetes-preserve-unknown-fields: true
                       x-kubernetes-list-type: atomic
-                      x-kubernetes-preserve-unknown-fields: true
                     matchLabels:
                       description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                       type: object
                       additionalProperties:
                         type: string
-                        x-kubernetes-preserve-unknown-fields: true
-                      x-kubernetes-preserve-unknown-fields: true
                   x-kubernetes-map-type: atomic
-                  x-kubernetes-preserve-unknown-fields: true
-                x-kubernetes-preserve-unknown-fields: true
             x-kubernetes-validations:
             - message: serviceSelectors need aggregationLength 32 and aggregationLengthV6 128
               rule: '!has(self.serviceSelectors) || size(self.serviceSelectors) == 0 || (self.aggregationLength == 32 && self.aggregationLengthV6 == 128)'
-            x-kubernetes-preserve-unknown-fields: true
           status:
             description: Not used.
             type: object
-            x-kubernetes-preserve-unknown-fields: true
-        x-kubernetes-preserve-unknown-fields: true

@@ -43,16 +43,9 @@ spec:
                     name:
                       description: The name by which BGPAdvertisements refer to the community.
                       type: string
-                      x-kubernetes-preserve-unknown-fields: true
                     value:
                       description: "A standard community of two 16-bit numbers, such as 64512:100, or a large community of three 32-bit numbers, such as large:64512:1:2."
                       type: string
-                      x-kubernetes-preserve-unknown-fields: true
-                  x-kubernetes-preserve-unknown-fields: true
-                x-kubernetes-preserve-unknown-fields: true
-            x-kubernetes-preserve-unknown-fields: true
           status:
             description: Not used.
             type: object
-            x-kubernetes-preserve-unknown-fields: true
-        x-kubernetes-preserve-unknown-fields: true

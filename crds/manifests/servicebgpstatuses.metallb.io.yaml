@@ -43,7 +43,6 @@ spec:
           spec:
             description: Not used. May be omitted.
             type: object
-            x-kubernetes-preserve-unknown-fields: true
           status:
             description: Where the Service is announced.
             type: object
@@ -54,27 +53,20 @@ spec:
                 x-kubernetes-validations:
                 - message: node cannot be changed
                   rule: self == oldSelf
-                x-kubernetes-preserve-unknown-fields: true
               peers:
                 description: "Names of the BGPPeers that should receive the routes, whether or not their sessions are established."
                 type: array
                 items:
                   type: string
-                  x-kubernetes-preserve-unknown-fields: true
-                x-kubernetes-preserve-unknown-fields: true
               serviceName:
                 description: The Service's name.
                 type: string
                 x-kubernetes-validations:
                 - message: serviceName cannot be changed
                   rule: self == oldSelf
-                x-kubernetes-preserve-unknown-fields: true
               serviceNamespace:
                 description: The Service's namespace.
                 type: string
                 x-kubernetes-validations:
                 - message: serviceNamespace cannot be changed
                   rule: self == oldSelf
-                x-kubernetes-preserve-unknown-fields: true
-            x-kubernetes-preserve-unknown-fields: true
-        x-kubernetes-preserve-unknown-fields: true

@@ -53,46 +53,36 @@ spec:
                 format: int64
                 maximum: 255
                 minimum: 2
-                x-kubernetes-preserve-unknown-fields: true
               echoInterval:
                 description: Accepted for compatibility; has no effect.
                 type: integer
                 format: int64
                 maximum: 60000
                 minimum: 10
-                x-kubernetes-preserve-unknown-fields: true
               echoMode:
                 description: Accepted for compatibility; no echo packets are sent. Not allowed for a peer that receives routes from a pool with IPv6 addresses.
                 type: boolean
-                x-kubernetes-preserve-unknown-fields: true
               minimumTtl:
                 description: Minimum TTL accepted in a multi-hop session. Defaults to 254.
                 type: integer
                 format: int64
                 maximum: 254
                 minimum: 1
-                x-kubernetes-preserve-unknown-fields: true
               passiveMode:
                 description: "If true, the node sends no BFD packets until it has received one from the router."
                 type: boolean
-                x-kubernetes-preserve-unknown-fields: true
               receiveInterval:
                 description: "Minimum interval between packets received from the router, in milliseconds. Defaults to 300."
                 type: integer
                 format: int64
                 maximum: 60000
                 minimum: 10
-                x-kubernetes-preserve-unknown-fields: true
               transmitInterval:
                 description: "Minimum interval between packets sent by the node, in milliseconds. Defaults to 300."
                 type: integer
                 format: int64
                 maximum: 60000
                 minimum: 10
-                x-kubernetes-preserve-unknown-fields: true
-            x-kubernetes-preserve-unknown-fields: true
           status:
             description: Not used.
             type: object
-            x-kubernetes-preserve-unknown-fields: true
-        x-kubernetes-preserve-unknown-fields: true

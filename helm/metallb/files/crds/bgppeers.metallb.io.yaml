@@ -52,68 +52,56 @@ spec:
               bfdProfile:
                 description: "Name of a BFDProfile. If omitted, the session does not use BFD."
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               connectTime:
                 description: "Maximum interval between connection attempts, in whole seconds from 1s to 65535s. Defaults to 30s."
                 type: string
                 x-kubernetes-validations:
                 - message: "connectTime must be whole seconds, 1s to 65535s"
                   rule: duration(self).getSeconds() >= 1 && duration(self).getSeconds() <= 65535 && duration(self).getMilliseconds() % 1000 == 0
-                x-kubernetes-preserve-unknown-fields: true
               disableMP:
                 description: "If true, the node offers only the IP families that the session carries."
                 type: boolean
                 default: false
-                x-kubernetes-preserve-unknown-fields: true
               dualStackAddressFamily:
                 description: "If true, the session carries both IPv4 and IPv6 routes. Otherwise it carries only routes in the IP family of peerAddress."
                 type: boolean
                 default: false
-                x-kubernetes-preserve-unknown-fields: true
               dynamicASN:
                 description: "Accepts the AS number that the router reports: internal requires the same number as the nodes, and external requires a different one."
                 type: string
                 enum:
                 - internal
                 - external
-                x-kubernetes-preserve-unknown-fields: true
               ebgpMultiHop:
                 description: Set to true if the router is in another AS and more than one hop away. Also selects multi-hop BFD.
                 type: boolean
-                x-kubernetes-preserve-unknown-fields: true
               enableGracefulRestart:
                 description: Asks the router to keep the routes while a speaker restarts. Cannot be changed once it is set.
                 type: boolean
                 x-kubernetes-validations:
                 - message: enableGracefulRestart cannot be changed; delete the BGPPeer and create it again
                   rule: self == oldSelf
-                x-kubernetes-preserve-unknown-fields: true
               holdTime:
                 description: "How long the session stays up without a message from the router: 3s to 65535s, or 0s for no timeout. Defaults to three times keepaliveTime, or to 90s if that is not set."
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               interface:
                 description: The node's interface for an unnumbered session. The speaker discovers the router from its router advertisements.
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               keepaliveTime:
                 description: Interval between keepalive messages. Must not exceed holdTime. Defaults to a third of holdTime.
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               localASN:
                 description: "The AS number to present to this router instead of myASN, in the session and in the AS path."
                 type: integer
                 format: int64
                 maximum: 4294967295
                 minimum: 1
-                x-kubernetes-preserve-unknown-fields: true
               myASN:
                 description: The AS number of the nodes. Must not be 0.
                 type: integer
                 format: int64
                 maximum: 4294967295
                 minimum: 0
-                x-kubernetes-preserve-unknown-fields: true
               nodeSelectors:
                 description: "Label selectors for the nodes that connect to this router. A node must match at least one selector. If empty, all nodes match."
                 type: array
@@ -129,7 +117,6 @@ spec:
                           key:
                             description: The label key.
                             type: string
-                            x-kubernetes-preserve-unknown-fields: true
                           operator:
                             description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                             type: string
@@ -138,35 +125,25 @@ spec:
                             - NotIn
                             - Exists
                             - DoesNotExist
-                            x-kubernetes-preserve-unknown-fields: true
                           values:
                             description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                             type: array
                             items:
                               type: string
-                              x-kubernetes-preserve-unknown-fields: true
                             x-kubernetes-list-type: atomic
-                            x-kubernetes-preserve-unknown-fields: true
                         required:
                         - key
                         - operator
-                        x-kubernetes-preserve-unknown-fields: true
                       x-kubernetes-list-type: atomic
-                      x-kubernetes-preserve-unknown-fields: true
                     matchLabels:
                       description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                       type: object
                       additionalProperties:
                         type: string
-                        x-kubernetes-preserve-unknown-fields: true
-                      x-kubernetes-preserve-unknown-fields: true
                   x-kubernetes-map-type: atomic
-                  x-kubernetes-preserve-unknown-fields: true
-                x-kubernetes-preserve-unknown-fields: true
               password:
                 description: "The TCP MD5 password, at most 80 bytes. It is visible to any user who can read this object, so prefer passwordSecret."
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               passwordSecret:
                 description: A Secret of type kubernetes.io/basic-auth whose key password holds the TCP MD5 password. Cannot be combined with the password field.
                 type: object
@@ -174,50 +151,38 @@ spec:
                   name:
                     description: The Secret's name.
                     type: string
-                    x-kubernetes-preserve-unknown-fields: true
                   namespace:
                     description: Ignored. The Secret must be in the same namespace as the BGPPeer.
                     type: string
-                    x-kubernetes-preserve-unknown-fields: true
-                x-kubernetes-preserve-unknown-fields: true
               peerASN:
                 description: The AS number of the router. Set either this or dynamicASN.
                 type: integer
                 format: int64
                 maximum: 4294967295
                 minimum: 0
-                x-kubernetes-preserve-unknown-fields: true
               peerAddress:
                 description: The router's IPv4 or IPv6 address. Set either this or interface.
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               peerPort:
                 description: The router's TCP port.
                 type: integer
                 format: int64
                 maximum: 16384
                 minimum: 0
-                x-kubernetes-preserve-unknown-fields: true
               routerID:
                 description: "The BGP identifier of the nodes, as an IPv4 address. If omitted, each node uses one of its own addresses."
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               sourceAddress:
                 description: The address to connect from. It must exist on every selected node.
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               vrf:
                 description: The node's VRF device that the session and BFD use.
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
             required:
             - myASN
-            x-kubernetes-preserve-unknown-fields: true
           status:
             description: Not used.
             type: object
-            x-kubernetes-preserve-unknown-fields: true
-        x-kubernetes-preserve-unknown-fields: true
   - name: v1beta2
     served: true
     storage: true
@@ -256,68 +221,56 @@ spec:
               bfdProfile:
                 description: "Name of a BFDProfile. If omitted, the session does not use BFD."
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               connectTime:
                 description: "Maximum interval between connection attempts, in whole seconds from 1s to 65535s. Defaults to 30s."
                 type: string
                 x-kubernetes-validations:
                 - message: "connectTime must be whole seconds, 1s to 65535s"
                   rule: duration(self).getSeconds() >= 1 && duration(self).getSeconds() <= 65535 && duration(self).getMilliseconds() % 1000 == 0
-                x-kubernetes-preserve-unknown-fields: true
               disableMP:
                 description: "If true, the node offers only the IP families that the session carries."
                 type: boolean
                 default: false
-                x-kubernetes-preserve-unknown-fields: true
               dualStackAddressFamily:
                 description: "If true, the session carries both IPv4 and IPv6 routes. Otherwise it carries only routes in the IP family of peerAddress."
                 type: boolean
                 default: false
-                x-kubernetes-preserve-unknown-fields: true
               dynamicASN:
                 description: "Accepts the AS number that the router reports: internal requires the same number as the nodes, and external requires a different one."
                 type: string
                 enum:
                 - internal
                 - external
-                x-kubernetes-preserve-unknown-fields: true
               ebgpMultiHop:
                 description: Set to true if the router is in another AS and more than one hop away. Also selects multi-hop BFD.
                 type: boolean
-                x-kubernetes-preserve-unknown-fields: true
               enableGracefulRestart:
                 description: Asks the router to keep the routes while a speaker restarts. Cannot be changed once it is set.
                 type: boolean
                 x-kubernetes-validations:
                 - message: enableGracefulRestart cannot be changed; delete the BGPPeer and create it again
                   rule: self == oldSelf
-                x-kubernetes-preserve-unknown-fields: true
               holdTime:
                 description: "How long the session stays up without a message from the router: 3s to 65535s, or 0s for no timeout. Defaults to three times keepaliveTime, or to 90s if that is not set."
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               interface:
                 description: The node's interface for an unnumbered session. The speaker discovers the router from its router advertisements.
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               keepaliveTime:
                 description: Interval between keepalive messages. Must not exceed holdTime. Defaults to a third of holdTime.
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               localASN:
                 description: "The AS number to present to this router instead of myASN, in the session and in the AS path."
                 type: integer
                 format: int64
                 maximum: 4294967295
                 minimum: 1
-                x-kubernetes-preserve-unknown-fields: true
               myASN:
                 description: The AS number of the nodes. Must not be 0.
                 type: integer
                 format: int64
                 maximum: 4294967295
                 minimum: 0
-                x-kubernetes-preserve-unknown-fields: true
               nodeSelectors:
                 description: "Label selectors for the nodes that connect to this router. A node must match at least one selector. If empty, all nodes match."
                 type: array
@@ -333,7 +286,6 @@ spec:
                           key:
                             description: The label key.
                             type: string
-                            x-kubernetes-preserve-unknown-fields: true
                           operator:
                             description: "In: the label has one of the values. NotIn: the label has none of the values, or does not exist. Exists and DoesNotExist: the label exists or does not exist, regardless of its value."
                             type: string
@@ -342,35 +294,25 @@ spec:
                             - NotIn
                             - Exists
                             - DoesNotExist
-                            x-kubernetes-preserve-unknown-fields: true
                           values:
                             description: The label values. In and NotIn require at least one value; Exists and DoesNotExist allow none.
                             type: array
                             items:
                               type: string
-                              x-kubernetes-preserve-unknown-fields: true
                             x-kubernetes-list-type: atomic
-                            x-kubernetes-preserve-unknown-fields: true
                         required:
                         - key
                         - operator
-                        x-kubernetes-preserve-unknown-fields: true
                       x-kubernetes-list-type: atomic
-                      x-kubernetes-preserve-unknown-fields: true
                     matchLabels:
                       description: "Labels and their required values. All must match. The value * matches any value, provided that the label exists."
                       type: object
                       additionalProperties:
                         type: string
-                        x-kubernetes-preserve-unknown-fields: true
-                      x-kubernetes-preserve-unknown-fields: true
                   x-kubernetes-map-type: atomic
-                  x-kubernetes-preserve-unknown-fields: true
-                x-kubernetes-preserve-unknown-fields: true
               password:
                 description: "The TCP MD5 password, at most 80 bytes. It is visible to any user who can read this object, so prefer passwordSecret."
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               passwordSecret:
                 description: A Secret of type kubernetes.io/basic-auth whose key password holds the TCP MD5 password. Cannot be combined with the password field.
                 type: object
@@ -378,23 +320,18 @@ spec:
                   name:
                     description: The Secret's name.
                     type: string
-                    x-kubernetes-preserve-unknown-fields: true
                   namespace:
                     description: Ignored. The Secret must be in the same namespace as the BGPPeer.
                     type: string
-                    x-kubernetes-preserve-unknown-fields: true
-                x-kubernetes-preserve-unknown-fields: true
               peerASN:
                 description: The AS number of the router. Set either this or dynamicASN.
                 type: integer
                 format: int64
                 maximum: 4294967295
                 minimum: 0
-                x-kubernetes-preserve-unknown-fields: true
               peerAddress:
                 description: The router's IPv4 or IPv6 address. Set either this or interface.
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               peerPort:
                 description: The router's TCP port.
                 type: integer
@@ -402,24 +339,17 @@ spec:
                 default: 179
                 maximum: 16384
                 minimum: 1
-                x-kubernetes-preserve-unknown-fields: true
               routerID:
                 description: "The BGP identifier of the nodes, as an IPv4 address. If omitted, each node uses one of its own addresses."
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               sourceAddress:
                 description: The address to connect from. It must exist on every selected node.
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
               vrf:
                 description: The node's VRF device that the session and BFD use.
                 type: string
-                x-kubernetes-preserve-unknown-fields: true
             required:
             - myASN
-            x-kubernetes-preserve-unknown-fields: true
           status:
             description: Not used.
             type: object
-            x-kubernetes-preserve-unknown-fields: true
-        x-kubernetes-preserve-unknown-fields: true

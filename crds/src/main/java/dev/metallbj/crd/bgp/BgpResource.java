@@ -2,7 +2,6 @@ package dev.metallbj.crd.bgp;
 
 import static java.util.Objects.requireNonNullElse;
 
-import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -11,7 +10,7 @@ import java.util.List;
 
 /**
  * The base class of the BGP resources that users write. They may have been stored without a schema, so deserialization
- * never fails. It omits and records invalid fields, and the parser reports them.
+ * never fails. It omits and records fields of the wrong type, and the parser reports them.
  *
  * @param <S> the type of the spec
  */
@@ -29,13 +28,6 @@ public abstract sealed class BgpResource<S extends Record> extends MetallbResour
     @JsonSetter("spec")
     final void readSpec(JsonNode stored) {
         spec = records.read(type, "spec", stored);
-    }
-
-    @JsonAnySetter
-    final void readOther(String field, JsonNode stored) {
-        if (!field.equals("kind") && !field.equals("status") && !stored.isNull()) {
-            records.unknown(field, "indent it under spec, or remove it");
-        }
     }
 
     final S spec() {

@@ -17,12 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Creates records from JSON of any shape. A missing or invalid value becomes empty, false or null, and an invalid one
- * is also recorded.
+ * is also recorded. Unknown fields are ignored.
  */
 final class LenientRecordReader {
-    /**
-     * An unknown field or a field of the wrong type. The components have the same meaning as in {@code ConfigProblem}.
-     */
+    /** A field of the wrong type. The components have the same meaning as in {@code ConfigProblem}. */
     record SchemaViolation(String field, String value, String explanation) {}
 
     /** The JSON names and the types of a record's components, in the order of its constructor's parameters. */
@@ -63,24 +61,11 @@ final class LenientRecordReader {
         for (int i = 0; i < names.size(); i++) {
             values.add(value(shape.types().get(i), field + "." + names.get(i), json.path(names.get(i))));
         }
-        for (Map.Entry<String, JsonNode> given : json.properties()) {
-            if (!names.contains(given.getKey()) && !given.getValue().isNull()) {
-                unknown(field + "." + given.getKey(), "remove it, or use one of " + String.join(", ", names));
-            }
-        }
         try {
             return type.cast(shape.constructor().newInstance(values.toArray()));
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException(type + " is not a public record that takes any values", e);
         }
-    }
-
-    /**
-     * Records an unknown field without its value, which could be a password under a misspelled key. The name is
-     * truncated too, because in YAML flow style a missing space after the colon makes the value part of the key.
-     */
-    void unknown(String field, String remedy) {
-        addViolation(field.replaceFirst("(?s)([:= ]).+", "$1..."), "", "is not a known field; " + remedy);
     }
 
     private static String jsonName(RecordComponent component) {

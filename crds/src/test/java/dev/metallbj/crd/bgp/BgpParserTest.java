@@ -51,13 +51,11 @@ class BgpParserTest {
     peerPort: "179"          | spec.peerPort "179" must be an integer
     localASN: 1.10           | spec.localASN "1.1" must be an integer
     ebgpMultiHop: "yes"      | spec.ebgpMultiHop "yes" must be true or false
-    nodeSelector: {rack: b}  | spec.nodeSelector is not a known field
     nodeSelectors: {rack: b} | spec.nodeSelectors must be a list
     nodeSelectors: [null]    | spec.nodeSelectors[0] is empty
     nodeSelectors: [{matchLabels: {rack: 1}}] | spec.nodeSelectors[0].matchLabels.rack "1" must be a string
     password: 123456         | spec.password must be a string
     passwordSecret: hunter2  | spec.passwordSecret must be a map
-    pasword: hunter2         | spec.pasword is not a known field
     bfdProfile: fast         | spec.bfdProfile "fast" is not a valid BFDProfile
     vrf: longer-than-linux-takes | spec.vrf "longer-than-linux-takes" is not a valid network device name
     """)
@@ -125,10 +123,13 @@ class BgpParserTest {
                         .pools());
     }
 
+    /** The API server drops such fields, unless the CRDs of an earlier release are still installed. */
     @Test
-    void aFieldOutsideTheSpecInvalidatesTheAdvertisement() {
-        cluster.apply(BGPAdvertisement.class, "a", "\nipAddressPools: [other]");
-        assertEquals(BgpConfig.EMPTY, effective("BGPAdvertisement a: ipAddressPools is not a known field; indent"));
+    void unknownFieldsAreIgnored() {
+        cluster.apply(BGPAdvertisement.class, "a", "{ipAddressPools: [main]}");
+        BgpConfig plain = effective();
+        cluster.apply(BGPAdvertisement.class, "a", "{ipAddressPools: [main], localpref: 100}\npeers: [tor]");
+        assertEquals(plain, effective());
     }
 
     @Test

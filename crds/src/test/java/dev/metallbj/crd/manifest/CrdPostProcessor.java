@@ -6,8 +6,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.metallbj.crd.bgp.BGPPeer;
-import dev.metallbj.crd.bgp.BgpResource;
-import dev.metallbj.crd.bgp.ServiceBGPStatus;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import java.util.HashMap;
 import java.util.List;
@@ -35,29 +33,8 @@ final class CrdPostProcessor {
         if (version.get("additionalPrinterColumns").isEmpty()) {
             version.remove("additionalPrinterColumns");
         }
-        if (BgpResource.class.isAssignableFrom(kind) || kind.equals(ServiceBGPStatus.class)) {
-            keepUnknownFields(schema);
-        }
         if (kind.equals(BGPPeer.class)) {
             ((ArrayNode) manifest.at("/spec/versions")).insert(0, createV1beta1Peer(version));
-        }
-    }
-
-    /**
-     * These kinds may have been stored without a schema, and on read the API server prunes unknown fields, including
-     * the keys of a map that was written where a string belongs. The webhook rejects unknown fields instead.
-     */
-    private static void keepUnknownFields(JsonNode schema) {
-        if (schema instanceof ObjectNode object) {
-            object.put("x-kubernetes-preserve-unknown-fields", true);
-            keepUnknownFields(schema.path("items"));
-            keepUnknownFields(schema.path("additionalProperties"));
-            for (Map.Entry<String, JsonNode> property :
-                    schema.path("properties").properties()) {
-                if (!List.of("apiVersion", "kind", "metadata").contains(property.getKey())) {
-                    keepUnknownFields(property.getValue());
-                }
-            }
         }
     }
 

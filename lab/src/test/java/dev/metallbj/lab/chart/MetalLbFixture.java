@@ -107,10 +107,7 @@ final class MetalLbFixture {
                 patch);
     }
 
-    /**
-     * Reuses this project's CRDs, which preserve unknown fields, and adds MetalLB's conversion webhook with its
-     * placeholder certificate.
-     */
+    /** Reuses this project's CRDs, and adds MetalLB's conversion webhook with its placeholder certificate. */
     private static String readCrd(Path file) throws IOException {
         String text = Files.readString(file);
         return file.getFileName().toString().startsWith("bgppeers.")

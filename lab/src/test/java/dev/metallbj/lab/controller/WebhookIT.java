@@ -119,8 +119,12 @@ class WebhookIT {
         assertValidated("BGPPeer", peer, "holdTime: 1s", "it must be 3s to 65535s");
         assertValidated("BGPAdvertisement", "localPref: 5", "aggregationLength: 16", "it must be at least 24");
         assertValidated("Community", "", "communities: [{name: a, value: b}]", "is not a valid community");
-        assertValidated("BFDProfile", "passiveMode: true", "recieveInterval: 50", "is not a known field");
-        assertRejected("BGPAdvertisement", "spec: {localPref: 5}\npeers: [good]", "indent it under spec");
+        Response suspicious = requests.create(
+                SYSTEM, "BFDProfile", "metadata: {name: good}\nspec: {recieveInterval: 50, echoMode: true}");
+        assertTrue(suspicious.accepted(), suspicious::toString);
+        for (String warning : List.of("unknown field \\\"spec.recieveInterval", "spec.echoMode")) {
+            assertTrue(suspicious.warnings().toString().contains(warning), suspicious::toString);
+        }
         cluster.server()
                 .manifests()
                 .applyText("{apiVersion: v1, kind: Node, metadata: {name: edge, labels: {rack: a}}}", SYSTEM, Map.of());

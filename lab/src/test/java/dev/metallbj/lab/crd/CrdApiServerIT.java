@@ -1,5 +1,6 @@
 package dev.metallbj.lab.crd;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -28,6 +29,8 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.FieldValidateable.Validation;
@@ -43,6 +46,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -259,16 +263,12 @@ class CrdApiServerIT {
                 "v1beta1 BFDProfile",
                 "v1beta1 ServiceBGPStatus"
             })
-    void bgpKindsPreserveUnknownFields(String versionAndKind) {
+    void strictValidationRejectsAnUnknownFieldOfABgpKind(String versionAndKind) {
         String[] parts = versionAndKind.split(" ");
-        String body = "{spec: {myASN: 64500, peerAddress: 192.0.2.1, deep: {list: [{a: 1}, b]}}}";
-        GenericKubernetesResource stored = create(parts[0], parts[1], name(), body);
-        assertEquals(64500, (Integer) stored.get("spec", "myASN"));
-        assertEquals(List.of(Map.of("a", 1), "b"), stored.get("spec", "deep", "list"));
-        resources(parts[0], parts[1]).withName(stored.getMetadata().getName()).delete();
-        assertNull(resources(parts[0], parts[1])
-                .withName(stored.getMetadata().getName())
-                .get());
+        String rejection = assertThrows(
+                        KubernetesClientException.class, () -> create(parts[0], parts[1], name(), "{spec: {typo: 1}}"))
+                .toString();
+        assertTrue(rejection.contains("unknown field \"spec.typo\""), rejection);
     }
 
     @ParameterizedTest
@@ -302,26 +302,67 @@ class CrdApiServerIT {
         assertTrue(rejection.contains("cannot be changed"), rejection);
     }
 
-    /** The CRD is first reset to its released form, which had no schema. */
-    @Test
-    void aPeerStoredWithoutASchemaIsPreservedAndReported() {
-        var crd = client.apiextensions().v1().customResourceDefinitions().withName("bgppeers.metallb.io");
-        var versions = crd.require().getSpec().getVersions();
-        crd.patch(PatchContext.of(PatchType.JSON), """
-    [{"op": "replace", "path": "/spec/versions/1/schema/openAPIV3Schema",
-      "value": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}}]""");
-        awaitPeerValidation(false);
-        GenericKubernetesResource stored = create("v1beta2", "BGPPeer", "unchecked", """
-    {beside: 1, spec: {myASN: "64500", peerAddress: {v4: 192.0.2.1}, peerPort: [{a: 1}], nodeSelectors: {rack: a},
-     passwordSecret: {name: a, key: b}, disableMP: 0, dualStackAddressFamily: "no", weight: 0.5}}""");
-        create("v1beta2", "BGPPeer", "right", "{spec: {myASN: 64500, peerASN: 64501, peerAddress: 192.0.2.7}}");
-        crd.patch(
-                PatchContext.of(PatchType.JSON_MERGE),
-                client.getKubernetesSerialization().asJson(Map.of("spec", Map.of("versions", versions))));
-        awaitPeerValidation(true);
+    /** Each object has every field of its schema. A field that has been released must stay in this table. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    bgppeers | {spec: {myASN: 1, peerASN: 2, dynamicASN: external, localASN: 3, peerAddress: 192.0.2.1, \
+      interface: eth1, peerPort: 180, sourceAddress: 192.0.2.2, holdTime: 9s, keepaliveTime: 3s, connectTime: 5s, \
+      routerID: 192.0.2.3, nodeSelectors: SELECTORS, password: a, passwordSecret: {name: b, namespace: c}, \
+      bfdProfile: d, enableGracefulRestart: true, ebgpMultiHop: true, vrf: red, dualStackAddressFamily: true, \
+      disableMP: true}}
+    bgpadvertisements | {spec: {ipAddressPools: [a], ipAddressPoolSelectors: SELECTORS, nodeSelectors: SELECTORS, \
+      serviceSelectors: SELECTORS, peers: [b], aggregationLength: 24, aggregationLengthV6: 64, localPref: 5, \
+      communities: [c]}}
+    communities | {spec: {communities: [{name: a, value: "1:2"}]}}
+    bfdprofiles | {spec: {receiveInterval: 10, transmitInterval: 20, detectMultiplier: 2, echoMode: true, \
+      echoInterval: 30, passiveMode: true, minimumTtl: 250}}
+    servicebgpstatuses | {status: {node: a, serviceName: b, serviceNamespace: c, peers: [d]}}
+    """)
+    void everyFieldThatAReleaseStoredSurvivesTheUpgrade(String plural, String fields) {
+        String body = fields.replace(
+                "SELECTORS", "[{matchLabels: {a: b}, matchExpressions: [{key: c, operator: In, values: [d]}]}]");
+        Map<String, Object> expected = parse(body).getAdditionalProperties();
+        var crd = crd(plural).require().getSpec();
+        String kind = crd.getNames().getKind();
+        storeWithoutSchema(plural, version -> {
+            create(version, kind, "complete", body);
+            if (expected.containsKey("status")) {
+                writeStatus(kind, "complete", json(expected.get("status")));
+            }
+        });
 
-        var unchecked = resources("v1beta2", "BGPPeer").withName("unchecked");
-        assertEquals(stored.getAdditionalProperties(), unchecked.require().getAdditionalProperties());
+        for (var version : crd.getVersions()) {
+            Map<String, Object> read = resources(version.getName(), kind)
+                    .withName("complete")
+                    .require()
+                    .getAdditionalProperties();
+            assertEquals(expected, read, version.getName());
+            var schema = version.getSchema().getOpenAPIV3Schema().getProperties();
+            read.forEach((field, value) -> assertHasEveryField(requireNonNull(schema.get(field)), value));
+        }
+    }
+
+    private static void assertHasEveryField(JSONSchemaProps schema, Object value) {
+        if (value instanceof List<?> entries) {
+            assertHasEveryField(schema.getItems().getSchema(), entries.getFirst());
+        } else if (value instanceof Map<?, ?> fields && schema.getAdditionalProperties() == null) {
+            assertEquals(schema.getProperties().keySet(), fields.keySet());
+            schema.getProperties()
+                    .forEach((name, field) -> assertHasEveryField(field, requireNonNull(fields.get(name))));
+        }
+    }
+
+    @Test
+    void aPeerStoredWithoutASchemaLosesUnknownFieldsAndIsInvalidOnlyForWrongTypes() {
+        storeWithoutSchema("bgppeers", version -> {
+            create(version, "BGPPeer", "unchecked", """
+    {spec: {myASN: "64500", peerAddress: {v4: 192.0.2.1}, peerPort: [{a: 1}], nodeSelectors: {rack: a},
+     disableMP: 0, dualStackAddressFamily: "no"}}""");
+            create(version, "BGPPeer", "right", """
+    {beside: 1, spec: {myASN: 64500, peerASN: 64501, peerAddress: 192.0.2.7, weight: 0.5}}""");
+        });
+
+        assertNull(resources("v1beta2", "BGPPeer").withName("right").require().get("spec", "weight"));
         // Without a limit, the response is 429 until the API server has refilled its cache.
         List<BGPPeer> peers = client.resources(BGPPeer.class)
                 .inNamespace(NAMESPACE)
@@ -333,25 +374,55 @@ class CrdApiServerIT {
                 List.of("right"),
                 parsed.config().peers().stream().map(Peer::name).toList());
         assertEquals(
-                9,
+                6,
                 parsed.problems().stream()
                         .filter(problem -> problem.object().endsWith("/unchecked"))
                         .count(),
                 parsed::toString);
+        var unchecked = resources("v1beta2", "BGPPeer").withName("unchecked");
         unchecked.delete();
         assertNull(unchecked.get());
     }
 
+    /**
+     * Runs {@code store} with the storage version while the CRD has no schema, as in the first release. Like the CRDs
+     * up to 0.4.0, it then keeps every field.
+     */
+    private static void storeWithoutSchema(String plural, Consumer<String> store) {
+        var spec = crd(plural).require().getSpec();
+        String kind = spec.getNames().getKind();
+        String version = spec.getVersions().getLast().getName();
+        crd(plural).patch(PatchContext.of(PatchType.JSON), """
+    [{"op": "replace", "path": "/spec/versions/%d/schema/openAPIV3Schema",
+      "value": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}}]""".formatted(
+                        spec.getVersions().size() - 1));
+        awaitValidation(version, kind, false);
+        store.accept(version);
+        crd(plural)
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        json(Map.of("spec", Map.of("versions", spec.getVersions()))));
+        awaitValidation(version, kind, true);
+    }
+
     /** A CRD change takes effect after a short delay. */
-    private static void awaitPeerValidation(boolean checked) {
+    private static void awaitValidation(String version, String kind, boolean checked) {
         assertTrue(Await.until(Duration.ofSeconds(20), () -> {
             try {
-                create("v1beta2", "BGPPeer", name(), "{spec: {myASN: text}}");
+                create(version, kind, name(), "{spec: text}");
                 return !checked;
             } catch (KubernetesClientException e) {
-                return checked && e.getCode() == 422;
+                return checked && e.getCode() == INVALID;
             }
         }));
+    }
+
+    private static Resource<CustomResourceDefinition> crd(String plural) {
+        return client.apiextensions().v1().customResourceDefinitions().withName(plural + ".metallb.io");
+    }
+
+    private static String json(Object value) {
+        return client.getKubernetesSerialization().asJson(value);
     }
 
     @Test

@@ -26,10 +26,8 @@ record AdmissionRequest<S>(
      *
      * @param name its name, or its {@code generateName} prefix
      * @param deleted whether it is only waiting for finalizers
-     * @param unknown unknown top-level fields, which the API server preserves only for the BGP kinds
      */
-    record Item<S>(
-            String name, Map<String, String> labels, boolean deleted, Optional<S> spec, Map<String, Object> unknown) {
+    record Item<S>(String name, Map<String, String> labels, boolean deleted, Optional<S> spec) {
         Item {
             labels = Map.copyOf(labels);
         }
@@ -42,7 +40,6 @@ record AdmissionRequest<S>(
     boolean isSpecUnchanged() {
         return operation == Operation.UPDATE
                 && (object.map(Item::deleted).orElse(false)
-                        || (object.flatMap(Item::spec).equals(before.flatMap(Item::spec))
-                                && object.map(Item::unknown).equals(before.map(Item::unknown))));
+                        || object.flatMap(Item::spec).equals(before.flatMap(Item::spec)));
     }
 }

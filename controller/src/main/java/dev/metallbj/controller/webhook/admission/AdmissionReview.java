@@ -1,6 +1,5 @@
 package dev.metallbj.controller.webhook.admission;
 
-import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -44,13 +43,12 @@ record AdmissionReview<S>(
         }
     }
 
-    /** The object under review. {@code unknown} collects its unknown top-level fields. */
-    @JsonIgnoreProperties({"apiVersion", "status"})
+    /** The object under review. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
     record ReviewedObject<S>(
             @Nullable String kind,
             @Nullable Metadata metadata,
-            @Nullable S spec,
-            @JsonAnySetter Map<String, Object> unknown) {}
+            @Nullable S spec) {}
 
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Metadata(

@@ -18,7 +18,6 @@ import dev.metallbj.crd.bgp.Community;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Validates one request for a BGPPeer, BGPAdvertisement, Community or BFDProfile. If other objects cannot be read, it
@@ -123,8 +122,8 @@ final class BgpValidator {
             case "BFDProfile" -> BFDProfile.class;
             default -> throw new IllegalArgumentException(kind + " is not a kind of BGP");
         };
-        Map<String, Object> fields = new TreeMap<>(item.unknown());
-        item.spec().ifPresent(spec -> fields.put("spec", spec));
+        Map<String, JsonNode> fields =
+                item.spec().map(spec -> Map.of("spec", spec)).orElse(Map.of());
         BgpResource<?> resource = ReviewBody.JSON.convertValue(fields, type);
         Namespaces.describe(resource, inNamespace, item);
         return resource;

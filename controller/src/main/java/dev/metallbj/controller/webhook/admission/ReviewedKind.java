@@ -126,8 +126,7 @@ record ReviewedKind<S>(String name, Set<String> versions, TypeReference<Admissio
                 nameOf(metadata),
                 requireNonNullElse(metadata.labels(), Map.of()),
                 metadata.deletionTimestamp() != null,
-                Optional.ofNullable(object.spec()),
-                object.unknown()));
+                Optional.ofNullable(object.spec())));
     }
 
     // The API server may call the webhook before it has generated the name.
