@@ -41,7 +41,7 @@ final class OwnershipRules {
     private static final long NO_ENDPOINT_RELEASE_LIMIT = Duration.ofMillis(50).toNanos();
 
     /** The usual time of a takeover. A client that gets this node's reply after it would lose its connections. */
-    static final long UNCONFIRMED_RELEASE_LIMIT = Duration.ofMillis(150).toNanos();
+    private static final long UNCONFIRMED_RELEASE_LIMIT = Duration.ofMillis(150).toNanos();
 
     private static final long LEAVING_RELEASE_LIMIT = Duration.ofSeconds(1).toNanos();
     /** Both speakers reply with the same MAC address, so a long overlap is harmless. */

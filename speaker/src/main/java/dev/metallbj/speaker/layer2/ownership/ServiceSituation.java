@@ -57,13 +57,13 @@ final class ServiceSituation implements Situation {
                 : elected;
     }
 
-    /** An endpoint counts unless it is on the node of a lost speaker. Some name no node, or one without a speaker. */
+    /** An endpoint counts unless its node is out of reach. Some name no node, or one without a speaker. */
     private boolean hasEndpointOnOwnSide(ServiceView counted) {
         if (counted.sharedIp().isPresent()) {
             return counted.sharedIp().get().services().stream().anyMatch(this::hasEndpointOnOwnSide);
         }
         Set<String> nodes = counted.endpoints().servingNodes();
-        return nodes.isEmpty() || !nodes.stream().allMatch(context.proofs::isLost);
+        return nodes.isEmpty() || !nodes.stream().allMatch(context.proofs::isOutOfReach);
     }
 
     private Decision electWithProofs() {
@@ -286,13 +286,20 @@ final class ServiceSituation implements Situation {
         }
         long proofs = context.proofs.pendingUntil(node -> owner.orElse(node).equals(node) && !proven.contains(node));
         if (!reliesOnDeaths(owner)) {
-            return holder().isPresent() ? proofs : Math.max(proofs, context.isolation.graceUntil());
+            long grace = context.isolation.graceUntil();
+            return now >= grace || holder().isPresent() || isOnlyCandidate() ? proofs : Math.max(proofs, grace);
         }
         // Proofs expire one by one. If this node has just been cut off, those that remain show nothing.
         boolean isWitnessSilent = !proven.isEmpty() && context.proofs.isSilent(now);
         // Gossip finds the lost speakers one by one, and their grace period starts only with the first response.
         boolean awaitsWitness = context.isolation.isInDoubt() && (isWitnessSilent || context.sync.isPending());
         return Math.max(proofs, awaitsWitness ? now + POLL_INTERVAL : context.isolation.doubtsUntil(!proven.isEmpty()));
+    }
+
+    /** No speaker that is about to return can then have taken the IPs. */
+    private boolean isOnlyCandidate() {
+        return context.elections.decideByApi(service, view) instanceof Decision.Announce announce
+                && announce.ranking().equals(List.of(self()));
     }
 
     /** A node that is cut off ranks first for everything, including new IPs and those of an exiting speaker. */

@@ -390,8 +390,20 @@ public final class ProofTracker {
         return Optional.ofNullable(lost.get(node)).flatMap(speaker -> speaker.reach);
     }
 
-    /** Returns whether the node has a speaker that gossip considers dead, or has never found. */
-    public boolean isLost(String node) {
+    /** Returns whether gossip has lost the node's speaker, and nothing shows that only gossip is blocked. */
+    public boolean isOutOfReach(String node) {
+        LostSpeaker speaker = lost.get(node);
+        if (speaker == null || !isLost(node)) {
+            return false;
+        }
+        return apiAccess != ApiAccess.CONNECTED
+                || !speaker.isProvenAnywhere()
+                || speaker.reach
+                        .filter(reach -> reach.apiAccess() == ApiAccess.CONNECTED)
+                        .isEmpty();
+    }
+
+    private boolean isLost(String node) {
         return lost.containsKey(node) && !segments.group().isLive(node);
     }
 
