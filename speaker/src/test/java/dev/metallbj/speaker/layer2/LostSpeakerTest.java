@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.election.Endpoints;
 import dev.metallbj.election.NodeOrder;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.speaker.layer2.packet.Claim;
@@ -288,6 +289,21 @@ class LostSpeakerTest {
         assertTrue(bench.announces(OURS));
         assertTrue(bench.announces(THEIRS));
         assertFalse(bench.announces(THEIRS_TOO));
+    }
+
+    /** The other side may serve it although it reports the slot, which another Service's IP can have too. */
+    @Test
+    void takesNoIpFromAProvenSpeakerIfItsOwnSideHasNoPod() {
+        bench.cluster.services.computeIfPresent(
+                "default/theirs", (_, view) -> view.withEndpoints(new Endpoints(true, Set.of("node-2"))));
+        bench.serviceChanged("theirs");
+        loseGossip();
+
+        reach = Optional.of(new Reach(ApiAccess.CUT_OFF_ALONE, Set.of(slot(THEIRS))));
+        bench.advance(Duration.ofSeconds(7));
+
+        assertFalse(bench.announces(THEIRS));
+        assertTrue(bench.announces(THEIRS_TOO));
     }
 
     @Test

@@ -44,8 +44,11 @@ record Sides(Set<String> better, Set<String> equal) {
         return proofs.reach(node).map(Reach::apiAccess).orElse(ApiAccess.CONNECTED);
     }
 
-    /** A group that is cut off may be most of the cluster, so only a single node ranks lower for that. */
+    /**
+     * A side that cannot serve outranks no other, because that one's report may be about another IP. A group that is cut
+     * off may be most of the cluster, so only a single node ranks lower for that.
+     */
     private static int rank(boolean serves, ApiAccess access) {
-        return (serves ? 2 : 0) + (access == ApiAccess.CUT_OFF_ALONE ? 0 : 1);
+        return !serves ? 0 : access == ApiAccess.CUT_OFF_ALONE ? 1 : 2;
     }
 }

@@ -7,6 +7,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.zip.CRC32;
 
 /**
  * Describes what a speaker's side of a split cluster network can reach, for its {@link ProofFrame}s (behaviour 7.2). A
@@ -39,9 +40,15 @@ public record Reach(ApiAccess apiAccess, Set<Integer> unserved) {
         unserved = Set.copyOf(unserved);
     }
 
-    /** Returns the last byte of the IP, from 0 to 255. */
+    /**
+     * Returns a number from 0 to 255: the last byte of the IP plus the CRC-32 of its other bytes. The IPs of one /24 never
+     * share a slot, and pools that begin at the same last byte usually do not.
+     */
     public static int slot(IpAddress ip) {
-        return (int) (ip.low() & (SLOTS - 1));
+        byte[] bytes = ip.toBytes();
+        CRC32 prefix = new CRC32();
+        prefix.update(bytes, 0, bytes.length - 1);
+        return (int) ((ip.low() + prefix.getValue()) & (SLOTS - 1));
     }
 
     /** Returns whether the side has a candidate and an endpoint for the Service with this first IP. */

@@ -61,9 +61,11 @@ final class ProofFrameTest {
     }
 
     @Test
-    void theSlotOfAnIpIsItsLastByte() {
-        assertEquals(200, Reach.slot(IpAddress.parse("192.0.2.200")));
-        assertEquals(200, Reach.slot(IpAddress.parse("2001:db8::1c8")));
+    void theSlotOfAnIpIsItsLastBytePlusAChecksumOfTheOthers() {
+        assertEquals(70, Reach.slot(IpAddress.parse("192.0.2.200")));
+        assertEquals(71, Reach.slot(IpAddress.parse("192.0.2.201")));
+        assertEquals(225, Reach.slot(IpAddress.parse("203.0.113.200")));
+        assertEquals(197, Reach.slot(IpAddress.parse("2001:db8::1c8")));
     }
 
     @Test
