@@ -1,9 +1,11 @@
 package dev.metallbj.controller;
 
 import dev.metallbj.runtime.cli.StartupException;
+import dev.metallbj.runtime.kubernetes.Causes;
 import dev.metallbj.runtime.kubernetes.Clients;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -57,11 +59,16 @@ public final class InstallationCheck {
     private static List<String> findProblems(KubernetesClient client, HttpClient http, String[] arguments)
             throws InterruptedException {
         // Read readiness from the API, because a speaker's probes are reachable only from its own node.
-        List<GenericKubernetesResource> pods = client.genericKubernetesResources("v1", "Pod")
-                .inNamespace(arguments[0])
-                .withLabelSelector(arguments[1])
-                .list()
-                .getItems();
+        List<GenericKubernetesResource> pods;
+        try {
+            pods = client.genericKubernetesResources("v1", "Pod")
+                    .inNamespace(arguments[0])
+                    .withLabelSelector(arguments[1])
+                    .list()
+                    .getItems();
+        } catch (KubernetesClientException e) {
+            return List.of("cannot list the Pods in the namespace " + arguments[0] + ": " + Causes.line(e));
+        }
         List<String> problems = new ArrayList<>();
         if (pods.isEmpty()) {
             problems.add("no Pod in the namespace " + arguments[0] + " has the labels " + arguments[1]);

@@ -2,6 +2,7 @@ package dev.metallbj.speaker.bgp;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.bgp.Peer;
+import dev.metallbj.runtime.kubernetes.Failure;
 import dev.metallbj.runtime.metrics.GaugeFamily;
 import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.runtime.thread.WorkThreads;
@@ -116,8 +117,12 @@ final class RouteLossReporter {
     /** Checks the routes of the nodes that have failed since the last call. */
     void nodesChanged() {
         for (String failed : failedNodes.takeNotReady()) {
-            var _ = reader.schedule(() -> readRoutesOf(failed), CHECK_DELAY.toNanos(), TimeUnit.NANOSECONDS);
+            readLater(() -> readRoutesOf(failed));
         }
+    }
+
+    private void readLater(Runnable read) {
+        var _ = reader.schedule(read, CHECK_DELAY.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     private void readRoutesOf(String failed) {
@@ -126,6 +131,9 @@ final class RouteLossReporter {
             thread.execute(() -> services.forEach(service -> addLossOf(failed, service)));
         } catch (KubernetesClientException e) {
             LOG.atDebug().setCause(e).log("cannot read the BGP routes of node " + failed);
+            if (Failure.of(e) == Failure.SERVER) {
+                readLater(() -> readRoutesOf(failed));
+            }
         }
     }
 
@@ -191,19 +199,18 @@ final class RouteLossReporter {
                 .filter(entry -> now - entry.getValue().time >= CHECK_DELAY.toNanos() / 2)
                 .limit(CHECK_BATCH_SIZE)
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-        reader.execute(() -> {
-            Optional<Set<String>> unrouted = findUnrouted(batch.keySet());
-            thread.execute(() -> finishCheck(batch, unrouted));
-        });
+        reader.execute(() -> findUnrouted(batch));
     }
 
-    private Optional<Set<String>> findUnrouted(Set<String> services) {
+    private void findUnrouted(Map<String, Loss> batch) {
         try {
-            return Optional.of(services.isEmpty() ? Set.of() : others.findUnrouted(services));
+            Set<String> unrouted = batch.isEmpty() ? Set.of() : others.findUnrouted(batch.keySet());
+            thread.execute(() -> finishCheck(batch, Optional.of(unrouted)));
         } catch (KubernetesClientException e) {
             // Without the other nodes' statuses, a Warning would be a guess.
             LOG.atDebug().setCause(e).log("cannot read the other nodes' BGP routes");
-            return Optional.empty();
+            // The losses stay unchecked if the API server asks for a retry.
+            thread.execute(() -> finishCheck(Failure.isThrottled(e) ? Map.of() : batch, Optional.empty()));
         }
     }
 
