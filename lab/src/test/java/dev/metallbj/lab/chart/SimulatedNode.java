@@ -41,9 +41,12 @@ final class SimulatedNode implements AutoCloseable {
     private final ScheduledExecutorService kubelet = Executors.newSingleThreadScheduledExecutor();
     private final Future<?> syncing;
 
-    SimulatedNode(ChartCluster cluster) {
+    /** @param moreControllers the controllers of kube-controller-manager to run beside those of the workloads */
+    SimulatedNode(ChartCluster cluster, String... moreControllers) {
         this.cluster = cluster;
-        start("kube-controller-manager", "--controllers=deployment,replicaset,daemonset");
+        List<String> names = new ArrayList<>(List.of("deployment", "replicaset", "daemonset"));
+        names.addAll(List.of(moreControllers));
+        start("kube-controller-manager", "--controllers=" + String.join(",", names));
         start("kube-scheduler");
         cluster.kubectl("create", "-f", Charts.file(run.directory(), """
                 apiVersion: v1
