@@ -134,7 +134,7 @@ spec:
                 description: Accepted for compatibility; no echo packets are sent. Not allowed for a peer that receives routes from a pool with IPv6 addresses.
                 type: boolean
               minimumTtl:
-                description: Minimum TTL accepted in a multi-hop session. Defaults to 254.
+                description: "Minimum TTL accepted in a multi-hop session. Defaults to 1, which accepts any TTL."
                 type: integer
                 format: int64
                 maximum: 254
@@ -563,7 +563,7 @@ spec:
                 description: The address to connect from. It must exist on every selected node.
                 type: string
               vrf:
-                description: The node's VRF device that the session and BFD use.
+                description: "The node's VRF device that the session and BFD use. If omitted or set to default, they use the default VRF."
                 type: string
             required:
             - myASN
@@ -733,7 +733,7 @@ spec:
                 description: The address to connect from. It must exist on every selected node.
                 type: string
               vrf:
-                description: The node's VRF device that the session and BFD use.
+                description: "The node's VRF device that the session and BFD use. If omitted or set to default, they use the default VRF."
                 type: string
             required:
             - myASN

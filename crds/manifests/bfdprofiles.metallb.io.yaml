@@ -63,7 +63,7 @@ spec:
                 description: Accepted for compatibility; no echo packets are sent. Not allowed for a peer that receives routes from a pool with IPv6 addresses.
                 type: boolean
               minimumTtl:
-                description: Minimum TTL accepted in a multi-hop session. Defaults to 254.
+                description: "Minimum TTL accepted in a multi-hop session. Defaults to 1, which accepts any TTL."
                 type: integer
                 format: int64
                 maximum: 254

@@ -176,7 +176,7 @@ spec:
                 description: The address to connect from. It must exist on every selected node.
                 type: string
               vrf:
-                description: The node's VRF device that the session and BFD use.
+                description: "The node's VRF device that the session and BFD use. If omitted or set to default, they use the default VRF."
                 type: string
             required:
             - myASN
@@ -346,7 +346,7 @@ spec:
                 description: The address to connect from. It must exist on every selected node.
                 type: string
               vrf:
-                description: The node's VRF device that the session and BFD use.
+                description: "The node's VRF device that the session and BFD use. If omitted or set to default, they use the default VRF."
                 type: string
             required:
             - myASN

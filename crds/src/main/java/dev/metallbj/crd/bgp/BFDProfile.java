@@ -82,7 +82,8 @@ public final class BFDProfile extends BgpResource<BFDProfile.Spec> {
                     "If true, the node sends no BFD packets until it has received one from the router.")
             boolean passiveMode,
 
-            @JsonPropertyDescription("Minimum TTL accepted in a multi-hop session. Defaults to 254.")
+            @JsonPropertyDescription(
+                    "Minimum TTL accepted in a multi-hop session. Defaults to 1, which accepts any TTL.")
             @Min(1)
             @Max(254)
             @Nullable

@@ -153,7 +153,9 @@ public final class BGPPeer extends BgpResource<BGPPeer.Spec> {
                             + " multi-hop BFD.")
             boolean ebgpMultiHop,
 
-            @JsonPropertyDescription("The node's VRF device that the session and BFD use.")
+            @JsonPropertyDescription(
+                    "The node's VRF device that the session and BFD use. If omitted or set to default, they use"
+                            + " the default VRF.")
             String vrf,
 
             @JsonPropertyDescription("If true, the session carries both IPv4 and IPv6 routes. Otherwise it carries only"

@@ -24,7 +24,8 @@ final class BfdProfileReader {
                 (int) fields.number("spec.detectMultiplier", spec.detectMultiplier(), 2, 255, 3),
                 spec.echoMode(),
                 spec.passiveMode(),
-                (int) fields.number("spec.minimumTtl", spec.minimumTtl(), 1, 254, 254));
+                // FRR documents a default of 254, but uses 1 for the BFD session of a multi-hop BGP neighbor.
+                (int) fields.number("spec.minimumTtl", spec.minimumTtl(), 1, 254, 1));
     }
 
     private static int interval(String field, @Nullable Long millis, FieldValidator fields) {

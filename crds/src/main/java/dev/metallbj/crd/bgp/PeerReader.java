@@ -101,8 +101,13 @@ final class PeerReader {
                     "is not in the same IP family as peerAddress, so the speaker cannot connect from it; correct or remove it");
         }
         int port = (int) fields.number("spec.peerPort", spec.peerPort(), 0, MAX_PORT, 0);
-        return new Peer.Transport(
-                address, link, port == 0 ? BGP_PORT : port, source, device("spec.vrf", spec.vrf()), password(secrets));
+        return new Peer.Transport(address, link, port == 0 ? BGP_PORT : port, source, vrf(), password(secrets));
+    }
+
+    /** FRR calls the default VRF {@code default}, a name that Linux allows for no device. */
+    private String vrf() {
+        String name = device("spec.vrf", spec.vrf());
+        return name.equals("default") ? "" : name;
     }
 
     private Optional<IpAddress> routerId() {

@@ -36,7 +36,7 @@ class BgpParserTest {
                         new Peer.Timers(Duration.ofSeconds(183), Duration.ofSeconds(61), Duration.ofSeconds(5)),
                         IpAddress.tryParse("192.0.2.9"),
                         List.of(),
-                        Optional.of(new BfdProfile("fast", 50, 60, 3, false, true, 254)),
+                        Optional.of(new BfdProfile("fast", 50, 60, 3, false, true, 1)),
                         true,
                         false,
                         true,

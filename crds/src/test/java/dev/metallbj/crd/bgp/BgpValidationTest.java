@@ -150,6 +150,13 @@ class BgpValidationTest {
     }
 
     @Test
+    void theVrfNamedDefaultIsTheSameAsNoVrf() {
+        peer("first", "");
+        peer("second", "vrf: default");
+        assertProblems("BGPPeer second spec.peerAddress");
+    }
+
+    @Test
     void twoUnnumberedPeersNeedDifferentInterfaces() {
         cluster.apply(BGPPeer.class, "first", "{myASN: 1, peerASN: 2, interface: swp1}");
         cluster.apply(BGPPeer.class, "second", "{myASN: 1, peerASN: 2, interface: swp2}");

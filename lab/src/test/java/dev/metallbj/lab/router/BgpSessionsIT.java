@@ -5,10 +5,13 @@ import static dev.metallbj.lab.router.BgpLab.PREFIX;
 import static dev.metallbj.lab.router.BgpLab.PREFIX_V6;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.apiserver.Binaries;
+import dev.metallbj.lab.cluster.Kubectl;
 import dev.metallbj.lab.network.Host;
 import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.speaker.bgp.successor.SuccessorCheck;
@@ -16,6 +19,9 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -26,6 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -139,6 +146,31 @@ class BgpSessionsIT {
         node.host().namespace().ip("route", "del", "203.0.113.192/28", "dev", "eth0");
     }
 
+    @Test
+    void multiHopBfdAcceptsAnyTtlByDefault() {
+        Bird bird = startDistantBird("203.0.113.0", "203.0.113.1");
+        bgp.objects.apply("BFDProfile", "plain", "");
+        peer(ASNS + "ebgpMultiHop: true, bfdProfile: plain, peerAddress: 203.0.113.1");
+        bgp.await(1L, bird::bfdSessionsUp);
+        bird.kill();
+    }
+
+    /** Unlike FRR, BIRD sends multi-hop BFD packets with a TTL of 64. */
+    private Bird startDistantBird(String gateway, String router) {
+        moveRouterBehindGateway(gateway, router);
+        Bird bird = new Bird(bgp.lab, frr.host());
+        bird.start(_ -> """
+                router id ROUTER_ID;
+                protocol device {}
+                protocol bfd { multihop { interval 300 ms; multiplier 3; }; }
+                protocol bgp node {
+                  local %s as 64513; neighbor %s as 64512; multihop 2; bfd on; passive on;
+                  ipv4 { import all; export none; };
+                }
+                """.formatted(router, node.addresses().v4()));
+        return bird;
+    }
+
     /** Takes the two addresses of the /31 between the gateway and the router. */
     private void moveRouterBehindGateway(String gateway, String router) {
         Host between = bgp.host("between" + routers);
@@ -217,6 +249,60 @@ class BgpSessionsIT {
                         .findPath("connectionsEstablished")
                         .asInt());
         node.host().namespace().ip("link", "del", "wan");
+    }
+
+    @Test
+    void theVrfNamedDefaultIsTheDefaultVrf() {
+        frr.start();
+        peer(ASNS + "vrf: default, peerAddress: " + frr.address());
+        awaitRoute();
+    }
+
+    @Test
+    void aSecondPeerForTheSameConnectionWaitsAndNamesTheFirst() {
+        frr.start();
+        bgp.objects.apply(
+                "BGPPeer",
+                "first-node",
+                ASNS + "peerAddress: " + frr.address() + ", sourceAddress: "
+                        + node.addresses().v4() + ", " + ONLY_NODE_A);
+        awaitRoute();
+        bgp.objects.peer(frr, "");
+        bgp.await(BgpLab.addresses(bgp.lab.nodes()), () -> frr.nextHops(PREFIX));
+        String reason =
+                "BGPPeer first-node already connects from " + node.addresses().v4();
+        awaitEvent("SessionExists: the BGP session of node \"node-a\" was not started: " + reason);
+        bgp.awaitText(reason, () -> bgp.objects.list("BGPSessionState").toString());
+        assertFalse(bgp.events("first-node").contains("SessionDown"));
+
+        bgp.objects.delete("BGPPeer", "first-node");
+        awaitEvent("SessionUp: the BGP session of node \"node-a\"");
+    }
+
+    /** The lab has no webhook, as when the controller is stopped. */
+    @Test
+    void anUnknownFieldIsRejectedByStrictValidationAndOtherwiseDropped(@TempDir Path directory) throws IOException {
+        frr.start();
+        bgp.objects.peer(frr, ONLY_NODE_A);
+        String file = Files.writeString(directory.resolve("all.yaml"), """
+                apiVersion: metallb.io/v1beta1
+                kind: BGPAdvertisement
+                metadata: {name: all}
+                spec:
+                  ipAddressPools: [dns]
+                  aggregationLength: 28
+                  localpref: 100
+                """).toString();
+        Kubectl kubectl =
+                new Kubectl(Binaries.find().kubectl(), bgp.lab.apiServer().kubeconfig());
+        String rejection = assertThrows(
+                        IllegalStateException.class, () -> kubectl.run("apply", "-n", bgp.lab.namespace(), "-f", file))
+                .toString();
+        assertTrue(rejection.contains("unknown field \"spec.localpref\""), rejection);
+
+        kubectl.run("apply", "--validate=warn", "-n", bgp.lab.namespace(), "-f", file);
+        bgp.await(Set.of(node.addresses().v4()), () -> frr.nextHops("192.0.2.48/28"));
+        bgp.objects.delete("BGPAdvertisement", "all");
     }
 
     @Test

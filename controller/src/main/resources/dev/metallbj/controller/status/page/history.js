@@ -11,7 +11,7 @@ const GROUP_GAP_MILLIS = 5000;
 const CAUSES = { rules: "", asked: "manual", new: "", withdrawn: "", failed: "", "not-announced": "" };
 const FAILURES = { failed: ": a speaker reported a failure", "not-announced": " not announced" };
 const SESSION_CHANGES = {
-  SessionUp: "established", SessionDown: "down", SessionRefused: "rejected", SessionExists: "in use by another daemon",
+  SessionUp: "established", SessionDown: "down", SessionRefused: "rejected", SessionExists: "already in use",
 };
 
 export function renderHistory() {

@@ -14,11 +14,13 @@ import dev.metallbj.speaker.bgp.state.Session;
 import dev.metallbj.speaker.bgp.state.SessionState;
 import dev.metallbj.speaker.bgp.state.SessionWarning;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
@@ -38,14 +40,27 @@ final class SessionDriver {
     /** How long BFD may stay down on an established session before a warning. It normally needs up to 3 s. */
     private static final long BFD_GRACE_PERIOD = Duration.ofSeconds(10).toNanos();
 
-    /** The resources that all drivers of one loop share. */
+    /** The properties by which a router distinguishes connections. */
+    record ConnectionKey(InetAddress source, InetAddress router, int port, String device) {}
+
+    /**
+     * The resources that all drivers of one loop share.
+     *
+     * @param connections the name of the BGPPeer that has or is opening each connection
+     */
     record Shared(
             Selector selector,
             Executor loop,
             Executor addressReader,
             BfdSessionManager bfd,
+            Map<ConnectionKey, String> connections,
             PeerMetrics metrics,
             PeerListener listener) {}
+
+    @FunctionalInterface
+    private interface AttemptStep {
+        void run() throws IOException;
+    }
 
     final Session session;
     private final Shared shared;
@@ -184,7 +199,7 @@ final class SessionDriver {
         bfdStartFailure.ifPresent(warnings::add);
         if (bfdOverdue) {
             BfdSessionManager.SharedSession down = bfd.orElseThrow();
-            warnings.add(SessionWarning.bfdDown(down.isMultiHop(), down.port()));
+            warnings.add(SessionWarning.bfdDown(down.isMultiHop(), down.port(), session.peer().bfd().orElseThrow()));
         }
         return warnings;
     }
@@ -209,14 +224,13 @@ final class SessionDriver {
         for (Optional<Effect> next = session.nextEffect(); next.isPresent(); next = session.nextEffect()) {
             Peer peer = session.peer();
             switch (next.get()) {
-                case Effect.Dial _ ->
-                    attempt = Optional.of(
-                            Thread.ofPlatform().daemon().name("bgp-dial").start(() -> dial(peer.transport())));
+                case Effect.Dial _ -> startAttempt(() -> findPath(peer.transport()));
                 case Effect.Close close -> {
                     attempt.ifPresent(Thread::interrupt);
                     attempt = Optional.empty();
                     connection.ifPresent(open -> open.close(close.notification()));
                     connection = Optional.empty();
+                    shared.connections().values().remove(peer.name());
                 }
                 case Effect.Received received -> shared.metrics().message(peer.transport(), received.type(), false);
                 case Effect.Report report -> shared.listener().report(peer, report);
@@ -224,33 +238,57 @@ final class SessionDriver {
         }
     }
 
-    /** Connects to the router. Runs on the connection attempt's own thread. */
-    private void dial(Peer.Transport transport) {
-        try {
-            RouterPath found = RouterPath.find(transport);
-            if (ForeignSessionDetector.exists(found, transport.port())) {
-                String cause = "another BGP daemon on this node (such as Calico, frr-k8s or MetalLB) has a"
-                        + " session from "
-                        + found.local().address()
-                        + " to "
-                        + transport.router()
-                        + ", which a second session would disrupt: the speaker connects once that session"
-                        + " ends; to run both, use a different sourceAddress";
-                postToLoop(now -> session.dialFailed(Kind.EXISTS, cause, now), () -> {});
-                return;
+    /** Runs a blocking step of a connection attempt on its own thread. */
+    private void startAttempt(AttemptStep step) {
+        attempt = Optional.of(Thread.ofPlatform().daemon().name("bgp-dial").start(() -> {
+            try {
+                step.run();
+            } catch (IOException | RuntimeException e) {
+                String cause = requireNonNullElse(e.getMessage(), e.toString());
+                postToLoop(now -> session.dialFailed(Kind.REFUSED, cause, now), () -> {});
             }
-            postToLoop(
-                    now -> {
-                        path = Optional.of(found);
-                        updateBfdSession(now);
-                    },
-                    () -> {});
-            SocketChannel channel = TcpConnector.connect(found, transport);
-            postToLoop(now -> connected(channel, found, now), () -> SessionLoop.close(channel));
-        } catch (IOException | RuntimeException e) {
-            String cause = requireNonNullElse(e.getMessage(), e.toString());
-            postToLoop(now -> session.dialFailed(Kind.REFUSED, cause, now), () -> {});
+        }));
+    }
+
+    /** Runs on the connection attempt's thread. */
+    private void findPath(Peer.Transport transport) throws IOException {
+        RouterPath found = RouterPath.find(transport);
+        if (ForeignSessionDetector.exists(found, transport.port())) {
+            String cause = "another BGP daemon on this node (such as Calico, frr-k8s or MetalLB) has a"
+                    + " session from "
+                    + found.local().address()
+                    + " to "
+                    + transport.router()
+                    + ", which a second session would disrupt: the speaker connects once that session"
+                    + " ends; to run both, use a different sourceAddress";
+            postToLoop(now -> session.dialFailed(Kind.EXISTS, cause, now), () -> {});
+        } else {
+            postToLoop(now -> connect(found, transport, now), () -> {});
         }
+    }
+
+    /**
+     * Connects unless another BGPPeer uses the same connection. Validation cannot detect that if only one of the two
+     * sets a source address, because the kernel chooses the other's.
+     */
+    private void connect(RouterPath found, Peer.Transport transport, long now) {
+        ConnectionKey key = new ConnectionKey(found.source(), found.router(), transport.port(), found.device());
+        String holder = shared.connections().putIfAbsent(key, session.peer().name());
+        if (holder != null) {
+            session.dialFailed(
+                    Kind.EXISTS,
+                    "BGPPeer " + holder + " already connects from " + found.local().address() + " to "
+                            + transport.router() + ": remove one of the two BGPPeers, or give them nodeSelectors"
+                            + " that select different nodes",
+                    now);
+            return;
+        }
+        path = Optional.of(found);
+        updateBfdSession(now);
+        startAttempt(() -> {
+            SocketChannel channel = TcpConnector.connect(found, transport);
+            postToLoop(at -> connected(channel, found, at), () -> SessionLoop.close(channel));
+        });
     }
 
     /** Passes a result of the calling thread's attempt to the loop, unless that attempt has been abandoned. */

@@ -51,6 +51,7 @@ public final class SessionLoop {
                 this::execute,
                 WorkThreads.onDemand("bgp-addresses", 1),
                 new BfdSessionManager(selector, metrics),
+                new HashMap<>(),
                 metrics,
                 listener);
         thread = Thread.ofPlatform()

@@ -27,7 +27,7 @@ public sealed interface Effect {
         ENDED,
         /** The session cannot be established. */
         REFUSED,
-        /** Another process on this node has a session with the router. */
+        /** Another process or BGPPeer on this node has a session with the router. */
         EXISTS,
         /** The router sent a NOTIFICATION. */
         NOTIFICATION
