@@ -135,10 +135,21 @@ class BgpRoutesIT {
 
     @Test
     @Order(7)
-    void layer2AndBgpCanAnnounceTheSameIp() {
+    void aPoolSwitchesToLayer2AndBackWithBothInBetween() {
         assertEquals(List.of(), bgp.lab.client().arp(BgpManifests.IP));
         bgp.objects.apply("L2Advertisement", "dns", "");
         bgp.await(1, () -> bgp.lab.client().arp(BgpManifests.IP).size());
+        bgp.await(List.of("dns"), () -> bgp.statuses("ServiceL2Status", "serviceName"));
+        awaitEverywhere(PREFIX, plain());
+
+        bgp.objects.delete("BGPAdvertisement", "dns");
+        awaitEverywhere(PREFIX, Set.of());
+        bgp.await(1, () -> bgp.lab.client().arp(BgpManifests.IP).size());
+
+        bgp.objects.apply("BGPAdvertisement", "dns", "ipAddressPools: [dns]");
+        awaitEverywhere(PREFIX, plain());
+        bgp.objects.delete("L2Advertisement", "dns");
+        bgp.await(List.of(), () -> bgp.lab.client().arp(BgpManifests.IP));
         awaitEverywhere(PREFIX, plain());
     }
 
