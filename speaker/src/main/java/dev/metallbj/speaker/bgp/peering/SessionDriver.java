@@ -199,7 +199,8 @@ final class SessionDriver {
         bfdStartFailure.ifPresent(warnings::add);
         if (bfdOverdue) {
             BfdSessionManager.SharedSession down = bfd.orElseThrow();
-            warnings.add(SessionWarning.bfdDown(down.isMultiHop(), down.port(), session.peer().bfd().orElseThrow()));
+            warnings.add(SessionWarning.bfdDown(
+                    down.isMultiHop(), down.port(), session.peer().bfd().orElseThrow()));
         }
         return warnings;
     }
@@ -277,7 +278,8 @@ final class SessionDriver {
         if (holder != null) {
             session.dialFailed(
                     Kind.EXISTS,
-                    "BGPPeer " + holder + " already connects from " + found.local().address() + " to "
+                    "BGPPeer " + holder + " already connects from "
+                            + found.local().address() + " to "
                             + transport.router() + ": remove one of the two BGPPeers, or give them nodeSelectors"
                             + " that select different nodes",
                     now);
