@@ -1,17 +1,34 @@
 package dev.metallbj.lab;
 
 import dev.metallbj.lab.linux.Commands;
+import dev.metallbj.lab.linux.KernelFeature;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.SymbolLookup;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks the prerequisites of a {@link Lab}. A standalone API server needs none of them. Thread-safe. */
 public final class Requirements {
     // Checked once, because the result does not change while the JVM runs.
     private static final Optional<String> MISSING = findMissing();
+
+    /** The capabilities that the lab uses, with their numbers from capabilities(7). */
+    private enum Capability {
+        CAP_NET_ADMIN(12),
+        CAP_NET_RAW(13),
+        CAP_SYS_ADMIN(21);
+
+        private final int bit;
+
+        Capability(int bit) {
+            this.bit = bit;
+        }
+    }
 
     private Requirements() {}
 
@@ -25,7 +42,9 @@ public final class Requirements {
                 .or(() -> checkCommand("ip", "iproute2"))
                 .or(() -> checkCommand("nft", "nftables"))
                 .or(Requirements::checkLibpcap)
-                .or(Requirements::checkNamespaces);
+                .or(Requirements::checkCapabilities)
+                .or(Requirements::checkNamespaces)
+                .or(() -> KernelFeature.findMissing(KernelFeature.VETH, KernelFeature.BRIDGE, KernelFeature.IPV6));
     }
 
     private static Optional<String> checkRoot() {
@@ -60,13 +79,34 @@ public final class Requirements {
         }
     }
 
-    /** Root in a container is often not permitted to create network namespaces. */
+    private static Optional<String> checkCapabilities() {
+        long effective = readEffectiveCapabilities();
+        String missing = Stream.of(Capability.values())
+                .filter(capability -> (effective & 1L << capability.bit) == 0)
+                .map(Capability::name)
+                .collect(Collectors.joining(", "));
+        return missing.isEmpty()
+                ? Optional.empty()
+                : Optional.of("root lacks " + missing + "; start the container with --privileged");
+    }
+
+    private static long readEffectiveCapabilities() {
+        try (Stream<String> lines = Files.lines(Path.of("/proc/self/status"))) {
+            String line =
+                    lines.filter(one -> one.startsWith("CapEff:")).findFirst().orElseThrow();
+            return Long.parseUnsignedLong(line.substring("CapEff:".length()).strip(), 16);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A container's seccomp or AppArmor profile can deny namespaces and mounts despite the capabilities. */
     private static Optional<String> checkNamespaces() {
         try {
-            Commands.run("unshare", "--net", "true");
+            Commands.run("unshare", "--net", "--mount", "true");
             return Optional.empty();
         } catch (RuntimeException e) {
-            return Optional.of("root is not permitted to create network namespaces here: " + e.getMessage());
+            return Optional.of("root is not permitted to create network and mount namespaces here: " + e.getMessage());
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.metallbj.lab.cluster;
 
 import dev.metallbj.lab.Requirements;
 import dev.metallbj.lab.linux.Commands;
+import dev.metallbj.lab.linux.KernelFeature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ public final class ClusterRequirements {
                 .or(ClusterRequirements::checkCommands)
                 .or(ClusterRequirements::checkNetworkPlugins)
                 .or(NodeCgroups::unavailable)
-                .or(ClusterRequirements::checkOverlayfs)
+                .or(ClusterRequirements::checkKernel)
                 .or(ClusterRequirements::checkTemporaryDirectory);
     }
 
@@ -46,13 +47,18 @@ public final class ClusterRequirements {
                 : Optional.of("/usr/lib/cni/bridge is missing; Debian: apt-get install containernetworking-plugins");
     }
 
-    private static Optional<String> checkOverlayfs() {
-        try {
-            boolean there = Files.readString(Path.of("/proc/filesystems")).contains("overlay");
-            return there ? Optional.empty() : Optional.of("the kernel has no overlayfs (modprobe overlay)");
-        } catch (IOException e) {
-            return Optional.of("/proc/filesystems cannot be read: " + e.getMessage());
-        }
+    /** containerd needs overlayfs, the kubelet reads the kernel log, and kube-proxy uses the nftables modules. */
+    private static Optional<String> checkKernel() {
+        return KernelFeature.findMissing(
+                KernelFeature.OVERLAYFS,
+                KernelFeature.KERNEL_LOG,
+                KernelFeature.NF_TABLES,
+                KernelFeature.NFT_CT,
+                KernelFeature.NFT_FIB,
+                KernelFeature.NFT_MASQ,
+                KernelFeature.NFT_NAT,
+                KernelFeature.NFT_NUMGEN,
+                KernelFeature.NFT_REJECT);
     }
 
     /** The nodes keep their containers' writable layers there, and overlayfs rejects a layer on another overlayfs. */

@@ -21,6 +21,15 @@ enum PodNetwork {
             LocalApiServer.CLUSTER_IPS_V6,
             "ipv6/conf/all/forwarding");
 
+    /** Without this, a reply between two Pods of one node would cross the bridge and bypass kube-proxy's NAT. */
+    private static final String SAME_NODE_MASQUERADE = """
+            table inet pods {
+              chain postrouting {
+                type nat hook postrouting priority srcnat; iifname "cni0" oifname "cni0" ct status dnat masquerade;
+              }
+            }
+            """;
+
     private final String ranges;
     private final String range;
     private final String gateway;
@@ -71,9 +80,7 @@ enum PodNetwork {
     void connect(NetworkSegment segment, List<Host> nodes) {
         Namespace controlPlane = segment.namespace();
         controlPlane.ipBatch(routes(nodes, -1));
-        // The control plane's packet filter must not see the frames that the bridge forwards.
-        controlPlane.sysctl("bridge/bridge-nf-call-iptables", "0");
-        controlPlane.sysctl("bridge/bridge-nf-call-ip6tables", "0");
+        disableBridgeNetfilter(controlPlane);
         for (int i = 0; i < nodes.size(); i++) {
             Namespace node = nodes.get(i).namespace();
             List<String> routes = routes(nodes, i);
@@ -82,8 +89,20 @@ enum PodNetwork {
                     + segment.controlPlane().ip());
             node.ipBatch(routes);
             node.sysctl(forwarding, "1");
-            node.sysctl("bridge/bridge-nf-call-iptables", "1");
-            node.sysctl("bridge/bridge-nf-call-ip6tables", "1");
+            disableBridgeNetfilter(node);
+            node.nft(SAME_NODE_MASQUERADE);
+        }
+    }
+
+    /**
+     * Makes the cluster behave the same with and without the module br_netfilter. The lab does not load it, because it
+     * also applies the host's firewall to the host's bridges, which can disconnect virtual machines.
+     */
+    private static void disableBridgeNetfilter(Namespace namespace) {
+        for (String key : List.of("bridge/bridge-nf-call-iptables", "bridge/bridge-nf-call-ip6tables")) {
+            if (namespace.hasSysctl(key)) {
+                namespace.sysctl(key, "0");
+            }
         }
     }
 

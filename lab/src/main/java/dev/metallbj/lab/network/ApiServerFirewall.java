@@ -1,7 +1,5 @@
 package dev.metallbj.lab.network;
 
-import dev.metallbj.lab.linux.Commands;
-
 /**
  * Drops the packets from the control plane's own IPv4 address to the API server until it is closed. That cuts off the
  * controller and the lab's own client, but no node.
@@ -12,19 +10,15 @@ public final class ApiServerFirewall implements AutoCloseable {
     /** Starts to drop the packets. */
     public ApiServerFirewall(NetworkSegment segment) {
         namespace = segment.namespace();
-        apply("""
+        namespace.nft("""
                 table inet api {
                   chain input { type filter hook input priority 0; ip saddr %s tcp dport 6443 drop; }
                 }
                 """.formatted(segment.controlPlane().v4()));
     }
 
-    private void apply(String rules) {
-        Commands.runWithInput(rules, "ip", "netns", "exec", namespace.name(), "nft", "-f", "-");
-    }
-
     @Override
     public void close() {
-        apply("delete table inet api\n");
+        namespace.nft("delete table inet api\n");
     }
 }

@@ -1,5 +1,6 @@
 package dev.metallbj.lab.network;
 
+import dev.metallbj.lab.linux.KernelFeature;
 import dev.metallbj.lab.process.Command;
 import dev.metallbj.lab.process.Processes;
 import dev.metallbj.lab.run.Await;
@@ -30,6 +31,7 @@ public final class DelayLine {
      * @throws UncheckedIOException if {@code wirefilter} cannot be reached
      */
     public DelayLine(SegmentPort port, Processes processes) {
+        KernelFeature.require(KernelFeature.TUN);
         Namespace namespace = port.segment().namespace();
         namespace.ipBatch(List.of(
                 "link add delay0 up type bridge",

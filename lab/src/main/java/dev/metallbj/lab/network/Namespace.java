@@ -2,6 +2,7 @@ package dev.metallbj.lab.network;
 
 import dev.metallbj.lab.linux.CommandException;
 import dev.metallbj.lab.linux.Commands;
+import dev.metallbj.lab.linux.KernelFeature;
 import dev.metallbj.lab.linux.Libc;
 import dev.metallbj.lab.run.Run;
 import java.io.IOException;
@@ -19,6 +20,10 @@ import java.util.concurrent.FutureTask;
 public final class Namespace {
     private static final Path SYSCTL = Path.of("/proc/sys/net");
 
+    /** A new namespace copies these IPv4 settings from the host, where distributions and Docker change them. */
+    private static final List<String> INHERITED_SETTINGS = List.of(
+            "arp_announce", "arp_filter", "arp_ignore", "forwarding", "promote_secondaries", "proxy_arp", "rp_filter");
+
     private final String name;
 
     private Namespace(String name) {
@@ -34,13 +39,22 @@ public final class Namespace {
         Namespace namespace = new Namespace("lab-" + run.id() + "-" + suffix);
         run.records().namespace(namespace.name);
         Commands.run("ip", "netns", "add", namespace.name);
+        namespace.resetInheritedSettings();
         namespace.ip("link", "set", "lo", "up");
         return namespace;
     }
 
+    /** Restores the kernel's defaults, so that the lab behaves the same on every machine. */
+    void resetInheritedSettings() {
+        for (String setting : INHERITED_SETTINGS) {
+            sysctl("ipv4/conf/all/" + setting, "0");
+            sysctl("ipv4/conf/default/" + setting, "0");
+        }
+    }
+
     /** Removes all nftables rules and all interfaces except loopback. */
     void clear() {
-        Commands.run("ip", "netns", "exec", name, "nft", "flush", "ruleset");
+        nft("flush ruleset\n");
         for (String link : links()) {
             try {
                 ip("link", "delete", link);
@@ -138,6 +152,17 @@ public final class Namespace {
         if (!lines.isEmpty()) {
             Commands.runWithInput(String.join("\n", lines) + "\n", "ip", "-n", name, "-batch", "-");
         }
+    }
+
+    /** Applies an nftables script in one transaction. */
+    public void nft(String script) {
+        KernelFeature.require(KernelFeature.NF_TABLES);
+        Commands.runWithInput(script, "ip", "netns", "exec", name, "nft", "-f", "-");
+    }
+
+    /** Returns whether the kernel has a parameter, with a key as for {@link #sysctl}. */
+    public boolean hasSysctl(String key) {
+        return call(() -> Files.exists(SYSCTL.resolve(key)));
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.metallbj.lab.network;
 
 import dev.metallbj.lab.linux.Commands;
+import dev.metallbj.lab.linux.KernelFeature;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -98,6 +99,7 @@ public final class NetworkEmulator {
      * @param number the VXLAN ID, from 1 to 7, which also selects the interfaces' addresses
      */
     public static void addOverlay(List<Host> nodes, String name, int number) {
+        KernelFeature.require(KernelFeature.VXLAN);
         for (int i = 0; i < nodes.size(); i++) {
             Host node = nodes.get(i);
             node.namespace()

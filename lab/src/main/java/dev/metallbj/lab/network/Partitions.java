@@ -1,6 +1,6 @@
 package dev.metallbj.lab.network;
 
-import dev.metallbj.lab.linux.Commands;
+import dev.metallbj.lab.linux.KernelFeature;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -85,6 +85,7 @@ final class Partitions {
     }
 
     private static String share(int percent) {
+        KernelFeature.require(KernelFeature.NFT_NUMGEN);
         return "numgen random mod 100 < " + percent + " drop";
     }
 
@@ -172,11 +173,12 @@ final class Partitions {
     }
 
     private void apply() {
+        KernelFeature.require(KernelFeature.NF_TABLES, KernelFeature.NFT_BRIDGE);
         // Declare the table first, because deleting a table that does not exist is an error.
         String rules = "table bridge cuts\ndelete table bridge cuts\ntable bridge cuts {\n" + chain("forward", forward)
                 + chain("input", input) + chain("output", output) + chain("prerouting", ingress)
                 + chain("postrouting", egress) + "}\n";
-        Commands.runWithInput(rules, "ip", "netns", "exec", namespace.name(), "nft", "-f", "-");
+        namespace.nft(rules);
     }
 
     private static String chain(String hook, Set<String> rules) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.linux.KernelFeature;
 import dev.metallbj.lab.network.Host;
 import dev.metallbj.lab.network.Namespace;
 import dev.metallbj.lab.network.NetworkSegment;
@@ -150,6 +151,7 @@ class LinkMonitorIT {
 
     @Test
     void tracksMacvlanAndTapInterfaces() {
+        KernelFeature.require(KernelFeature.MACVLAN, KernelFeature.TUN);
         changes.apply("macvlan", () -> usable("mac1"), "link add mac1 link eth0 up type macvlan mode bridge");
         inside.ip("tuntap", "add", "tap1", "mode", "tap");
         changes.apply("tap without a reader", () -> has("tap1", link -> !link.isUp()), "link set tap1 up");

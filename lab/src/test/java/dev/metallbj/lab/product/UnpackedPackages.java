@@ -1,10 +1,11 @@
 package dev.metallbj.lab.product;
 
+import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.metallbj.lab.linux.Commands;
+import dev.metallbj.lab.linux.KernelFeature;
 import dev.metallbj.lab.project.BuildScript;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +18,7 @@ record UnpackedPackages(Path root) {
     static UnpackedPackages of(String set) {
         assumeTrue(Commands.find("apt-get").isPresent(), "apt-get is missing, so Debian's packages cannot be unpacked");
         assumeTrue(System.getProperty("os.arch").equals("amd64"), "the network device tests need amd64");
-        assumeTrue(Files.exists(Path.of("/dev/net/tun")), "/dev/net/tun is missing");
+        KernelFeature.findMissing(KernelFeature.TUN).ifPresent(reason -> abort(reason));
         return new UnpackedPackages(BuildScript.run("lab/devices/build.sh", set));
     }
 
