@@ -8,19 +8,28 @@
 ARG BASE=debian:trixie-slim
 # The base of the build stages: Debian 13 with apt.
 ARG BUILD_BASE=${BASE}
+# Replaces BUILDPLATFORM in Docker's legacy builder, where it selects the host's architecture. Podman 4.3 would reject
+# this value. It does not expand arguments in --platform, so do not inline this one.
+ARG DEFAULT_PLATFORM=linux
 
-# The jars do not depend on the CPU architecture, so this stage is never emulated.
-FROM --platform=$BUILDPLATFORM ${BUILD_BASE} AS jars
-RUN apt-get update && apt-get install -y --no-install-recommends openjdk-25-jdk-headless libpcap0.8t64 unzip
+# The jars do not depend on the CPU architecture, so this stage need not be emulated.
+FROM --platform=${BUILDPLATFORM:-$DEFAULT_PLATFORM} ${BUILD_BASE} AS jars
+# The JDK package fails to install without this directory, which a slim base can lack.
+RUN mkdir -p /usr/share/man/man1 \
+    && apt-get update && apt-get install -y --no-install-recommends openjdk-25-jdk-headless libpcap0.8t64 unzip
 RUN apt-get update && apt-get install -y --no-install-recommends maven
 WORKDIR /src
 COPY . .
-RUN JAVA_HOME=$(lab/setup/jdk.sh) mvn -B -ntp -q package -pl controller,speaker -am \
+# The URL of a repository that replaces Maven Central.
+ARG MAVEN_MIRROR
+RUN image/maven-settings.sh >/tmp/settings.xml \
+    && JAVA_HOME=$(lab/setup/jdk.sh) mvn -B -ntp -q -s /tmp/settings.xml package -pl controller,speaker -am \
       -Dmaven.test.skip=true -Danalysis=-Xdiags:compact
 
 # The Java runtime and the AOT caches must be made on the image's architecture.
 FROM ${BUILD_BASE} AS contents
-RUN apt-get update && apt-get install -y --no-install-recommends openjdk-25-jdk-headless libpcap0.8t64 unzip
+RUN mkdir -p /usr/share/man/man1 \
+    && apt-get update && apt-get install -y --no-install-recommends openjdk-25-jdk-headless libpcap0.8t64 unzip
 WORKDIR /src
 COPY . .
 COPY --from=jars /src/target/dist target/dist
