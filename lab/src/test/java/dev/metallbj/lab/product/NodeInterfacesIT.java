@@ -8,6 +8,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.lab.Alone;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.linux.KernelFeature;
 import dev.metallbj.lab.network.AddressPlan;
 import dev.metallbj.lab.network.Namespace;
 import dev.metallbj.lab.network.NetworkSegment;
@@ -200,6 +201,7 @@ class NodeInterfacesIT {
     @Test
     @Order(3)
     void aStandInNeverRepliesWithItsOwnMacAddress() {
+        KernelFeature.require(KernelFeature.MACVLAN);
         onEachNode(i -> List.of(
                 "link add mac0 link eth1 address " + macvlan(i) + " up type macvlan mode bridge",
                 "addr add 203.0.113." + (101 + i) + "/25 dev mac0",
