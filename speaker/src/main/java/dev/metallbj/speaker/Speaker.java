@@ -271,7 +271,8 @@ public final class Speaker {
                     () -> bgp.start(
                             flags,
                             namespace,
-                            new BgpAnnouncer.Shared(client, cluster, reports, events, metrics, announced, health)));
+                            new BgpAnnouncer.Shared(
+                                    client, cluster, links::network, reports, events, metrics, announced, health)));
         }
         cluster.start();
     }

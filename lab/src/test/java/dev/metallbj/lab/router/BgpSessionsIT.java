@@ -14,6 +14,7 @@ import dev.metallbj.lab.apiserver.Binaries;
 import dev.metallbj.lab.cluster.Kubectl;
 import dev.metallbj.lab.network.Host;
 import dev.metallbj.lab.node.LabNode;
+import dev.metallbj.lab.run.Await;
 import dev.metallbj.speaker.bgp.successor.SuccessorCheck;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -22,6 +23,7 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -303,6 +305,47 @@ class BgpSessionsIT {
         kubectl.run("apply", "--validate=warn", "-n", bgp.lab.namespace(), "-f", file);
         bgp.await(Set.of(node.addresses().v4()), () -> frr.nextHops("192.0.2.48/28"));
         bgp.objects.delete("BGPAdvertisement", "all");
+    }
+
+    @Test
+    void aFloatingOrDeprecatedAddressIsNotTheNextHop() {
+        addLinkToRouter(
+                List.of(
+                        "addr add 203.0.113.212/31 dev wan",
+                        "addr add 2001:db8:a::3/64 dev wan nodad",
+                        "addr add 2001:db8:5::3/64 dev wan nodad preferred_lft 0"),
+                "addr add 203.0.113.213/31 dev lan",
+                "addr add 2001:db8:a::100/64 dev lan nodad");
+        frr.start(text -> text.replace(node.addresses().v4(), "203.0.113.212"));
+        peer(ASNS + "dualStackAddressFamily: true, peerAddress: 203.0.113.213");
+        bgp.await(Set.of("2001:db8:a::3"), () -> frr.nextHops(PREFIX_V6));
+
+        node.host().namespace().ip("addr", "add", "2001:db8:a::/128", "dev", "wan", "nodad");
+        assertFalse(Await.until(
+                Duration.ofSeconds(2), () -> !frr.nextHops(PREFIX_V6).equals(Set.of("2001:db8:a::3"))));
+
+        node.host()
+                .namespace()
+                .ipBatch(List.of(
+                        "addr change 2001:db8:5::3/64 dev wan preferred_lft forever",
+                        "addr change 2001:db8:a::3/64 dev wan preferred_lft 0"));
+        bgp.await(Set.of("2001:db8:5::3"), () -> frr.nextHops(PREFIX_V6));
+        node.host().namespace().ip("link", "del", "wan");
+    }
+
+    @Test
+    void theNodesAddressIsTheRouterIdAndNextHopOfAnIpv6Session() {
+        node.host().namespace().ip("addr", "add", "192.0.2.1/32", "dev", "eth0");
+        frr.start(text -> text.replace(node.addresses().v4(), node.addresses().v6()));
+        peer(ASNS + "dualStackAddressFamily: true, peerAddress: '"
+                + frr.host().addresses().v6() + "'");
+        awaitRoute();
+        assertEquals(
+                node.addresses().v4(),
+                frr.show("bgp neighbors " + node.addresses().v6())
+                        .findPath("remoteRouterId")
+                        .asText());
+        node.host().namespace().ip("addr", "del", "192.0.2.1/32", "dev", "eth0");
     }
 
     @Test

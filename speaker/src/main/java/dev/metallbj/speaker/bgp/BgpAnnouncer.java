@@ -28,11 +28,13 @@ import dev.metallbj.speaker.bgp.routes.RouteDecision.Withhold;
 import dev.metallbj.speaker.bgp.routes.RouteRules;
 import dev.metallbj.speaker.bgp.routes.RouteTable;
 import dev.metallbj.speaker.bgp.routes.SharedIpTable;
+import dev.metallbj.speaker.bgp.socket.AddressSelector;
 import dev.metallbj.speaker.bgp.successor.SuccessorCheck;
 import dev.metallbj.speaker.cluster.ClusterCaches;
 import dev.metallbj.speaker.cluster.ClusterListener;
 import dev.metallbj.speaker.layer2.ownership.ClusterView.Lookup;
 import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
+import dev.metallbj.speaker.netlink.NodeNetwork;
 import dev.metallbj.speaker.status.BgpStatuses;
 import dev.metallbj.speaker.status.OtherNodesRoutes;
 import dev.metallbj.speaker.status.StatusReporter;
@@ -51,6 +53,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 import org.slf4j.Logger;
@@ -75,6 +78,7 @@ public final class BgpAnnouncer implements ClusterListener {
     public record Shared(
             KubernetesClient client,
             ClusterCaches cluster,
+            Supplier<NodeNetwork> network,
             StatusReporter reports,
             EventRecorder events,
             Metrics metrics,
@@ -83,6 +87,7 @@ public final class BgpAnnouncer implements ClusterListener {
 
     private final BgpSettings settings;
     private final ClusterCaches cluster;
+    private final Supplier<NodeNetwork> network;
 
     private final ScheduledExecutorService thread = WorkThreads.scheduledOnDemand("bgp-routes");
     private final BgpCaches caches;
@@ -108,6 +113,7 @@ public final class BgpAnnouncer implements ClusterListener {
     private OptionalLong sharedIpsDue = OptionalLong.empty();
     private volatile Optional<Set<String>> advertisedPools = Optional.empty();
     private volatile Optional<SessionLoop> sessions = Optional.empty();
+    private volatile List<IpAddress> nodeAddresses = List.of();
     private volatile boolean usesGracefulRestart;
     private volatile boolean leaving;
     private volatile long shutdownDeadline;
@@ -116,6 +122,7 @@ public final class BgpAnnouncer implements ClusterListener {
     public BgpAnnouncer(BgpSettings settings, Shared shared) {
         this.settings = settings;
         cluster = shared.cluster();
+        network = shared.network();
         StatusReporter reports = shared.reports();
         caches = new BgpCaches(shared.client(), settings.namespace(), this::clusterChanged);
         statuses = reports.bgpStatuses();
@@ -239,6 +246,10 @@ public final class BgpAnnouncer implements ClusterListener {
         Config pools = cluster.configInUse();
         Optional<NodeView> own = cluster.ownNode();
         NodeView node = own.orElseGet(() -> new NodeView(settings.node(), Map.of(), false, false));
+        if (!node.addresses().equals(nodeAddresses)) {
+            nodeAddresses = node.addresses();
+            linksChanged();
+        }
         ParsedBgp parsed = BgpParser.parse(
                 objects,
                 pools.pools(),
@@ -345,7 +356,11 @@ public final class BgpAnnouncer implements ClusterListener {
     private void send(RouteRules currentRules, Map<Cidr, Route> changes) throws IOException {
         List<Peer> peers = currentRules.config().peers();
         if (sessions.isEmpty() && !peers.isEmpty()) {
-            sessions = Optional.of(new SessionLoop(metrics, sessionReporter, BgpAnnouncer::haltAfterLoopFailure));
+            sessions = Optional.of(new SessionLoop(
+                    () -> new AddressSelector(network.get(), nodeAddresses),
+                    metrics,
+                    sessionReporter,
+                    BgpAnnouncer::haltAfterLoopFailure));
         }
         // After a reboot, the speaker can start before kube-proxy.
         boolean depreferred =

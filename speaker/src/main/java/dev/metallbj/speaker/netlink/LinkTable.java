@@ -144,7 +144,8 @@ public final class LinkTable {
             AddressState state = address.state;
             if (!isLinkLocal(state.ip()) && !state.isDuplicate()) {
                 local.putIfAbsent(state.ip(), link.name());
-                list.add(new LocalAddress(link.name(), link.flags(), state.ip(), state.prefixLength()));
+                list.add(new LocalAddress(
+                        link.name(), link.flags(), state.ip(), state.prefixLength(), state.isSecondaryOrDeprecated()));
             }
         }
     }

@@ -8,10 +8,17 @@ import dev.metallbj.config.IpAddress;
  * @param interfaceName for example {@code lo}
  * @param flags the interface's {@code IFF_*} bits
  * @param prefixLength the prefix length of the connected network: 0 to 32 for IPv4, 0 to 128 for IPv6
+ * @param secondaryOrDeprecated whether it is a secondary IPv4 address, a temporary IPv6 address, or deprecated
  */
-public record LocalAddress(String interfaceName, int flags, IpAddress ip, int prefixLength) {
+public record LocalAddress(
+        String interfaceName, int flags, IpAddress ip, int prefixLength, boolean secondaryOrDeprecated) {
     private static final int IFF_LOOPBACK = 0x8;
     private static final int IFF_NOARP = 0x80;
+
+    /** Returns whether the address has no subnet, as a /32 or /128. */
+    public boolean isHostAddress() {
+        return prefixLength == Byte.SIZE * ip.family().byteLength();
+    }
 
     public boolean isOnLoopback() {
         return (flags & IFF_LOOPBACK) != 0;

@@ -21,7 +21,7 @@ public record OwnAddresses(Links links, List<IpAddress> nodeAddresses) {
 
     /** Returns the IPv4 address from which to send an ARP request, preferably one in the destination's subnet. */
     public Optional<IpAddress> sender(Link link, IpAddress destination) {
-        List<IpAddress> ipv4 = stable(link).filter(IpAddress::isV4).toList();
+        List<IpAddress> ipv4 = stable(link.name()).filter(IpAddress::isV4).toList();
         return ipv4.stream()
                 .filter(own -> link.networks().stream()
                         .anyMatch(network ->
@@ -35,20 +35,20 @@ public record OwnAddresses(Links links, List<IpAddress> nodeAddresses) {
      * NDP only with an IPv6 pool.
      */
     public Optional<IpAddress> probeTarget(Link link) {
-        return stable(link)
+        return stable(link.name())
                 .filter(IpAddress::isV4)
                 .findFirst()
-                .or(() -> stable(link).findFirst());
+                .or(() -> stable(link.name()).findFirst());
     }
 
-    /** IPv6 has no primary addresses, so only the Node's address and the link-local one are known to stay. */
-    private Stream<IpAddress> stable(Link link) {
-        Stream<IpAddress> primary = links.primary().getOrDefault(link.name(), List.of()).stream();
-        return Stream.concat(ofNode(link), Stream.concat(primary, link.linkLocal().stream()));
-    }
-
-    private Stream<IpAddress> ofNode(Link link) {
-        return nodeAddresses.stream()
-                .filter(ip -> link.name().equals(links.local().get(ip)));
+    /**
+     * Returns the interface's addresses that stay, the most certain first. IPv6 has no primary addresses, so only the
+     * Node's address and the link-local one are known to stay.
+     */
+    public Stream<IpAddress> stable(String link) {
+        Stream<IpAddress> ofNode =
+                nodeAddresses.stream().filter(ip -> link.equals(links.local().get(ip)));
+        Stream<IpAddress> primary = links.primary().getOrDefault(link, List.of()).stream();
+        return Stream.concat(ofNode, Stream.concat(primary, links.byName(link).flatMap(Link::linkLocal).stream()));
     }
 }

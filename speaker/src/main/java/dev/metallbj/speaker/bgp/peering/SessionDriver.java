@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.bgp.Peer;
+import dev.metallbj.speaker.bgp.socket.AddressSelector;
 import dev.metallbj.speaker.bgp.socket.ForeignSessionDetector;
 import dev.metallbj.speaker.bgp.socket.RouterPath;
 import dev.metallbj.speaker.bgp.socket.TcpConnector;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /**
  * Performs the effects of one peer's {@link Session}, and connects it to its BFD session (RFC 5882). Used only on the
@@ -52,6 +54,7 @@ final class SessionDriver {
             Selector selector,
             Executor loop,
             Executor addressReader,
+            Supplier<AddressSelector> addresses,
             BfdSessionManager bfd,
             Map<ConnectionKey, String> connections,
             PeerMetrics metrics,
@@ -173,9 +176,9 @@ final class SessionDriver {
         });
     }
 
-    private static Optional<LocalEndpoint> readLocalEndpoint(RouterPath path, Peer.Transport transport) {
+    private Optional<LocalEndpoint> readLocalEndpoint(RouterPath path, Peer.Transport transport) {
         try {
-            return path.readLocalEndpoint(transport);
+            return path.readLocalEndpoint(transport, shared.addresses().get());
         } catch (IOException _) {
             // An interface disappeared during the read, and that change triggers another one.
             return Optional.empty();
@@ -253,7 +256,7 @@ final class SessionDriver {
 
     /** Runs on the connection attempt's thread. */
     private void findPath(Peer.Transport transport) throws IOException {
-        RouterPath found = RouterPath.find(transport);
+        RouterPath found = RouterPath.find(transport, shared.addresses());
         if (ForeignSessionDetector.exists(found, transport.port())) {
             String cause = "another BGP daemon on this node (such as Calico, frr-k8s or MetalLB) has a"
                     + " session from "

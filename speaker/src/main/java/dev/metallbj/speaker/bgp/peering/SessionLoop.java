@@ -4,6 +4,7 @@ import dev.metallbj.config.Cidr;
 import dev.metallbj.config.bgp.Peer;
 import dev.metallbj.runtime.thread.WorkThreads;
 import dev.metallbj.speaker.bgp.routes.Route;
+import dev.metallbj.speaker.bgp.socket.AddressSelector;
 import dev.metallbj.speaker.bgp.state.Session;
 import java.io.Closeable;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Runs this node's sessions from the first {@link #apply} until none is left. The methods are thread-safe, and only
@@ -42,14 +44,21 @@ public final class SessionLoop {
     /**
      * Starts the loop's thread.
      *
+     * @param addresses returns the node's current addresses, on any thread
      * @param onFailure called if an unexpected exception ends the loop
      */
-    public SessionLoop(PeerMetrics metrics, PeerListener listener, Consumer<Throwable> onFailure) throws IOException {
+    public SessionLoop(
+            Supplier<AddressSelector> addresses,
+            PeerMetrics metrics,
+            PeerListener listener,
+            Consumer<Throwable> onFailure)
+            throws IOException {
         selector = Selector.open();
         shared = new SessionDriver.Shared(
                 selector,
                 this::execute,
                 WorkThreads.onDemand("bgp-addresses", 1),
+                addresses,
                 new BfdSessionManager(selector, metrics),
                 new HashMap<>(),
                 metrics,

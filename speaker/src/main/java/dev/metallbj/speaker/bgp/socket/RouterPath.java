@@ -14,6 +14,7 @@ import java.net.SocketException;
 import java.nio.channels.DatagramChannel;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The path that the kernel uses from this node to a router.
@@ -26,7 +27,7 @@ public record RouterPath(InetAddress source, InetAddress router, String device, 
      *
      * @throws IOException if there is no path; the message suggests a fix
      */
-    public static RouterPath find(Peer.Transport transport) throws IOException {
+    public static RouterPath find(Peer.Transport transport, Supplier<AddressSelector> selector) throws IOException {
         InetAddress router = transport.address().isPresent()
                 ? InetAddress.getByAddress(transport.address().get().toBytes())
                 : RouterDiscovery.find(transport.link());
@@ -36,7 +37,8 @@ public record RouterPath(InetAddress source, InetAddress router, String device, 
                 source,
                 router,
                 device,
-                localEndpoint(transport, source, router).orElse(new LocalEndpoint(ip(source), List.of(), false)));
+                localEndpoint(transport, source, router, selector.get())
+                        .orElseGet(() -> selector.get().select(ip(source), "", List.of(), false)));
     }
 
     /**
@@ -44,12 +46,14 @@ public record RouterPath(InetAddress source, InetAddress router, String device, 
      *
      * @return empty if the node no longer has the source address
      */
-    public Optional<LocalEndpoint> readLocalEndpoint(Peer.Transport transport) throws IOException {
-        return localEndpoint(transport, source, router);
+    public Optional<LocalEndpoint> readLocalEndpoint(Peer.Transport transport, AddressSelector selector)
+            throws IOException {
+        return localEndpoint(transport, source, router, selector);
     }
 
     private static Optional<LocalEndpoint> localEndpoint(
-            Peer.Transport transport, InetAddress source, InetAddress router) throws IOException {
+            Peer.Transport transport, InetAddress source, InetAddress router, AddressSelector selector)
+            throws IOException {
         NetworkInterface link = transport.link().isEmpty()
                 ? NetworkInterface.getByInetAddress(source)
                 : NetworkInterface.getByName(transport.link());
@@ -61,7 +65,6 @@ public record RouterPath(InetAddress source, InetAddress router, String device, 
                 .map(InterfaceAddress::getAddress)
                 .filter(address -> !address.isLoopbackAddress())
                 .map(RouterPath::ip)
-                .sorted()
                 .toList();
         // The router is on the link only if the selected route leads straight to it. It must also be able to reach the
         // source address directly: that address is on the outgoing interface, or in the router's subnet.
@@ -70,7 +73,7 @@ public record RouterPath(InetAddress source, InetAddress router, String device, 
                 .map(route -> route.gateway().orElse(ip(router)).equals(ip(router))
                         && (inSubnet || route.index() == link.getIndex()))
                 .orElse(inSubnet);
-        return Optional.of(new LocalEndpoint(ip(source), others, onLink));
+        return Optional.of(selector.select(ip(source), link.getName(), others, onLink));
     }
 
     private static String device(Peer.Transport transport) {

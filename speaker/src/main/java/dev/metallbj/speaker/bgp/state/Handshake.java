@@ -24,12 +24,12 @@ record Handshake(Peer peer, LocalEndpoint local, Open ours) {
     /**
      * Builds the local OPEN.
      *
-     * @param nodeIdentifier the BGP identifier to use if the interface has no IPv4 address
+     * @param nodeIdentifier the BGP identifier to use if the interface has no stable IPv4 address
      */
     static Handshake of(Peer peer, LocalEndpoint local, int nodeIdentifier, List<Capability> capabilities) {
         int identifier = peer.routerId()
                 .filter(id -> id.isV4() && id.v4Bits() != 0)
-                .or(local::v4)
+                .or(local::routerId)
                 .map(IpAddress::v4Bits)
                 .orElse(nodeIdentifier);
         return new Handshake(

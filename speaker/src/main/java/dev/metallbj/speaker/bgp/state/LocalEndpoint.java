@@ -11,16 +11,17 @@ import java.util.stream.Stream;
  * This node's end of the path to a router.
  *
  * @param address the source address of the connection
- * @param others all addresses of the interface that has the source address
+ * @param others all addresses of the interface that has the source address, in order of preference
+ * @param routerId the source address if it is IPv4, otherwise a stable IPv4 address of its interface
  * @param onLink whether the router is directly connected
  */
-public record LocalEndpoint(IpAddress address, List<IpAddress> others, boolean onLink) {
+public record LocalEndpoint(IpAddress address, List<IpAddress> others, Optional<IpAddress> routerId, boolean onLink) {
     public LocalEndpoint {
         others = List.copyOf(others);
     }
 
     /** Returns the source address if it is IPv4, otherwise an IPv4 address of its interface. */
-    Optional<IpAddress> v4() {
+    private Optional<IpAddress> v4() {
         return first(IpAddress::isV4);
     }
 

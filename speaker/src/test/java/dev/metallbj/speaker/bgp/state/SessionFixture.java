@@ -23,8 +23,11 @@ import java.util.stream.Stream;
 /** Runs a session in virtual time, with the test acting as the router. */
 final class SessionFixture {
     static final long SECOND = 1_000_000_000L;
-    static final LocalEndpoint LOCAL =
-            new LocalEndpoint(IpAddress.parse("192.0.2.11"), List.of(IpAddress.parse("2001:db8::11")), true);
+    static final LocalEndpoint LOCAL = new LocalEndpoint(
+            IpAddress.parse("192.0.2.11"),
+            List.of(IpAddress.parse("2001:db8::11")),
+            IpAddress.tryParse("192.0.2.11"),
+            true);
     static final Optional<PathAttributes> PLAIN = Optional.of(new PathAttributes(100, List.of()));
     static final List<Capability> MODERN = List.of(
             new Capability.Multiprotocol(Optional.of(IpFamily.IPV4)),

@@ -213,6 +213,7 @@ class SessionTest {
         return new LocalEndpoint(
                 SessionFixture.LOCAL.address(),
                 Stream.of(others).map(IpAddress::parse).toList(),
+                SessionFixture.LOCAL.routerId(),
                 true);
     }
 

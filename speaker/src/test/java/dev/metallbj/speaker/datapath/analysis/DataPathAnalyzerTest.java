@@ -28,8 +28,8 @@ class DataPathAnalyzerTest {
 
     private final List<Link> links = new ArrayList<>(List.of(link(2, "eth0"), link(3, "eth1")));
     private final List<LocalAddress> addresses = new ArrayList<>(List.of(
-            new LocalAddress("lo", LOOPBACK, IpAddress.parse("127.0.0.1"), 8),
-            new LocalAddress("eth0", UP_BROADCAST, IpAddress.parse("198.51.100.11"), 24)));
+            new LocalAddress("lo", LOOPBACK, IpAddress.parse("127.0.0.1"), 8, false),
+            new LocalAddress("eth0", UP_BROADCAST, IpAddress.parse("198.51.100.11"), 24, false)));
     private final Map<String, KernelSettings> settings =
             new HashMap<>(Map.of("eth0", new KernelSettings(0, 0), "eth1", new KernelSettings(0, 0)));
     private KernelRoutes routes = new KernelRoutes("eth0", List.of());
@@ -45,7 +45,7 @@ class DataPathAnalyzerTest {
 
     @Test
     void theKernelRepliesForAPoolIpOnLoopback() {
-        addresses.add(new LocalAddress("lo", LOOPBACK, IpAddress.parse("198.51.100.200"), 32));
+        addresses.add(new LocalAddress("lo", LOOPBACK, IpAddress.parse("198.51.100.200"), 32, false));
         assertEquals(List.of("kernel_answers lo"), keys());
         String message = analyze().getFirst().message();
         assertTrue(
@@ -62,7 +62,7 @@ class DataPathAnalyzerTest {
 
     @Test
     void theKernelRepliesForAPoolIpOnTheSameInterface() {
-        addresses.add(new LocalAddress("eth1", UP_BROADCAST, IpAddress.parse("198.51.100.200"), 32));
+        addresses.add(new LocalAddress("eth1", UP_BROADCAST, IpAddress.parse("198.51.100.200"), 32, false));
         for (int ignore : new int[] {0, 1, 2, 3}) {
             ignoreArp(ignore);
             assertEquals(List.of("kernel_answers eth1"), keys(), "arp_ignore " + ignore);
@@ -75,7 +75,7 @@ class DataPathAnalyzerTest {
     @Test
     void kubeProxyWithoutStrictArpIsOneFindingHoweverManyAddresses() {
         for (int i = 192; i < 250; i++) {
-            addresses.add(new LocalAddress("kube-ipvs0", NOARP, IpAddress.parse("198.51.100." + i), 32));
+            addresses.add(new LocalAddress("kube-ipvs0", NOARP, IpAddress.parse("198.51.100." + i), 32, false));
         }
         assertEquals(List.of("ipvs_without_strict_arp kube-ipvs0"), keys());
         String message = analyze().getFirst().message();
@@ -87,22 +87,22 @@ class DataPathAnalyzerTest {
 
     @Test
     void anAddressOutsideAllPoolsIsIgnored() {
-        addresses.add(new LocalAddress("lo", LOOPBACK, IpAddress.parse("203.0.113.1"), 32));
+        addresses.add(new LocalAddress("lo", LOOPBACK, IpAddress.parse("203.0.113.1"), 32, false));
         assertEquals(List.of(), keys());
     }
 
     @Test
     void forIpv6TheKernelRepliesOnTheSameInterfaceOnly() {
         pool = pool("2001:db8:100::/64");
-        addresses.add(new LocalAddress("lo", LOOPBACK, IpAddress.parse("2001:db8:100::1"), 128));
+        addresses.add(new LocalAddress("lo", LOOPBACK, IpAddress.parse("2001:db8:100::1"), 128, false));
         assertEquals(List.of(), keys());
-        addresses.add(new LocalAddress("eth0", UP_BROADCAST, IpAddress.parse("2001:db8:100::2"), 128));
+        addresses.add(new LocalAddress("eth0", UP_BROADCAST, IpAddress.parse("2001:db8:100::2"), 128, false));
         assertEquals(List.of("kernel_answers eth0"), keys());
     }
 
     @Test
     void strictRpFilterIsReportedIfTheDefaultRouteUsesAnotherInterface() {
-        addresses.add(new LocalAddress("eth1", UP_BROADCAST, IpAddress.parse("192.0.2.11"), 24));
+        addresses.add(new LocalAddress("eth1", UP_BROADCAST, IpAddress.parse("192.0.2.11"), 24, false));
         pool = pool("192.0.2.192/26");
         settings.put("eth1", new KernelSettings(0, 1));
         assertEquals(List.of("reverse_path_filter eth1"), keys());
