@@ -55,7 +55,9 @@ class ConfigurationStateOwnerIT {
             Resource<ConfigurationState> state = client.resources(ConfigurationState.class)
                     .inNamespace("default")
                     .withName("speaker-slow");
-            assertTrue(Await.until(Duration.ofSeconds(20), () -> state.get() != null));
+            assertTrue(Await.until(
+                    Duration.ofSeconds(20),
+                    () -> state.get() != null && state.require().getStatus() != null));
             assertEquals(
                     List.of(new OwnerReference(
                             "v1", null, null, "Node", "slow", node.getMetadata().getUid())),
