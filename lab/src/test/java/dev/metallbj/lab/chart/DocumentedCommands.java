@@ -28,15 +28,6 @@ public final class DocumentedCommands {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
-    /** As in a terminal, a failed command does not stop the next one. The script fails at its end instead. */
-    private static final String SCRIPT = """
-            set -uo pipefail
-            failed=0
-            trap 'failed=1' ERR
-            %s
-            exit $(($? || failed))
-            """;
-
     private final Path kubeconfig;
     private final Path directory;
     private final String registry;
@@ -142,7 +133,15 @@ public final class DocumentedCommands {
     }
 
     private ProcessBuilder shell(String commands, int version) {
-        ProcessBuilder shell = new ProcessBuilder("bash", "-c", SCRIPT.formatted(commands))
+        // As in a terminal, a failed command does not stop the next one. The script fails at its end instead.
+        String script = """
+                set -uo pipefail
+                failed=0
+                trap 'failed=1' ERR
+                %s
+                exit $(($? || failed))
+                """.formatted(commands);
+        ProcessBuilder shell = new ProcessBuilder("bash", "-c", script)
                 .directory(directory.toFile())
                 .redirectErrorStream(true);
         shell.environment().put("KUBECONFIG", kubeconfig.toString());

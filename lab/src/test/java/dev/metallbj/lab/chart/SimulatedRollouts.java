@@ -22,14 +22,6 @@ import java.util.concurrent.TimeUnit;
  * thread writes the statuses until {@link #close}.
  */
 final class SimulatedRollouts implements AutoCloseable {
-    private static final String COMPLETE = """
-            {"observedGeneration": %1$d, "replicas": %2$d, "updatedReplicas": %2$d, "readyReplicas": %2$d,
-             "availableReplicas": %2$d, "conditions": [{"type": "Available", "status": "True"},
-               {"type": "Progressing", "status": "True", "reason": "NewReplicaSetAvailable"}]}""";
-    private static final String STALLED = """
-            {"observedGeneration": %d,
-             "conditions": [{"type": "Progressing", "status": "False", "reason": "ProgressDeadlineExceeded"}]}""";
-
     private final KubernetesClient client;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
     private final Future<?> syncing;
@@ -65,7 +57,10 @@ final class SimulatedRollouts implements AutoCloseable {
         }
         var spec = deployment.getSpec();
         if (spec.getTemplate().getSpec().getContainers().getFirst().getImage().startsWith("localhost/")) {
-            writeStatus(deployment, STALLED.formatted(generation));
+            writeStatus(deployment, """
+                    {"observedGeneration": %d,
+                     "conditions": [{"type": "Progressing", "status": "False", "reason": "ProgressDeadlineExceeded"}]}
+                    """.formatted(generation));
             return;
         }
         // Helm 3 counts the ready Pods in the ReplicaSet's status.
@@ -73,7 +68,11 @@ final class SimulatedRollouts implements AutoCloseable {
                 client.resource(replicaSet(deployment)).create(),
                 "{\"observedGeneration\": 1, \"replicas\": %1$d, \"readyReplicas\": %1$d}"
                         .formatted(spec.getReplicas()));
-        writeStatus(deployment, COMPLETE.formatted(generation, spec.getReplicas()));
+        writeStatus(deployment, """
+                {"observedGeneration": %1$d, "replicas": %2$d, "updatedReplicas": %2$d, "readyReplicas": %2$d,
+                 "availableReplicas": %2$d, "conditions": [{"type": "Available", "status": "True"},
+                   {"type": "Progressing", "status": "True", "reason": "NewReplicaSetAvailable"}]}
+                """.formatted(generation, spec.getReplicas()));
     }
 
     private static ReplicaSet replicaSet(Deployment deployment) {

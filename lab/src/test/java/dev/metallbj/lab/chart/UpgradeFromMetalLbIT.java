@@ -189,8 +189,7 @@ class UpgradeFromMetalLbIT {
 
         assertFalse(
                 cluster.helm().run("get", "manifest", "metallb", "-n", SYSTEM).contains(crd));
-        for (String words :
-                List.of("NOTES:\nmetallb-java ", "bgpextras is ignored", "the value bgpPeers is ignored")) {
+        for (String words : List.of("NOTES:\nmetallb-java ", "bgpextras is ignored", "the value bgpPeers is ignored")) {
             assertTrue(notes.contains(words), notes);
         }
     }
