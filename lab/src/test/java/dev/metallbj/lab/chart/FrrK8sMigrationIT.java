@@ -12,6 +12,7 @@ import dev.metallbj.lab.project.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,6 +73,12 @@ class FrrK8sMigrationIT {
         assertStopsOnlyAClusterThatUsesBgp(3);
     }
 
+    @Test
+    @Tag("slow")
+    void helm4StopsOnlyAClusterThatUsesBgp() {
+        assertStopsOnlyAClusterThatUsesBgp(4);
+    }
+
     private void assertStopsOnlyAClusterThatUsesBgp(int helm) {
         DocumentedCommands commands = new DocumentedCommands(cluster, directory);
         install(helm, PEER);
@@ -124,6 +131,50 @@ class FrrK8sMigrationIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    @Tag("slow")
+    void aRollbackAdoptsTheRemainingPods(int helm) {
+        DocumentedCommands commands = prepare();
+        try (var _ = new SimulatedNode(cluster, "garbagecollector")) {
+            install(helm, PEER);
+            String pod = awaitFrrK8sPod();
+            commands.run("orphan frr-k8s", helm);
+            commands.run("upgrade beside frr-k8s", helm);
+            commands.run("back to the chart", helm);
+            cluster.kubectl("rollout", "status", "daemonset/metallb-frr-k8s", "-n", SYSTEM, "--timeout=30s");
+            assertEquals(pod, frrK8s("pods"));
+            assertMayWatch();
+        }
+    }
+
+    /** Argo CD renders the chart without access to the cluster, and applies the result. */
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    @Tag("slow")
+    void renderingWithoutPruningLeavesFrrK8sInPlace(int helm) {
+        DocumentedCommands commands = prepare();
+        try (var _ = new SimulatedNode(cluster, "garbagecollector")) {
+            applyRendered(helm, metalLb);
+            createObjects(PEER);
+            String pod = awaitFrrK8sPod();
+            String needed = neededObjects();
+            commands.run("orphan frr-k8s", helm);
+            applyRendered(
+                    helm,
+                    Charts.CHART,
+                    "--values=" + directory.resolve("values.yaml"),
+                    "--set=migration.enabled=true,speaker.updateStrategy.type=OnDelete");
+            commands.runForNode("replace speaker beside frr-k8s", helm, NODE);
+            assertEquals(pod, frrK8s("pods"));
+            assertEquals(needed, neededObjects());
+
+            commands.runForNode("stop frr-k8s", helm, NODE);
+            assertEquals("", frrK8s("pods"));
+            cluster.assertMigrated();
+        }
+    }
+
     private DocumentedCommands prepare() {
         assumeTrue(Binaries.chosenVersion().isEmpty(), "KUBERNETES provides only the API server");
         DocumentedCommands commands = new DocumentedCommands(
@@ -135,6 +186,12 @@ class FrrK8sMigrationIT {
     private void install(int helm, String... objects) {
         cluster.helm(helm).run("install", "metallb", metalLb, "-n", SYSTEM);
         createObjects(objects);
+    }
+
+    private void applyRendered(int helm, String chart, String... flags) {
+        List<String> command = new ArrayList<>(List.of("template", "metallb", chart, "-n", SYSTEM, "--no-hooks"));
+        command.addAll(List.of(flags));
+        apply(cluster.helm(helm).run(command.toArray(String[]::new)));
     }
 
     private void createObjects(String... objects) {
