@@ -59,7 +59,7 @@ final class AnnouncerProblemTracker {
                         "the switch drops frames sent on behalf of another node, so a node's IPs move"
                                 + " while its speaker restarts",
                         "Allow forged source addresses (port security, ARP inspection) on the nodes'"
-                                + " switch ports, or set --stand-in=0s");
+                                + " switch ports, or set the chart value speaker.standIn=0 (--stand-in=0s)");
             case Notice.PathChanged path when path.silentHosts().isEmpty() -> end(UNREACHABLE, path.interfaceName());
             case Notice.PathChanged path ->
                 begin(Severity.ERROR, UNREACHABLE, path.interfaceName(), describe(path), UNREACHABLE_FIX);
