@@ -18,7 +18,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/component: controller
 ---
 apiVersion: v1
@@ -30,7 +30,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/component: speaker
 ---
 # The controller writes the webhook's certificate and keys to this Secret. As in MetalLB, the release only owns it.
@@ -42,7 +42,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/component: controller
 ---
 # Regular expressions for interfaces on which IPs are not announced: container, tunnel and other virtual interfaces.
@@ -54,7 +54,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/component: speaker
 data:
   excludel2.yaml: |
@@ -83,7 +83,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
   name: bfdprofiles.metallb.io
 spec:
   group: metallb.io
@@ -176,7 +176,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
   name: bgpadvertisements.metallb.io
 spec:
   group: metallb.io
@@ -389,7 +389,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
   name: bgppeers.metallb.io
 spec:
   group: metallb.io
@@ -759,7 +759,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
   name: bgpsessionstates.frrk8s.metallb.io
 spec:
   group: frrk8s.metallb.io
@@ -837,7 +837,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
   name: communities.metallb.io
 spec:
   group: metallb.io
@@ -893,7 +893,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
   name: configurationstates.metallb.io
 spec:
   group: metallb.io
@@ -1003,7 +1003,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
   name: ipaddresspools.metallb.io
 spec:
   group: metallb.io
@@ -1213,7 +1213,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
   name: l2advertisements.metallb.io
 spec:
   group: metallb.io
@@ -1450,7 +1450,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
   name: servicebgpstatuses.metallb.io
 spec:
   group: metallb.io
@@ -1527,7 +1527,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
   name: servicel2statuses.metallb.io
 spec:
   group: metallb.io
@@ -1609,7 +1609,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 rules:
 - apiGroups: [""]
   resources: [services, namespaces, nodes]
@@ -1646,7 +1646,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 rules:
 - apiGroups: [""]
   resources: [services, nodes]
@@ -1671,7 +1671,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
 - apiGroups: [metallb.io]
@@ -1697,7 +1697,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -1715,7 +1715,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -1734,7 +1734,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 rules:
 - apiGroups: [metallb.io]
   resources: [ipaddresspools, l2advertisements]
@@ -1806,7 +1806,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 rules:
 - apiGroups: [""]
   resources: [pods]
@@ -1866,7 +1866,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 rules:
 - apiGroups: [""]
   resources: [pods]
@@ -1900,7 +1900,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -1919,7 +1919,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -1937,7 +1937,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/component: controller
 spec:
   type: ClusterIP
@@ -1961,7 +1961,7 @@ metadata:
     component: speaker
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/component: speaker
 spec:
   revisionHistoryLimit: 3
@@ -1998,7 +1998,7 @@ spec:
       hostNetwork: true
       containers:
       - name: speaker
-        image: "localhost/metallb-java:0.4.0"
+        image: "localhost/metallb-java:0.5.0"
         imagePullPolicy: IfNotPresent
         command: ["/speaker"]
         args:
@@ -2119,7 +2119,7 @@ metadata:
     component: controller
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/component: controller
 spec:
   replicas: 1
@@ -2154,7 +2154,7 @@ spec:
         runAsUser: 65534
       containers:
       - name: controller
-        image: "localhost/metallb-java:0.4.0"
+        image: "localhost/metallb-java:0.5.0"
         imagePullPolicy: IfNotPresent
         command: ["/controller"]
         args:
@@ -2238,7 +2238,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
 webhooks:
 - name: ipaddresspoolvalidationwebhook.metallb.io
   admissionReviewVersions: [v1]
