@@ -1,0 +1,182 @@
+package dev.metallbj.lab.product;
+
+import static dev.metallbj.lab.product.TwoNetworkCluster.Network.INTERNAL;
+import static dev.metallbj.lab.product.TwoNetworkCluster.Network.PUBLIC;
+
+import dev.metallbj.lab.Alone;
+import dev.metallbj.lab.GossipSetup;
+import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.node.LabNode;
+import dev.metallbj.lab.node.ServiceEndpoint;
+import dev.metallbj.lab.product.TwoNetworkCluster.Observation;
+import dev.metallbj.lab.product.TwoNetworkCluster.ServiceIp;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/**
+ * Splits the cluster network between the first node and the others, while the clients' network keeps working. Checks
+ * that the client's IPv4 and IPv6 traffic arrives at a node that can reach a Pod of the Service.
+ *
+ * <p>The tests write what Kubernetes would: the nodes that have lost the API server become NotReady, and their
+ * endpoints unready, although the Pods keep running.
+ */
+@NeedsLab
+@Alone
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class SplitClusterNetworkIT {
+    private static final String NAMESPACE = "default";
+
+    /** Speakers react to a change in the API that only some of them have read within this time. */
+    private static final Duration REACTION_TIME = Duration.ofSeconds(10);
+
+    /** Long enough for the speakers to read a change, and for a wrong withdrawal to show. */
+    private static final Duration WATCH_PERIOD = Duration.ofSeconds(3);
+
+    @AutoClose
+    private TwoNetworkCluster cluster;
+
+    private Lab lab;
+    private LabNode first;
+    private List<LabNode> others;
+    private List<ServiceIp> ips;
+
+    /** The nodes of each Service's Pods. */
+    private final Map<String, List<LabNode>> pods = new HashMap<>();
+
+    @BeforeAll
+    void start() {
+        cluster = TwoNetworkCluster.start();
+        lab = cluster.product().lab();
+        first = lab.nodes().getFirst();
+        others = lab.nodes().subList(1, lab.nodes().size());
+        ips = cluster.ips(ip -> ip.network() == PUBLIC);
+    }
+
+    @BeforeEach
+    void reset() {
+        placePods(cluster.ips(), lab.nodes());
+        cluster.reset();
+    }
+
+    @Test
+    void aNodeThatLosesTheClusterNetworkAnnouncesTheServicesWhoseOnlyPodItHas() {
+        List<ServiceIp> arriving = ipsOf(others.getFirst());
+        placePods(ipsOf(first), List.of(first));
+        placePods(arriving, List.of(first));
+        assertStayHome(ips, Duration.ofSeconds(1));
+
+        first.host().port(INTERNAL.interfaceName).unplug();
+        assertStayHome(ipsOf(first), WATCH_PERIOD);
+        makeUnrelatedChange();
+        assertStayHome(ips.stream().filter(ip -> !arriving.contains(ip)).toList(), REACTION_TIME);
+        assertReachPods();
+
+        markNotReady(List.of(first));
+        assertReachPods();
+    }
+
+    @Test
+    @Tag("slow")
+    void theOtherNodesAnnounceTheirServicesWhenTheNodeOfTheApiServerIsCutOff() {
+        placePods(ipsOf(first), others.subList(0, 2));
+        placePods(ipsOf(others.getFirst()), others.subList(0, 2));
+        assertStayHome(ips, Duration.ofSeconds(1));
+
+        lab.segment().cutFromNodes(first.host());
+        others.forEach(node -> lab.segment().cutFromControlPlane(node.host()));
+        assertStayHome(ipsOf(others.getFirst()), WATCH_PERIOD);
+        makeUnrelatedChange();
+        cluster.await("the client reaches a Pod", ips, REACTION_TIME, this::reachesPod);
+
+        markNotReady(others);
+        assertReachPods();
+    }
+
+    @Test
+    @Tag("slow")
+    void blockedGossipAloneMovesNothing() {
+        placePods(ipsOf(first), others);
+        placePods(ipsOf(others.getFirst()), List.of(first));
+
+        lab.segment().block(first.host(), GossipSetup.PORT);
+
+        assertStayHomeWhileTheApiChanges();
+    }
+
+    @Test
+    @Tag("slow")
+    void aNodeThatLosesOnlyTheApiServerKeepsItsIps() {
+        lab.segment().cutFromControlPlane(first.host());
+
+        assertStayHomeWhileTheApiChanges();
+    }
+
+    @Test
+    @Tag("slow")
+    void anApiOutageAloneMovesNothing() {
+        lab.nodes().forEach(node -> lab.segment().cutFromControlPlane(node.host()));
+
+        assertStayHomeWhileTheApiChanges();
+    }
+
+    private void assertStayHomeWhileTheApiChanges() {
+        makeUnrelatedChange();
+        assertStayHome(ips, WATCH_PERIOD);
+        makeUnrelatedChange();
+        assertStayHome(ips, REACTION_TIME);
+    }
+
+    private void assertStayHome(List<ServiceIp> checked, Duration period) {
+        cluster.assertHolds("the IPs stay at their home nodes", checked, period, Observation::isAtHome);
+    }
+
+    private void assertReachPods() {
+        cluster.assertHolds("the client reaches a Pod", ips, WATCH_PERIOD, this::reachesPod);
+    }
+
+    /** Every lab node responds to the client, but a real one would need a Pod on its side of the split. */
+    private boolean reachesPod(Observation seen) {
+        return seen.isServed()
+                && Objects.requireNonNull(pods.get(seen.ip().service())).stream()
+                        .anyMatch(node -> node.equals(first) == seen.isServedBy(first));
+    }
+
+    private List<ServiceIp> ipsOf(LabNode home) {
+        return ips.stream().filter(ip -> ip.home().equals(home)).toList();
+    }
+
+    private void placePods(List<ServiceIp> serviceIps, List<LabNode> nodes) {
+        serviceIps.stream().map(ServiceIp::service).distinct().forEach(service -> {
+            pods.put(service, nodes);
+            lab.endpoints().setReady(NAMESPACE, service, nodes);
+        });
+    }
+
+    /** Objects change all the time in a real cluster, which shows a speaker that its view is outdated. */
+    private void makeUnrelatedChange() {
+        others.getLast().label("example.com/changed-at", Long.toString(System.currentTimeMillis()));
+    }
+
+    private void markNotReady(List<LabNode> unreachable) {
+        unreachable.forEach(node -> node.setCondition("Ready", "Unknown"));
+        pods.forEach((service, nodes) -> lab.endpoints()
+                .set(
+                        NAMESPACE,
+                        service,
+                        nodes.stream()
+                                .map(node -> unreachable.contains(node)
+                                        ? ServiceEndpoint.notReady(node)
+                                        : ServiceEndpoint.ready(node))
+                                .toList()));
+    }
+}
