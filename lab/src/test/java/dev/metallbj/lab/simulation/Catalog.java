@@ -22,6 +22,7 @@ final class Catalog {
             "nodes=3 services=12 TWO_NETWORKS FEW_PODS API_ON_NODE; 15..85 CABLE n1 eth0",
             "nodes=2 local=6 TWO_NETWORKS; 15..50 CABLE n1 eth0; 30..50 ENDPOINTS n2",
             "nodes=4 local=4 TWO_NETWORKS FEW_PODS; 15..27 CABLE n1 eth0; 23..35 GOSSIP_BLOCKED n2",
+            "nodes=4 local=4 TWO_NETWORKS FEW_PODS; 15..27 CABLE n1 eth0; 23..35 CABLE n2 eth0",
             "nodes=3 local=3 SHARED_IP; 15..27 CABLE n1 eth0; 23..35 ISOLATE n2",
             "nodes=3; 15..160 KILL_ALL n1; 15..160 API_DOWN",
             "nodes=5 services=10 local=7 seed=501399 TWO_NETWORKS; 17.064..24.459 PARTITION n3 eth0 2;"

@@ -43,9 +43,11 @@ final class Comparison {
     List<Violation> withSamePlacement() {
         List<Violation> violations = new ArrayList<>();
         for (IpRecord ours : records) {
+            IpRecord theirs = reference(0, 0).monitor().record(ours.ip());
             for (Measure measure : Measure.values()) {
-                ours.compare(measure, reference(0, 0).monitor().record(ours.ip()), STRICT_TOLERANCE)
-                        .ifPresent(violations::add);
+                // One of MetalLB's two announcers may reach no Pod. The other's reply is useless if clients ignore it.
+                long misled = measure == Measure.NO_REPLY ? theirs.misledTime() : 0;
+                ours.compare(measure, theirs, STRICT_TOLERANCE + misled).ifPresent(violations::add);
             }
         }
         return violations;

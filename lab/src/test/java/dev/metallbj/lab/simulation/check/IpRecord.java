@@ -107,6 +107,18 @@ public final class IpRecord {
         return samples(measure).stream().mapToLong(BitSet::cardinality).sum() * SAMPLE_INTERVAL / CLIENTS;
     }
 
+    /** The downtime in which a working reply was available, but another announcer's reply had reached the client. */
+    public long misledTime() {
+        long total = 0;
+        for (int client = 0; client < CLIENTS; client++) {
+            BitSet misled = (BitSet) samples(Measure.DOWNTIME).get(client).clone();
+            misled.and(samples(Measure.DUPLICATES).get(client));
+            misled.andNot(samples(Measure.NO_REPLY).get(client));
+            total += misled.cardinality();
+        }
+        return total * SAMPLE_INTERVAL / CLIENTS;
+    }
+
     /** A record of the same IP in which nothing went wrong. */
     public IpRecord perfect() {
         return new IpRecord(service, ip);
