@@ -17,11 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 
 /**
  * Splits the cluster network between the first node and the others, while the clients' network keeps working. Checks
@@ -32,7 +30,6 @@ import org.junit.jupiter.api.TestInstance;
  */
 @NeedsLab
 @Alone
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SplitClusterNetworkIT {
     private static final String NAMESPACE = "default";
 
@@ -53,17 +50,14 @@ class SplitClusterNetworkIT {
     /** The nodes of each Service's Pods. */
     private final Map<String, List<LabNode>> pods = new HashMap<>();
 
-    @BeforeAll
+    /** Each test needs its own cluster, because TCP's backoff stalls the speakers' watches long after a fault ends. */
+    @BeforeEach
     void start() {
         cluster = TwoNetworkCluster.start();
         lab = cluster.product().lab();
         first = lab.nodes().getFirst();
         others = lab.nodes().subList(1, lab.nodes().size());
         ips = cluster.ips(ip -> ip.network() == PUBLIC);
-    }
-
-    @BeforeEach
-    void reset() {
         placePods(cluster.ips(), lab.nodes());
         cluster.reset();
     }
