@@ -157,6 +157,18 @@ class BgpSessionsIT {
         bird.kill();
     }
 
+    @Test
+    @Tag("slow")
+    void aMinimumTtlThatKeepsBfdDownIsNamedInTheWarning() {
+        Bird bird = startDistantBird("203.0.113.2", "203.0.113.3");
+        bgp.objects.apply("BFDProfile", "strict", "minimumTtl: 254");
+        peer(ASNS + "ebgpMultiHop: true, bfdProfile: strict, peerAddress: 203.0.113.3");
+        awaitEvent("remove minimumTtl from BFDProfile strict unless the router's packets arrive with a TTL of 254");
+        bgp.objects.apply("BFDProfile", "strict", "minimumTtl: 60");
+        bgp.await(1L, bird::bfdSessionsUp);
+        bird.kill();
+    }
+
     /** Unlike FRR, BIRD sends multi-hop BFD packets with a TTL of 64. */
     private Bird startDistantBird(String gateway, String router) {
         moveRouterBehindGateway(gateway, router);
