@@ -241,8 +241,9 @@ class AnnouncerTest {
     void warnsOnceWithoutAUsableInterfaceAndRecovers() {
         bench.cluster.config = FakeCluster.config(List.of("eth7"));
         bench.cluster.service("web", WEB_IP);
-        bench.iterate();
+        bench.advance(Duration.ofSeconds(4));
         bench.clusterChanged();
+        bench.advance(Duration.ofSeconds(4));
         assertFalse(bench.announces(WEB_IP));
         assertEquals(
                 List.of("Warning default/web announceFailed: the interfaces specified by LB IP \"" + WEB_IP

@@ -60,7 +60,7 @@ class Ipv6AnnouncerTest {
     void warnsAboutAnUnusableFamilyAndAnnouncesTheOther() {
         links(ETH0_WITHOUT_IPV6);
         bench.cluster.service("web", WEB_IP, WEB_IPV6.toString());
-        bench.advance(Duration.ofSeconds(1));
+        bench.advance(Duration.ofSeconds(4));
         assertTrue(bench.announces(WEB_IP));
         assertFalse(bench.announces(WEB_IPV6.toString()));
         assertEquals(Set.of(), bench.joined);
@@ -79,10 +79,24 @@ class Ipv6AnnouncerTest {
         assertEquals(Set.of(WEB_IPV6), bench.joined);
 
         links(ETH0_WITHOUT_IPV6);
-        bench.advance(Duration.ofSeconds(1));
+        bench.advance(Duration.ofSeconds(5));
         assertTrue(bench.announces(WEB_IP), "IPv4 is unaffected");
         assertFalse(bench.announces(WEB_IPV6.toString()));
         assertEquals(2, failures());
+    }
+
+    @Test
+    void doesNotWarnWhileTheLinkLocalAddressIsTentative() {
+        links(ETH0_WITHOUT_IPV6);
+        bench.cluster.service("web", WEB_IPV6.toString());
+        bench.advance(Duration.ofSeconds(2));
+        assertFalse(bench.announces(WEB_IPV6.toString()));
+
+        links(ETH0);
+        bench.clusterChanged();
+        bench.advance(Duration.ofSeconds(10));
+        assertTrue(bench.announces(WEB_IPV6.toString()));
+        assertEquals(0, failures(), bench.events::toString);
     }
 
     @Test

@@ -113,6 +113,7 @@ class RuleSetOneTest {
                 Map.of());
         bench.cluster.config = FakeCluster.config(List.of("eth0"));
         bench.clusterChanged();
+        bench.advance(Duration.ofSeconds(4));
         assertFalse(bench.announces(OURS));
         assertTrue(bench.events.getFirst().contains("announceFailed"), "peers consider this node the winner");
     }

@@ -91,7 +91,8 @@ class SpeakerMetricsVectorsTest {
             before = now;
             bench.events.clear();
             changeCluster(stage);
-            bench.advance(MOMENT);
+            // An interface that is missing is reported after 3 s.
+            bench.advance(noInterface ? Duration.ofSeconds(4) : MOMENT);
             replayTraffic(stage);
             compare(stage.lines(), bench.events);
         }

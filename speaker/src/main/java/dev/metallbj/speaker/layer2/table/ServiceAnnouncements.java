@@ -12,7 +12,6 @@ import dev.metallbj.speaker.layer2.plan.AnnouncementPlan.Unable;
 import dev.metallbj.speaker.layer2.plan.AnnouncementPlan.Withdraw;
 import dev.metallbj.speaker.layer2.plan.Coverage;
 import dev.metallbj.speaker.layer2.telemetry.AnnouncementLog;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -47,10 +46,7 @@ public final class ServiceAnnouncements {
     private final AddressTable table;
     private final AnnouncementLog log;
     private final Map<String, AnnouncedService> announced = new HashMap<>();
-
-    /** The IPs that this node should announce but cannot, by Service. Each is reported once. */
-    private final Map<String, List<IpAddress>> failed = new HashMap<>();
-
+    private final InterfaceFailureTracker failures;
     private final AwayFromHomeTracker away;
 
     public ServiceAnnouncements(
@@ -60,6 +56,7 @@ public final class ServiceAnnouncements {
         this.table = table;
         this.log = log;
         this.away = new AwayFromHomeTracker(log::awayFromHome);
+        this.failures = new InterfaceFailureTracker(log::announceFailed);
     }
 
     /**
@@ -81,16 +78,16 @@ public final class ServiceAnnouncements {
         switch (plan) {
             case Announce announce -> {
                 announce(service, announce, now);
-                reportFailed(
-                        service, announce.unanswerable(), announce.coverage().interfaces());
+                failures.update(
+                        service, announce.unanswerable(), announce.coverage().interfaces(), now);
             }
             case Unable(List<IpAddress> ips, Interfaces interfaces) -> {
                 withdraw(service, NO_INTERFACE);
-                reportFailed(service, ips, interfaces);
+                failures.update(service, ips, interfaces, now);
             }
             case Withdraw(String reason) -> {
                 withdraw(service, reason);
-                failed.remove(service);
+                failures.end(service);
             }
         }
     }
@@ -132,15 +129,6 @@ public final class ServiceAnnouncements {
         }
         current.reported = owns;
         away.update(service, owns && plan.awayFromHome(), now);
-    }
-
-    private void reportFailed(String service, List<IpAddress> ips, Interfaces interfaces) {
-        List<IpAddress> before = ips.isEmpty() ? failed.remove(service) : failed.put(service, ips);
-        List<IpAddress> added = new ArrayList<>(ips);
-        added.removeAll(before == null ? List.of() : before);
-        if (!added.isEmpty()) {
-            log.announceFailed(service, added, interfaces);
-        }
     }
 
     private void withdraw(String service, String reason) {
@@ -187,10 +175,11 @@ public final class ServiceAnnouncements {
     /** Processes timeouts. */
     public void tick(long now) {
         away.tick(now);
+        failures.tick(now);
     }
 
     /** Returns when {@link #tick} has work next. */
     public long nextDue() {
-        return away.nextDue();
+        return Math.min(away.nextDue(), failures.nextDue());
     }
 }

@@ -240,7 +240,8 @@ public final class AnnouncementLog {
             String message = switch (interfaces) {
                 case Interfaces.Named _ ->
                     "the interfaces specified by LB IP \"" + ip + "\" doesn't exist in assigned node \"" + node
-                            + "\" with protocol \"" + PROTOCOL + "\"";
+                            + "\" with protocol \"" + PROTOCOL + "\""
+                            + (ip.isV4() ? "" : ", or have no IPv6 link-local address");
                 case Interfaces.All _ ->
                     "no interface of assigned node \"" + node + "\" can announce LB IP \"" + ip + "\" with protocol \""
                             + PROTOCOL + "\": it needs one that is up, not excluded and "
