@@ -65,7 +65,7 @@ class SpeakerPodsIT {
                         events)) {
             caches.onSpeakerPods(changes::incrementAndGet);
             caches.start();
-            assertTrue(Await.until(TIMEOUT, caches::speakerPodsSynced));
+            assertTrue(Await.until(TIMEOUT, () -> changes.get() > 0));
             assertEquals(List.of(pod("node-a", "192.0.2.1")), List.copyOf(caches.speakerPods()));
             assertEquals(1, changes.get());
             assertFalse(caches.isSynced(), "there are no pools to read");

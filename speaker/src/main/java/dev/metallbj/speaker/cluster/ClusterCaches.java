@@ -224,13 +224,6 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     }
 
     /**
-     * Returns whether the speaker Pod cache has synced, regardless of the other caches. Always false without gossip.
-     */
-    public boolean speakerPodsSynced() {
-        return speakerPodCache.map(ObjectCache::synced).orElse(false);
-    }
-
-    /**
      * Registers a listener for changes of {@link #speakerPods}, in addition to the {@link Inbox}. Call it before
      * {@link #start}.
      *

@@ -198,7 +198,7 @@ public final class GossipReporter {
     }
 
     private static Set<String> standInFor(MemberMeta own, GroupSnapshot group) {
-        Set<Integer> digests = own.absence().standsInFor().keySet();
+        Set<Integer> digests = own.absence().standsInFor();
         return group.peers().keySet().stream()
                 .filter(peer -> digests.contains(MemberMeta.StandInState.digest(peer)))
                 .collect(Collectors.toUnmodifiableSet());

@@ -170,7 +170,7 @@ public final class OwnMetadataPublisher {
             int rules,
             boolean announces,
             Set<Integer> servicesFirst,
-            Map<Integer, Integer> standsInFor,
+            Set<Integer> standsInFor,
             long now) {
         if (group.phase() == Phase.OFF) {
             return;

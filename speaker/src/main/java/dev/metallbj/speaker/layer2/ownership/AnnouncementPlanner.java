@@ -249,7 +249,7 @@ public final class AnnouncementPlanner {
     }
 
     /** Returns the nodes for which this speaker stands in, as it gossips them. */
-    public Map<Integer, Integer> standsInFor() {
+    public Set<Integer> standsInFor() {
         return context.standIns.gossiped();
     }
 
@@ -346,8 +346,8 @@ public final class AnnouncementPlanner {
         step(service, situation);
         AnnouncementPlan plan = plans.build(service, situation, view, current);
         if (context.mayTakeOver) {
-            Optional<String> leader = Optional.of(service.leader).filter(each -> !each.isEmpty());
-            reportIfUnannounced(service, view, Election.resultFor(view, situation.decision(), leader), now);
+            Optional<String> receiver = Optional.of(service.receiver).filter(each -> !each.isEmpty());
+            reportIfUnannounced(service, view, Election.resultFor(view, situation.decision(), receiver), now);
         }
         Coverage planned = plan instanceof AnnouncementPlan.Announce announce ? announce.coverage() : Coverage.NOTHING;
         if (!service.winner.equals(previousWinner)

@@ -19,22 +19,22 @@ final class MoveTracker {
     /**
      * Records the node that receives the Service's traffic, and reports a move to or from this node.
      *
-     * @param leader empty if it is not known
+     * @param receiver empty if it is not known
      */
-    void setLeader(ServiceState service, String leader, long now) {
-        String previous = service.leader;
-        boolean isSelf = leader.equals(context.node);
+    void setReceiver(ServiceState service, String receiver, long now) {
+        String previous = service.receiver;
+        boolean isSelf = receiver.equals(context.node);
         service.isNew = isSelf && (service.isNew || previous.isEmpty());
-        if (leader.isEmpty() || leader.equals(previous)) {
+        if (receiver.isEmpty() || receiver.equals(previous)) {
             return;
         }
-        service.leader = leader;
+        service.receiver = receiver;
         context.standIns.moved(service.order.ip(), now);
         if (previous.isEmpty() || !isSelf && !previous.equals(context.node)) {
             return;
         }
         IpAddress ip = service.order.ip();
-        context.notices.accept(new Notice.LeaderChanged(service.name, ip, previous, leader));
+        context.notices.accept(new Notice.LeaderChanged(service.name, ip, previous, receiver));
         if (!isSelf) {
             return;
         }

@@ -317,11 +317,11 @@ public final class OwnershipTable {
     /** Returns a frame for the anti-spoofing check; empty if no other speaker announces an IP on the interface. */
     public Optional<SpoofCheckFrame> spoofCheck(String interfaceName) {
         return services.values().stream()
-                .filter(service -> context.group.isLive(service.leader))
+                .filter(service -> context.group.isLive(service.receiver))
                 .flatMap(service ->
                         context
                                 .standIns
-                                .sample(service.order.ip(), service.leader, interfaceName, service.allowed)
+                                .sample(service.order.ip(), service.receiver, interfaceName, service.allowed)
                                 .stream())
                 .findFirst();
     }

@@ -56,7 +56,7 @@ final class PlanBuilder {
         if (!current.ips().isEmpty() && current.standIn().isEmpty() && service.origin.cause() == Origin.Cause.NEW) {
             service.origin = Origin.RESUMED;
         }
-        moves.setLeader(service, owner, situation.now());
+        moves.setReceiver(service, owner, situation.now());
         List<IpAddress> unanswerable = !service.winner.equals(node) || !context.mayTakeOver
                 ? List.of()
                 : view.ips().stream()

@@ -42,7 +42,7 @@ final class ServiceState {
     /** The first node of the ranking; empty if there is none. */
     String winner = "";
     /** The node that receives the Service's traffic, or last did. */
-    String leader = "";
+    String receiver = "";
     /** The speaker from which this one would take over; empty if another node would. */
     String predecessor = "";
     /** The speaker that has to keep responding to direct messages; empty if there is none. */

@@ -132,7 +132,7 @@ final class UnannouncedServices {
     /** A new Service normally has no endpoints at first, but losing the last one is an outage. */
     private static boolean isReportable(Unannounced failed, ServiceState state) {
         return switch (failed.reason()) {
-            case NO_ENDPOINTS -> !state.leader.isEmpty();
+            case NO_ENDPOINTS -> !state.receiver.isEmpty();
             case IP_NOT_ALLOWED -> false; // The controller reports this, or the IP is another load balancer's.
             default -> true;
         };

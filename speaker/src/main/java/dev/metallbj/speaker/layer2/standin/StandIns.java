@@ -505,11 +505,11 @@ public final class StandIns {
     }
 
     /** Returns the value of {@link StandInState#standsInFor} for this speaker. */
-    public Map<Integer, Integer> gossiped() {
-        Map<Integer, Integer> nodes = new HashMap<>();
+    public Set<Integer> gossiped() {
+        Set<Integer> nodes = new HashSet<>();
         absent.forEach((name, node) -> {
             if (node.active) {
-                nodes.put(StandInState.digest(name), 0);
+                nodes.add(StandInState.digest(name));
             }
         });
         return nodes;

@@ -6,7 +6,6 @@ import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.zip.CRC32;
@@ -53,18 +52,17 @@ public record MemberMeta(
      * The stand-in state of a speaker (behaviour 6.9).
      *
      * @param isReplaced whether it is exiting and another speaker will follow on its node
-     * @param standsInFor the nodes for which it replies, by {@link #digest}, with the seconds since their speakers went
-     *     down; at most {@link #MAX_NODES}
+     * @param standsInFor the nodes for which it replies, by {@link #digest}; at most {@link #MAX_NODES}
      */
-    public record StandInState(boolean isReplaced, Map<Integer, Integer> standsInFor) {
+    public record StandInState(boolean isReplaced, Set<Integer> standsInFor) {
         /** The speaker is not being replaced, and stands in for no node. */
-        public static final StandInState NONE = new StandInState(false, Map.of());
+        public static final StandInState NONE = new StandInState(false, Set.of());
 
         /** The maximum number of nodes in {@link #standsInFor}. */
         public static final int MAX_NODES = 8;
 
         public StandInState {
-            standsInFor = Map.copyOf(standsInFor);
+            standsInFor = Set.copyOf(standsInFor);
         }
 
         /** Returns a node's identifier in the metadata: the CRC-32 of its name. */

@@ -59,10 +59,9 @@ public final class MemberMetaCodec {
 
     private static final int DIGEST_LENGTH = 4;
 
-    /** A digest, and the time in units of {@link #AGE_SECONDS}. */
+    /** A digest, and a byte that only rule set 3 used. */
     private static final int STAND_IN_LENGTH = DIGEST_LENGTH + 1;
 
-    private static final int AGE_SECONDS = 2;
     private static final int NETWORK_LENGTH = 1 + DIGEST_LENGTH;
     /** Added to the prefix length of an IPv6 network. */
     private static final int IPV6 = 0x80;
@@ -216,18 +215,15 @@ public final class MemberMetaCodec {
         return buffer.position();
     }
 
-    private static int writeStandsIn(byte[] target, int at, Map<Integer, Integer> nodes) {
+    private static int writeStandsIn(byte[] target, int at, Set<Integer> nodes) {
         if (nodes.isEmpty()) {
             return at;
         }
         ByteBuffer value = ByteBuffer.wrap(target).position(at + FIELD_HEADER_LENGTH);
-        nodes.entrySet().stream()
-                .sorted(Map.Entry.comparingByKey())
+        nodes.stream()
+                .sorted()
                 .limit(StandInState.MAX_NODES)
-                .forEach(entry -> {
-                    int age = Math.clamp(entry.getValue() / AGE_SECONDS, 0, 0xff);
-                    value.putInt(entry.getKey()).put((byte) age);
-                });
+                .forEach(node -> value.putInt(node).put((byte) 0));
         target[at] = TAG_STANDS_IN;
         target[at + 1] = (byte) (value.position() - at - FIELD_HEADER_LENGTH);
         return value.position();
@@ -303,7 +299,7 @@ public final class MemberMetaCodec {
         private long failoverMillis;
         private final Map<Integer, IpAddress> addresses = new HashMap<>();
         private final Set<Integer> failed = new HashSet<>();
-        private final Map<Integer, Integer> standsInFor = new HashMap<>();
+        private final Set<Integer> standsInFor = new HashSet<>();
 
         Decoder(byte[] bytes) {
             this.bytes = bytes;
@@ -371,8 +367,7 @@ public final class MemberMetaCodec {
                 for (int i = at;
                         i + STAND_IN_LENGTH <= at + length && standsInFor.size() < StandInState.MAX_NODES;
                         i += STAND_IN_LENGTH) {
-                    int age = Byte.toUnsignedInt(bytes[i + DIGEST_LENGTH]) * AGE_SECONDS;
-                    standsInFor.put(ByteBuffer.wrap(bytes).getInt(i), age);
+                    standsInFor.add(ByteBuffer.wrap(bytes).getInt(i));
                 }
             } else if (tag == TAG_INTERFACE) {
                 readInterface(at, length).ifPresentOrElse(interfaces::add, () -> truncated = true);

@@ -47,7 +47,7 @@ final class StandInsTest {
     private void follow(Status status, boolean isReplaced) {
         GroupSnapshot before = segments.group();
         MemberMeta meta = new MemberMeta(
-                6, 6, false, List.of(), false, false, Set.of(), new StandInState(isReplaced, Map.of()), Takeovers.NONE);
+                6, 6, false, List.of(), false, false, Set.of(), new StandInState(isReplaced, Set.of()), Takeovers.NONE);
         Map<String, Peer> peers = Map.of(NODE, new Peer(status, Optional.of(meta), 0, 0));
         segments.follow(new GroupSnapshot(Phase.JOINED, 0, peers, 0, 0), OpenInterfaces.NONE, Links.NONE);
         standIns.follow(before, Set.of(NODE), 0);

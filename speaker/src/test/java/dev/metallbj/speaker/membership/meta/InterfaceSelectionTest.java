@@ -12,7 +12,6 @@ import dev.metallbj.speaker.membership.meta.MemberMeta.Interface;
 import dev.metallbj.speaker.membership.meta.MemberMeta.Reach;
 import dev.metallbj.speaker.membership.meta.MemberMeta.StandInState;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -59,8 +58,7 @@ class InterfaceSelectionTest {
     private static MemberMeta gossip(List<Interface> all, List<Interface> preferred, int standIns) {
         InterfaceSelection selection = InterfaceSelection.of(
                 all, preferred.stream().map(Interface::name).toList());
-        Map<Integer, Integer> standsInFor =
-                IntStream.range(0, standIns).boxed().collect(Collectors.toMap(i -> i, _ -> 0));
+        Set<Integer> standsInFor = IntStream.range(0, standIns).boxed().collect(Collectors.toSet());
         MemberMeta meta = new MemberMeta(
                 6,
                 6,

@@ -16,7 +16,6 @@ import dev.metallbj.speaker.membership.meta.MemberMeta.StandInState;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -56,7 +55,7 @@ final class MemberMetaCodecTest {
                 Arguments.of(
                         "6d6c6a 01 02 02  01 01 04", new MemberMeta(2, 2, false, List.of(), false, true, Set.of())),
                 Arguments.of(
-                        "6d6c6a 01 03 03  01 01 08  06 05 13f21c5f 3c",
+                        "6d6c6a 01 03 03  01 01 08  06 05 13f21c5f 00",
                         new MemberMeta(
                                 3,
                                 3,
@@ -65,7 +64,7 @@ final class MemberMetaCodecTest {
                                 false,
                                 false,
                                 Set.of(),
-                                new StandInState(true, Map.of(StandInState.digest("node-1"), 120)),
+                                new StandInState(true, Set.of(StandInState.digest("node-1"))),
                                 MemberMeta.Takeovers.NONE)),
                 Arguments.of(
                         "6d6c6a 01 04 04  01 01 00  0b 08 0000000000000506"
@@ -189,6 +188,14 @@ final class MemberMetaCodecTest {
     void foreignMetadataIsNotDecoded(String hex) {
         assertEquals(Optional.empty(), MemberMetaCodec.decode(bytes(hex)));
         assertFalse(MemberMetaCodec.isOurs(bytes(hex)));
+    }
+
+    @Test
+    void ignoresTheStandInDurationOfRuleSetThree() {
+        Bytes encoded = bytes("6d6c6a 01 03 03  01 01 08  06 05 13f21c5f 3c");
+        assertEquals(
+                Set.of(StandInState.digest("node-1")),
+                MemberMetaCodec.decode(encoded).orElseThrow().absence().standsInFor());
     }
 
     @Test

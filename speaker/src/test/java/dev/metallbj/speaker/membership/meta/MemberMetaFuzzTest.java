@@ -12,10 +12,8 @@ import dev.metallbj.speaker.membership.meta.MemberMeta.Interface;
 import dev.metallbj.speaker.membership.meta.MemberMeta.Reach;
 import dev.metallbj.speaker.membership.meta.MemberMeta.StandInState;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -136,9 +134,9 @@ final class MemberMetaFuzzTest {
     }
 
     private StandInState absence() {
-        Map<Integer, Integer> nodes = new HashMap<>();
+        Set<Integer> nodes = new HashSet<>();
         for (int i = random.nextInt(StandInState.MAX_NODES); i > 0; i--) {
-            nodes.put(random.nextInt(), 2 * random.nextInt(256));
+            nodes.add(random.nextInt());
         }
         return new StandInState(random.nextBoolean(), nodes);
     }
