@@ -19,6 +19,8 @@ import java.util.function.BooleanSupplier;
  */
 public final class ThrottledLists implements AutoCloseable {
     private static final String FLOW_CONTROL = "/apis/flowcontrol.apiserver.k8s.io/v1/";
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
+    private static final Duration OCCUPATION_TIMEOUT = Duration.ofSeconds(5);
 
     private final LocalApiServer server;
     private Process occupant;
@@ -58,9 +60,13 @@ public final class ThrottledLists implements AutoCloseable {
         config.setImpersonateUsername(user);
         try (KubernetesClient client = Clients.connect(config, "lab")) {
             await(() -> {
-                // The occupant is rejected if it arrives during another request.
-                occupant = occupant.isAlive() ? occupant : occupy();
-                return isThrottled(client, path);
+                if (Await.every(POLL_INTERVAL, OCCUPATION_TIMEOUT, () -> isThrottled(client, path))) {
+                    return true;
+                }
+                // The occupant is rejected if it arrives during another request. It may still wait for its input.
+                occupant.destroy();
+                occupant = occupy();
+                return false;
             });
         }
     }
@@ -86,7 +92,7 @@ public final class ThrottledLists implements AutoCloseable {
     }
 
     private static void await(BooleanSupplier condition) {
-        Await.require(Duration.ofMillis(100), Duration.ofSeconds(20), condition, () -> "the lists are not throttled");
+        Await.require(POLL_INTERVAL, Duration.ofSeconds(30), condition, () -> "the lists are not throttled");
     }
 
     private static boolean isThrottled(KubernetesClient client, String path) {

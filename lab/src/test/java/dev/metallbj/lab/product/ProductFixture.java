@@ -88,7 +88,10 @@ final class ProductFixture implements AutoCloseable {
         try {
             lab.nodes().forEach(node -> lab.segment().cutFromControlPlane(node.host()));
             ProductFixture product = new ProductFixture(lab, flags);
-            lab.apiServer().stop(); // the cut does not affect the controller, which is still starting
+            // The cut does not affect the controller, which may be ready by now.
+            product.controller.stop();
+            lab.apiServer().stop();
+            product.controller = lab.startController(flags);
             meanwhile.accept(product);
             lab.apiServer().start();
             lab.segment().heal();
