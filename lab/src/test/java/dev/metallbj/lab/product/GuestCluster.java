@@ -65,7 +65,10 @@ final class GuestCluster {
     /** Waits until only the node announces the IP. */
     void awaitAnnouncement(ServiceMonitor monitor, IpAddress ip, LabNode node) {
         monitor.watch(ip);
-        await(node + " announces " + ip, () -> monitor.history(ip).endsWith(sample -> isOnly(node, sample)));
+        assertTrue(
+                Await.until(TIMEOUT, () -> monitor.history(ip).endsWith(sample -> isOnly(node, sample))),
+                () -> "expected only " + node + " to announce " + ip + ": " + monitor.history(ip) + guest.log()
+                        + ProductFixture.log(hostSpeaker) + ProductFixture.log(thirdSpeaker));
     }
 
     /** Waits until the speakers can stand in for each other. */
