@@ -28,7 +28,7 @@ spec:
   containers:
   - name: test
     {{- include "metallb.image" $pod | nindent 4 }}
-    command: [/opt/metallb/java/bin/java, -XX:+UseSerialGC, -Xmx32m, -cp, "/opt/metallb/lib/*", dev.metallbj.controller.InstallationCheck]
+    command: [/opt/metallb/bin/metallb-check]
     args:
     - {{ .Release.Namespace }}
     - app.kubernetes.io/name={{ include "metallb.name" . }},app.kubernetes.io/instance={{ .Release.Name }},app.kubernetes.io/component in (controller,speaker)

@@ -658,8 +658,7 @@ class ChartIT {
         assertEquals(
                 "test", pod.at("/metadata/annotations").path("helm.sh/hook").asText());
         assertEquals(plain.container(DEPLOYMENT).path("image"), pod.at("/spec/containers/0/image"));
-        assertTrue(texts(pod.at("/spec/containers/0/command"))
-                .contains(dev.metallbj.controller.InstallationCheck.class.getName()));
+        assertEquals(List.of("/opt/metallb/bin/metallb-check"), texts(pod.at("/spec/containers/0/command")));
     }
 
     @Test

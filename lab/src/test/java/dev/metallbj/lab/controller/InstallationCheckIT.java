@@ -1,12 +1,12 @@
 package dev.metallbj.lab.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
-import dev.metallbj.controller.InstallationCheck;
 import dev.metallbj.lab.apiserver.LocalApiServer;
 import dev.metallbj.lab.apiserver.ThrottledLists;
+import dev.metallbj.lab.project.ProjectFiles;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
@@ -27,18 +27,20 @@ class InstallationCheckIT {
         try (LocalApiServer server =
                 LocalApiServer.builder().user(USER, "checks").startOnLoopback()) {
             createReadyPod(server);
-            String java = Path.of(System.getProperty("java.home"), "bin/java").toString();
-            ProcessBuilder command = new ProcessBuilder(
-                            java, InstallationCheck.class.getName(), "default", "app=web", "0")
-                    .redirectErrorStream(true);
-            command.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+            Path script = ProjectFiles.dist().resolve("controller/bin/metallb-check");
+            ProcessBuilder command =
+                    new ProcessBuilder(script.toString(), "default", "app=web", "0").redirectErrorStream(true);
+            command.environment().put("JAVA_HOME", System.getProperty("java.home"));
             command.environment().put("KUBECONFIG", server.kubeconfig(USER).toString());
 
             ThrottledLists throttled = new ThrottledLists(server, USER, "/api/v1/namespaces/default/pods");
             Process check = command.start();
             try {
                 try (throttled) {
-                    assertFalse(check.waitFor(Duration.ofSeconds(15)), "the check has given up");
+                    if (check.waitFor(Duration.ofSeconds(15))) {
+                        fail("the check has exited with " + check.exitValue() + ": "
+                                + check.inputReader().readAllAsString());
+                    }
                 }
                 assertTrue(check.waitFor(Duration.ofSeconds(60)));
                 assertEquals(0, check.exitValue(), check.inputReader().readAllAsString());
