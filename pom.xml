@@ -23,6 +23,7 @@
     <module>runtime</module>
     <module>controller</module>
     <module>speaker</module>
+    <module>image</module>
     <module>lab</module>
   </modules>
 
@@ -65,7 +66,8 @@
     <!-- A tag expression that selects unit tests. -->
     <unit.groups>any() | none()</unit.groups>
     <!-- The tags that the profiles integration and e2e omit. -->
-    <omitted.groups>slow,release,soak</omitted.groups>
+    <omitted.groups>slow,release,soak,${other.runtime}</omitted.groups>
+    <other.runtime>native</other.runtime>
     <!-- Versions before 3.6 do not report a class that an assumption in @BeforeAll skips. -->
     <surefire.version>3.6.1</surefire.version>
     <logback.test.configuration>${maven.multiModuleProjectDirectory}/lab/src/main/resources/logback.xml</logback.test.configuration>
@@ -385,6 +387,7 @@
             <outputName>libraries.cdx</outputName>
             <includeSystemScope>false</includeSystemScope>
             <excludeArtifactId>
+              <exclude>metallb-image</exclude>
               <exclude>metallb-lab</exclude>
             </excludeArtifactId>
           </configuration>
@@ -544,7 +547,20 @@
     <profile>
       <id>slow</id>
       <properties>
-        <omitted.groups>release,soak</omitted.groups>
+        <omitted.groups>release,soak,${other.runtime}</omitted.groups>
+      </properties>
+    </profile>
+    <!-- NATIVE=1: the lab runs the native binary, so the tests tagged native replace those tagged jvm. -->
+    <profile>
+      <id>native</id>
+      <activation>
+        <property>
+          <name>env.NATIVE</name>
+          <value>1</value>
+        </property>
+      </activation>
+      <properties>
+        <other.runtime>jvm</other.runtime>
       </properties>
     </profile>
     <!-- `make coverage`. The lab module merges the results of all modules. -->

@@ -19,32 +19,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 version=$(lab/setup/version.sh)
 image=${IMAGE:-localhost/metallb-java:$version}
 jdk=$(lab/setup/jdk.sh)
-# The timestamp of the image and of all its files; equal to project.build.outputTimestamp.
-export SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-1767225600}
-
-log() { printf '%s\n' "$*" >&2; }
-
-# OCI, the kernel and JNA each have their own names for CPU architectures.
-kernel_name() { # kernel_name ARCHITECTURE
-  case $1 in
-    amd64) echo x86_64 ;;
-    arm64) echo aarch64 ;;
-    ppc64le | riscv64 | s390x) echo "$1" ;;
-    *) log "PROCESSOR=$1 is not supported: use amd64, arm64, ppc64le, riscv64 or s390x"; exit 2 ;;
-  esac
-}
-jna_platform() {
-  case $architecture in
-    amd64) echo linux-x86-64 ;;
-    *) echo "linux-$(kernel_name "$architecture")" ;;
-  esac
-}
-
-host=$(uname -m)
-case $host in
-  x86_64) host=amd64 ;;
-  aarch64) host=arm64 ;;
-esac
+. image/common.sh
 architecture=${PROCESSOR:-$host}
 kernel_name "$architecture" >/dev/null
 work=$PWD/target/image
@@ -121,42 +96,6 @@ add_caches() {
   mkdir "$context/aot"
   cp "$caches"/*.aot "$context/aot"
   find "$context/aot" -exec touch -d "@$SOURCE_DATE_EPOCH" {} +
-}
-
-# Runs buildah with a private store, so that the build leaves nothing among the machine's images.
-in_store() { buildah --root "$work/store" --runroot "$work/store.run" "$@"; }
-remove_store() {
-  local mounted
-  for mounted in $(awk -v below="$work/store" 'index($2, below) == 1 { print $2 }' /proc/mounts | sort -r); do
-    umount "$mounted"
-  done
-  rm -rf "$work/store" "$work/store.run"
-}
-
-make_base_files() {
-  [ ! "$work/base.tar" -nt image/base.sh ] || return 0
-  log "building the base image from Debian 13 packages"
-  # Debian's name for the host's architecture is not always OCI's, so base.sh determines that one itself.
-  if [ "$architecture" = "$host" ]; then
-    image/base.sh "$work/base.tar"
-  else
-    image/base.sh "$work/base.tar" "$architecture"
-  fi >/dev/null
-}
-
-# Prints the base image in the form that FROM accepts.
-base_image() {
-  if [ -n "${BASE:-}" ]; then echo "$BASE"; return; fi
-  local container
-  make_base_files
-  if [ ! "$work/base.oci" -nt "$work/base.tar" ]; then
-    container=$(in_store from scratch)
-    in_store add --quiet "$container" "$work/base.tar" / >/dev/null
-    in_store config --arch "$architecture" "$container"
-    in_store commit --quiet --timestamp "$SOURCE_DATE_EPOCH" "$container" "oci-archive:$work/base.oci.part" >/dev/null
-    mv "$work/base.oci.part" "$work/base.oci"
-  fi
-  echo "oci-archive:$work/base.oci"
 }
 
 log "linking the Java runtime for $architecture"

@@ -30,16 +30,10 @@ can_train_in_cluster() {
   lab/apiserver/build.sh >/dev/null || { log "training without an API server: none could be installed"; return 1; }
 }
 
-# Runs both components on loopback, against the API responder in image/training. Needs no privileges.
+# Needs no privileges.
 train_alone() { # train_alone HOME
   local files=$work/training component
-  local keytool=("$jdk/bin/keytool" -keystore "$files/server.p12" -storepass training -alias server)
-  rm -rf "$files"
-  mkdir "$files"
-  "${keytool[@]}" -genkeypair -keyalg RSA -keysize 2048 -dname CN=training -ext san=ip:127.0.0.1 2>/dev/null
-  "${keytool[@]}" -exportcert -rfc >"$files/ca.crt"
-  "$jdk/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "$1/lib/*" \
-    image/training/LoopbackTraining.java "$1" "$files" || { tail -n 20 "$files"/*.log >&2; exit 1; }
+  image/loopback.sh "$jdk" "$1" "$files"
   for component in controller speaker; do
     create_cache $component "$1" "$files/$component.classes"
   done

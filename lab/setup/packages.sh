@@ -6,7 +6,7 @@
 #   --optional  Exit with 0 if something is missing. The tests that need it are skipped.
 set -euo pipefail
 
-# Columns: set, Debian package, a command or library that shows it is installed, and what it is.
+# Columns: set, Debian package, a command, library or header that shows it is installed, and what it is.
 readonly catalog='
 network    iproute2                     ip                   iproute2
 network    nftables                     nft                  nftables
@@ -28,6 +28,8 @@ image      buildah                      buildah              Buildah
 image      jq                           jq                   jq
 image      mmdebstrap                   mmdebstrap           mmdebstrap
 image      unzip                        unzip                unzip
+native     gcc                          gcc                  the GNU C compiler
+native     zlib1g-dev                   /usr/include/zlib.h  zlib development files
 emulation  qemu-user-static             qemu-aarch64-static  QEMU user-mode emulation, statically linked
 release    skopeo                       skopeo               Skopeo
 cluster    containerd                   containerd           containerd
@@ -37,9 +39,10 @@ cluster    tini                         tini-static          Tini
 cluster    docker-registry              docker-registry      Distribution registry
 '
 
-is_present() { # is_present COMMAND-OR-LIBRARY
+is_present() { # is_present EVIDENCE
   case "$1" in
     *.so) ldconfig -p | grep -F "$1." >/dev/null ;; # with -q, ldconfig would fail on a closed pipe
+    *.h) [ -r "$1" ] ;;
     *) command -v "$1" >/dev/null ;;
   esac
 }

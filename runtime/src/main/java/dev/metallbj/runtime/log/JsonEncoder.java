@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.event.KeyValuePair;
 
 /** Encodes a log event as one line of JSON, in the key order of behaviour 10. Thread-safe. */
-final class JsonEncoder extends EncoderBase<ILoggingEvent> {
+public final class JsonEncoder extends EncoderBase<ILoggingEvent> {
 
     /** Longer stack traces add little, and fill the node's disk when an error repeats. */
     private static final int MAX_FRAMES = 30;

@@ -47,6 +47,7 @@ public enum LogEvent {
     MEMBERLIST_SECRET_INVALID("memberlistSecretInvalid"),
     MEMBERLIST_SECRET_WITHOUT_OWNER("memberlistSecretWithoutOwner"),
     MEMBERS("members"),
+    MISSING_METADATA("missingMetadata"),
     NOT_ALLOWED("notAllowed"),
     NO_IMAGE_FOR_PROCESSOR("noImageForProcessor"),
     NO_STATUS_PAGE("noStatusPage"),

@@ -1,3 +1,5 @@
+package dev.metallbj.image.training;
+
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
@@ -6,6 +8,7 @@ import com.sun.net.httpserver.HttpsServer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -28,11 +31,12 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Records the classes of both components without privileges, against an {@link ApiResponder} on loopback. The run
- * covers startup, an IP assignment, a webhook call, gossip, a failed member, a scrape and shutdown.
+ * Runs both components without privileges, against an {@link ApiResponder} on loopback. The run covers startup, an IP
+ * assignment, a webhook call, gossip, a failed member, a scrape and shutdown. Components on a JVM record their classes.
  *
- * <p>Usage, from image/training.sh: {@code java LoopbackTraining.java HOME DIRECTORY}. HOME has the layout of
- * /opt/metallb. DIRECTORY contains server.p12 and ca.crt, and receives the logs and COMPONENT.classes.
+ * <p>Usage, from image/loopback.sh: {@code LoopbackTraining HOME DIRECTORY}. HOME has the layout of /opt/metallb.
+ * DIRECTORY contains server.p12 and ca.crt, and receives the logs and COMPONENT.classes. The exit code is 1 if a step
+ * fails.
  */
 final class LoopbackTraining {
     /** Generous, because the components may be emulated. */
@@ -69,12 +73,12 @@ final class LoopbackTraining {
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(
                         () -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly)));
-        int code = 1;
+        int code = 0;
         try {
             new LoopbackTraining(Path.of(args[0]), Path.of(args[1])).run();
-            code = 0;
         } catch (Exception e) {
             e.printStackTrace();
+            code = 1;
         }
         System.exit(code); // the server's threads would keep the JVM running
     }
@@ -120,7 +124,8 @@ final class LoopbackTraining {
         keys.init(KeyStore.getInstance(directory.resolve("server.p12").toFile(), KEY_PASSWORD), KEY_PASSWORD);
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(keys.getKeyManagers(), null, null);
-        HttpsServer server = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", new ApiResponder(store));
+        HttpsServer server = HttpsServer.create(
+                new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0, "/", new ApiResponder(store));
         server.setHttpsConfigurator(new HttpsConfigurator(tls));
         server.setExecutor(Executors.newCachedThreadPool());
         server.start();

@@ -1,0 +1,29 @@
+package dev.metallbj.image.binary;
+
+import dev.metallbj.controller.Controller;
+import dev.metallbj.controller.InstallationCheck;
+import dev.metallbj.runtime.cli.StartupException;
+import dev.metallbj.speaker.Speaker;
+import java.util.Arrays;
+
+/** The native binary's entry point. The first argument selects the component, which receives the other arguments. */
+public final class Launcher {
+    private static final int USAGE_ERROR = 2;
+
+    private Launcher() {}
+
+    /** Runs a component, and exits with its exit code. */
+    public static void main(String[] args) throws StartupException, InterruptedException {
+        System.setOut(new MissingMetadataLog(System.out));
+        String[] flags = Arrays.stream(args).skip(1).toArray(String[]::new);
+        switch (args.length == 0 ? "" : args[0]) {
+            case "controller" -> Controller.main(flags);
+            case "speaker" -> Speaker.main(flags);
+            case "check" -> InstallationCheck.main(flags);
+            default -> {
+                System.err.println("usage: metallb controller|speaker|check [ARGUMENT...]");
+                System.exit(USAGE_ERROR);
+            }
+        }
+    }
+}
