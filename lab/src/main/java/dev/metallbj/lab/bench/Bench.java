@@ -58,8 +58,7 @@ public final class Bench {
                     new FootprintBenchmark()),
             BenchmarkDefinition.of(
                     "startup",
-                    "restarts with 20 and 1,300 Services, with and without a 100m limit, compared with the previous"
-                            + " release",
+                    "restarts with 20 and 1,300 Services, with and without a 100m limit",
                     new StartupBenchmark()),
             BenchmarkDefinition.of(
                     "limits",
@@ -78,7 +77,7 @@ public final class Bench {
             BenchmarkDefinition.of("heap", "heap usage per Service", new RetainedHeapBenchmark()),
             BenchmarkDefinition.of(
                     "assignment",
-                    "bulk IP assignment, compared with a plain write loop and the previous release",
+                    "bulk IP assignment, compared with a plain write loop",
                     new BulkAssignmentBenchmark()),
             BenchmarkDefinition.quick(
                     "requests", "API requests per Service, by verb and resource", 35, new ApiRequestsBenchmark()),
@@ -234,15 +233,17 @@ public final class Bench {
 
     private void publish(Machine machine, Instant begin) throws IOException {
         Path json = ProjectFiles.get("lab/bench/bench.json");
-        Path page = ProjectFiles.get("docs/reference/performance.md");
         List<BenchmarkResult> complete = results.stream()
                 .filter(result -> PerformancePage.BENCHMARKS.contains(result.name()))
                 .filter(result -> !failures.contains(result.name()))
                 .toList();
         JsonReport.write(json, machine, options.effort(), begin, complete);
-        Files.writeString(page, PerformancePage.update(Files.readString(page), JsonReport.read(json)));
+        for (String name : PerformancePage.PAGES) {
+            Path page = ProjectFiles.get(name);
+            Files.writeString(page, PerformancePage.update(Files.readString(page), JsonReport.read(json)));
+        }
         List<String> names = complete.stream().map(BenchmarkResult::name).toList();
-        System.out.println("published " + names + ": lab/bench/bench.json, docs/reference/performance.md");
+        System.out.println("published " + names + " in lab/bench/bench.json and " + PerformancePage.PAGES);
     }
 
     private int summary() {

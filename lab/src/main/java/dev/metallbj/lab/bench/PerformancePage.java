@@ -4,8 +4,6 @@ import dev.metallbj.lab.bench.measure.Effort;
 import dev.metallbj.lab.bench.measure.MarkdownTable;
 import dev.metallbj.lab.bench.measure.Measure;
 import dev.metallbj.lab.bench.measure.Row;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,14 +13,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Generates the tables of {@code docs/reference/performance.md} from the published benchmark results.
+ * Generates the tables of the {@link #PAGES} from the published benchmark results.
  *
  * <p>Each table is between {@code <!-- bench NAME -->} and {@code <!-- end -->}; the rest of the page is left
- * unchanged. {@code <!-- bench NAME | COLUMN | COLUMN -->} selects columns. The page is for users, so it shows the
- * measured values without the project's internal targets, and without comparisons with earlier releases. A benchmark
- * needs no table.
+ * unchanged. {@code <!-- bench NAME | COLUMN | COLUMN -->} selects columns. A table shows the
+ * measured values without the project's internal targets. A benchmark needs no table.
  */
 final class PerformancePage {
+    /** The page for users, and the one for developers. */
+    static final List<String> PAGES = List.of("docs/reference/performance.md", "docs/development/benchmarks.md");
+
     /** The benchmarks whose results are published, and which {@code make bench} runs by default. */
     static final Set<String> BENCHMARKS = Set.of(
             "startup",
@@ -36,11 +36,6 @@ final class PerformancePage {
 
     private static final Pattern TABLE_MARKER =
             Pattern.compile("(?s)(<!-- bench ([a-z-]+)((?: \\| [^|>\\n]+)*) -->\n).*?(<!-- end -->)");
-
-    /** Benchmarks name an earlier release by its commit, and the working tree by {@link #CURRENT_BUILD}. */
-    private static final Pattern RELEASE_COMMIT = Pattern.compile("\\b[0-9a-f]{7,40}\\b");
-
-    private static final String CURRENT_BUILD = ", this build";
 
     private PerformancePage() {}
 
@@ -69,22 +64,16 @@ final class PerformancePage {
 
     private static String table(PublishedResult benchmark, List<String> columns) {
         List<Row> rows = columns.isEmpty() ? benchmark.rows() : chosen(benchmark, columns);
-        List<Row> values = rows.stream()
-                .filter(row -> !RELEASE_COMMIT.matcher(row.subject()).find())
-                .map(PerformancePage::forUsers)
-                .toList();
-        String table = new MarkdownTable(values).text();
-        LocalDate date = LocalDate.ofInstant(benchmark.begin(), ZoneOffset.UTC);
-        String samples = benchmark.effort() == Effort.QUICK ? " with few samples" : "";
-        return "\n" + table + "\nMeasured on " + date + samples + ": " + benchmark.machine() + ", load average "
-                + MarkdownTable.number(benchmark.load()) + ".\n";
+        List<Row> values = rows.stream().map(PerformancePage::forUsers).toList();
+        String samples = benchmark.effort() == Effort.QUICK ? "Measured with few samples.\n" : "";
+        return "\n" + new MarkdownTable(values).text() + "\n" + samples;
     }
 
     private static Row forUsers(Row row) {
         List<Measure> values = row.measures().stream()
                 .map(measure -> Measure.of(measure.name(), measure.value(), measure.unit()))
                 .toList();
-        return new Row(row.subject().replace(CURRENT_BUILD, ""), values);
+        return new Row(row.subject(), values);
     }
 
     /** Selects the columns, and omits rows that have none of them. */

@@ -14,7 +14,6 @@ import dev.metallbj.lab.bench.measure.Row;
 import dev.metallbj.lab.bench.reply.ArpLatencyBenchmark;
 import dev.metallbj.lab.bench.reply.ArpNoiseBenchmark;
 import dev.metallbj.lab.project.ProjectFiles;
-import dev.metallbj.lab.project.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +25,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 
 class PerformancePageTest {
     private static final String RESULTS = "lab/bench/bench.json";
@@ -47,7 +48,6 @@ class PerformancePageTest {
                 | fast     | 0.250    | –     |
                 | slow     | 2        | 1,300 |
 
-                Measured on 1970-01-01: 2 cores, 4096 MiB, Linux 6, OpenJDK 25, load average 0.500.
                 <!-- end -->
                 between
                 <!-- held -->
@@ -79,19 +79,6 @@ class PerformancePageTest {
     }
 
     @Test
-    void thePageOmitsEarlierReleases() {
-        List<Row> rows = List.of(
-                Row.of("3 nodes, this build", Measure.of("p50", 325, "ms")),
-                Row.of("3 nodes, " + Release.named("0.1.0").commit(), Measure.of("p50", 346, "ms")),
-                Row.of("speakers of " + Release.previous().commit() + ", meanwhile", Measure.of("p50", 320, "ms")));
-        var result = new PublishedResult("arp", Instant.EPOCH, MACHINE, Effort.FULL, 0.5, rows);
-
-        String page = PerformancePage.update("<!-- bench arp -->\n<!-- end -->\n", List.of(result));
-
-        assertTrue(page.contains("|----------|----------|\n| 3 nodes  | 325      |\n\n"), page);
-    }
-
-    @Test
     void rejectsAMarkerWithAnUnknownBenchmarkOrColumn() {
         var figures = List.of(published("arp"));
         var figure = assertThrows(
@@ -106,9 +93,10 @@ class PerformancePageTest {
     }
 
     /** With {@code -Ddocs.update=true}, regenerates the tables from the stored results without running a benchmark. */
-    @Test
-    void thePublishedPageShowsThePublishedNumbers() throws IOException {
-        Path file = ProjectFiles.get("docs/reference/performance.md");
+    @ParameterizedTest
+    @FieldSource("dev.metallbj.lab.bench.PerformancePage#PAGES")
+    void thePublishedPagesShowThePublishedNumbers(String name) throws IOException {
+        Path file = ProjectFiles.get(name);
         String page = Files.readString(file);
         String wanted = PerformancePage.update(page, JsonReport.read(ProjectFiles.get(RESULTS)));
         if (Boolean.getBoolean("docs.update")) {

@@ -10,10 +10,11 @@ import dev.metallbj.lab.bench.measure.Measure;
 import dev.metallbj.lab.bench.measure.Measurement;
 import dev.metallbj.lab.bench.measure.Progress;
 import dev.metallbj.lab.bench.measure.Row;
-import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.process.Child;
 import dev.metallbj.lab.process.Command;
+import dev.metallbj.lab.project.ProjectFiles;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -22,7 +23,7 @@ import java.util.function.ToDoubleFunction;
 
 /**
  * Measures how long the controller takes to assign IPs to Services that exist when it starts, compared with
- * {@link PlainLoop} and the previous release. They run alternately in the same lab, and are timed from process start.
+ * {@link PlainLoop}. The loop and the {@link Build#compared} builds run alternately in the same lab, and are timed from process start.
  */
 public final class BulkAssignmentBenchmark implements Measurement {
     private static final List<Integer> SIZES = List.of(1_000, 5_000, 10_000);
@@ -35,35 +36,36 @@ public final class BulkAssignmentBenchmark implements Measurement {
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
         List<Integer> sizes = SIZES.subList(0, effort.of(SIZES.size(), 1));
         try (Lab lab = BenchLab.start(0, BenchLab.LARGE_POOL, progress)) {
-            Build release = Build.baseline(lab.run());
             ManyServices services = ManyServices.empty(lab);
             for (int size : sizes) {
                 progress.step("creating Services up to " + size);
                 services.grow(size);
-                new Size(lab, services, release, progress).measure(rows);
+                new Size(lab, services, Build.compared(effort), progress).measure(rows);
             }
         }
     }
 
-    /** Compares the three at one number of Services. */
-    private record Size(Lab lab, ManyServices services, Build release, Progress progress) {
+    /** Compares the loop and the builds at one number of Services. */
+    private record Size(Lab lab, ManyServices services, List<Build> builds, Progress progress) {
         void measure(Consumer<Row> rows) {
             List<AssignmentTimer.Result> loops = new ArrayList<>();
-            List<AssignmentTimer.Result> controllers = new ArrayList<>();
-            List<AssignmentTimer.Result> releases = new ArrayList<>();
+            Map<Build, List<AssignmentTimer.Result>> controllers = new LinkedHashMap<>();
             for (int i = 0; i < ROUNDS; i++) {
                 loops.add(race("plain loop", this::startLoop));
-                controllers.add(race("controller", () -> startController(Build.current())));
-                releases.add(race(release.name(), () -> startController(release)));
+                for (Build build : builds) {
+                    controllers
+                            .computeIfAbsent(build, _ -> new ArrayList<>())
+                            .add(race(build.name(), () -> startController(build)));
+                }
             }
             String subject = MarkdownTable.number(services.count()) + " Services, ";
             rows.accept(new Row(subject + "plain loop", measures(loops)));
-            List<Measure> measures = new ArrayList<>(measures(controllers));
-            measures.add(ratio("ratio to plain loop", AssignmentTimer.Result::everything, controllers, loops));
-            measures.add(ratio("without start", r -> r.everything() - r.firstWrite(), controllers, loops));
-            measures.add(ratio("ratio to release", AssignmentTimer.Result::addresses, controllers, releases));
-            rows.accept(new Row(subject + "controller", measures));
-            rows.accept(new Row(subject + "controller of " + release.name(), measures(releases)));
+            controllers.forEach((build, results) -> {
+                List<Measure> measures = new ArrayList<>(measures(results));
+                measures.add(ratio("ratio to plain loop", AssignmentTimer.Result::everything, results, loops));
+                measures.add(ratio("without start", r -> r.everything() - r.firstWrite(), results, loops));
+                rows.accept(new Row(subject + build.name(), measures));
+            });
         }
 
         private AssignmentTimer.Result race(String name, Supplier<Child> program) {
@@ -91,8 +93,7 @@ public final class BulkAssignmentBenchmark implements Measurement {
         private Child startLoop() {
             Command command = Command.of(
                             "plain-loop",
-                            List.of(ComponentProcess.Kind.CONTROLLER
-                                    .startScript()
+                            List.of(ProjectFiles.get("target/dist/controller/bin/metallb-controller")
                                     .toString()))
                     .in(lab.segment().namespace())
                     .withEnvironment(Map.of(

@@ -4,7 +4,6 @@ import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.bench.fixture.BenchLab;
 import dev.metallbj.lab.bench.fixture.Build;
 import dev.metallbj.lab.bench.measure.Effort;
-import dev.metallbj.lab.bench.measure.Measure;
 import dev.metallbj.lab.bench.measure.Measurement;
 import dev.metallbj.lab.bench.measure.Progress;
 import dev.metallbj.lab.bench.measure.Row;
@@ -29,7 +28,7 @@ public final class RepeatedFailoverBenchmark implements Measurement {
 
     private final boolean comparesReleases;
 
-    /** @param comparesReleases whether to also build and measure the previous release */
+    /** @param comparesReleases whether to compare with the previous release, instead of comparing the images */
     public RepeatedFailoverBenchmark(boolean comparesReleases) {
         this.comparesReleases = comparesReleases;
     }
@@ -39,7 +38,7 @@ public final class RepeatedFailoverBenchmark implements Measurement {
         try (Run run = Run.begin()) {
             List<Build> builds = comparesReleases
                     ? List.of(Build.current(), Build.release(Release.previous(), run))
-                    : List.of(Build.current());
+                    : Build.compared(effort);
             for (int nodes : CLUSTER_SIZES) {
                 compare(builds, nodes, effort.of(20, 8), progress, rows);
             }
@@ -60,12 +59,7 @@ public final class RepeatedFailoverBenchmark implements Measurement {
                 clusters.values().forEach(cluster -> cluster.failAndReboot(1));
             }
         }
-        clusters.forEach((build, cluster) -> {
-            boolean hasLimits = build.equals(Build.current());
-            rows.accept(cluster.takeRow(
-                    nodes + " nodes, " + build.name(),
-                    hasLimits ? MEDIAN_LIMIT_MILLIS : Measure.NO_LIMIT,
-                    hasLimits ? LONGEST_LIMIT_MILLIS : Measure.NO_LIMIT));
-        });
+        clusters.forEach((build, cluster) -> rows.accept(
+                cluster.takeRow(nodes + " nodes, " + build.name(), MEDIAN_LIMIT_MILLIS, LONGEST_LIMIT_MILLIS)));
     }
 }

@@ -15,8 +15,6 @@ import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.process.Cgroup;
 import dev.metallbj.lab.process.ProcessUsage;
-import dev.metallbj.lab.project.ProjectFiles;
-import dev.metallbj.lab.project.Release;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.lab.run.Run;
 import dev.metallbj.lab.webhook.LoopbackWebhook;
@@ -31,7 +29,7 @@ import java.util.function.Consumer;
 
 /**
  * Measures the CPU and memory usage of an idle controller and three idle speakers, which only renew the Lease, gossip
- * and keep their watches open. Three speakers of the previous release run beside them, in a cluster without Services.
+ * and keep their watches open. Each of the {@link Build#compared} builds has its own cluster, and all run at the same time.
  */
 public final class IdleBenchmark implements Measurement {
     private static final int TYPICAL_SERVICES = 1_300;
@@ -65,94 +63,93 @@ public final class IdleBenchmark implements Measurement {
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
         Duration period = Duration.ofSeconds(effort.of(60, 30));
-        // Evict the files from the page cache, as on a node with a new image. A page is charged to the cgroup that
-        // reads it first.
-        Commands.run(
-                "find",
-                "-L",
-                ProjectFiles.dist().toString(),
-                "-type",
-                "f",
-                "-exec",
-                "dd",
-                "if={}",
-                "iflag=nocache",
-                "count=0",
-                "status=none",
-                ";");
-        try (Lab lab = BenchLab.startGossiping(Lab.builder().nodes(NODES), progress);
-                Lab reference = startReference(lab.run(), progress)) {
-            List<ComponentProcess> released =
-                    reference.nodes().stream().map(reference::startSpeaker).toList();
-            LoopbackWebhook.withCertificate(lab);
-            ManyServices services = ManyServices.empty(lab);
-            List<MeasuredComponent> components = new ArrayList<>();
-            Cgroup group = Cgroup.create(lab.run(), "controller", MILLI_CPU, MEMORY);
-            components.add(new MeasuredComponent(
-                    "controller",
-                    lab.startController(LoopbackWebhook.FLAGS, Map.of(), Optional.of(group)),
-                    group,
-                    CONTROLLER));
-            for (LabNode node : lab.nodes()) {
-                group = Cgroup.create(lab.run(), node.name(), MILLI_CPU, MEMORY);
-                components.add(new MeasuredComponent(
-                        "speaker " + components.size(),
-                        lab.startSpeaker(node, List.of(), Map.of(), Optional.of(group)),
-                        group,
-                        SPEAKER));
-            }
-            components.forEach(one -> one.component.awaitReady(TIMEOUT));
+        try (Run run = Run.begin()) {
+            List<Cluster> clusters = Build.compared(effort).stream()
+                    .map(build -> start(build, run, progress))
+                    .toList();
             for (int count : List.of(0, TYPICAL_SERVICES)) {
                 progress.step(count + " Services; waiting until nothing has been written for a minute");
-                services.grow(count);
+                clusters.forEach(cluster -> cluster.services.grow(count));
                 long probesEnd = System.nanoTime()
                         + CONFLICT_PROBE_TIME
                                 .multipliedBy(count)
                                 .dividedBy(NODES)
                                 .toNanos();
-                awaitQuiet(lab);
+                awaitQuiet(clusters);
                 Await.pause(Duration.ofNanos(Math.max(0, probesEnd - System.nanoTime())));
                 progress.step("measuring for " + period.toSeconds() + " s");
-                components.forEach(MeasuredComponent::begin);
-                double before = cpuSeconds(released);
+                clusters.forEach(cluster -> cluster.components.forEach(MeasuredComponent::begin));
                 Await.pause(period);
-                double perMinute = (cpuSeconds(released) - before) / NODES * 60 / period.toSeconds();
-                components.forEach(one -> rows.accept(one.row(count, period)));
-                rows.accept(Row.of(
-                        "speakers of " + Release.previous().commit() + ", meanwhile",
-                        Measure.of("CPU", perMinute, "s/min")));
+                for (Cluster cluster : clusters) {
+                    String suffix = String.format(Locale.ROOT, ", %,d Services, %s", count, cluster.build.name());
+                    rows.accept(mean("controller" + suffix, cluster.components.subList(0, 1), period));
+                    rows.accept(mean("speaker" + suffix, cluster.components.subList(1, 1 + NODES), period));
+                }
             }
         }
     }
 
-    private static Lab startReference(Run run, Progress progress) {
-        Build release = Build.release(Release.previous(), run);
-        return BenchLab.startGossiping(Lab.builder().nodes(NODES).dist(release.dist()), progress);
+    private static Row mean(String subject, List<MeasuredComponent> components, Duration period) {
+        List<List<Measure>> all =
+                components.stream().map(one -> one.measure(period)).toList();
+        List<Measure> means = new ArrayList<>();
+        for (Measure first : all.getFirst()) {
+            int column = means.size();
+            double mean = all.stream()
+                    .mapToDouble(measures -> measures.get(column).value())
+                    .average()
+                    .orElseThrow();
+            means.add(new Measure(first.name(), mean, first.unit(), first.limit(), first.isMinimum()));
+        }
+        return new Row(subject, means);
     }
 
-    private static double cpuSeconds(List<ComponentProcess> speakers) {
-        return speakers.stream()
-                .mapToDouble(
-                        speaker -> ProcessUsage.cpu(speaker.process().pid()).toNanos() / 1e9)
-                .sum();
+    private record Cluster(Build build, Lab lab, ManyServices services, List<MeasuredComponent> components) {}
+
+    private static Cluster start(Build build, Run run, Progress progress) {
+        Lab lab = BenchLab.startGossiping(Lab.builder().nodes(NODES).dist(build.dist()), progress);
+        run.onClose(lab);
+        LoopbackWebhook.withCertificate(lab);
+        // Evict the files from the page cache, as on a node with a new image. A page is charged to the cgroup that
+        // reads it first.
+        Commands.run(
+                "sh",
+                "-c",
+                "find -L \"$0\" -type f -exec dd if={} iflag=nocache count=0 status=none ';'",
+                build.dist().toString());
+        List<MeasuredComponent> components = new ArrayList<>();
+        Cgroup group = Cgroup.create(lab.run(), "controller", MILLI_CPU, MEMORY);
+        components.add(new MeasuredComponent(
+                lab.startController(LoopbackWebhook.FLAGS, Map.of(), Optional.of(group)), group, CONTROLLER));
+        for (LabNode node : lab.nodes()) {
+            group = Cgroup.create(lab.run(), node.name(), MILLI_CPU, MEMORY);
+            components.add(new MeasuredComponent(
+                    lab.startSpeaker(node, List.of(), Map.of(), Optional.of(group)), group, SPEAKER));
+        }
+        components.forEach(one -> one.component.awaitReady(TIMEOUT));
+        return new Cluster(build, lab, ManyServices.empty(lab), components);
     }
 
     /** Homes, statuses and Events are rate limited, so their writes continue after the last IP is assigned. */
-    private static void awaitQuiet(Lab lab) {
+    private static void awaitQuiet(List<Cluster> clusters) {
         long begin = System.nanoTime();
         long lastWrite = begin;
-        long writes = writes(lab);
+        long writes = writes(clusters);
         while (System.nanoTime() - lastWrite < QUIET_PERIOD.toNanos()) {
             if (lastWrite - begin > TIMEOUT.toNanos()) {
                 throw new IllegalStateException("the components still write after " + TIMEOUT.toMinutes() + " min");
             }
             Await.pause(POLL_INTERVAL);
-            long current = writes(lab);
+            long current = writes(clusters);
             if (current != writes) {
                 writes = current;
                 lastWrite = System.nanoTime();
             }
         }
+    }
+
+    private static long writes(List<Cluster> clusters) {
+        return clusters.stream().mapToLong(cluster -> writes(cluster.lab)).sum();
     }
 
     private static long writes(Lab lab) {
@@ -164,15 +161,13 @@ public final class IdleBenchmark implements Measurement {
 
     /** A component and its resource usage at the start of the measurement. */
     private static final class MeasuredComponent {
-        private final String subject;
         private final ComponentProcess component;
         private final Cgroup group;
         private final Targets targets;
         private Duration cpu = Duration.ZERO;
         private Map<Path, Long> waits = Map.of();
 
-        MeasuredComponent(String subject, ComponentProcess component, Cgroup group, Targets targets) {
-            this.subject = subject;
+        MeasuredComponent(ComponentProcess component, Cgroup group, Targets targets) {
             this.component = component;
             this.group = group;
             this.targets = targets;
@@ -187,11 +182,10 @@ public final class IdleBenchmark implements Measurement {
             waits = ProcessUsage.waits(pid());
         }
 
-        Row row(int services, Duration period) {
+        List<Measure> measure(Duration period) {
             ProcessUsage usage = ProcessUsage.of(pid());
             double seconds = period.toNanos() / 1e9;
-            return Row.of(
-                    String.format(Locale.ROOT, "%s, %,d Services", subject, services),
+            return List.of(
                     Measure.of("CPU", usage.cpu().minus(cpu).toNanos() / 1e9 * 60 / seconds, "s/min")
                             .below(targets.cpu + 0.001),
                     Measure.of("wakeups", newWaits() / seconds, "1/s"),

@@ -20,6 +20,7 @@ import dev.metallbj.lab.process.Cgroup;
 import dev.metallbj.lab.webhook.LoopbackWebhook;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,8 +30,8 @@ import java.util.function.Function;
 
 /**
  * Restarts the one of three speakers that announces all IPs, and the controller, with and without a 100m CPU limit. A speaker is timed until its
- * first announcement, and the controller until it has assigned an IP to a new Service. This build and the previous
- * release start alternately in the same lab.
+ * first announcement, and the controller until it has assigned an IP to a new Service. The {@link Build#compared}
+ * builds start alternately in the same lab.
  */
 public final class StartupBenchmark implements Measurement {
     private static final List<Integer> SIZES = List.of(20, 1_300);
@@ -42,14 +43,18 @@ public final class StartupBenchmark implements Measurement {
             throw new IllegalStateException("cannot apply resource limits: " + reason);
         });
         try (Lab lab = BenchLab.startGossiping(Lab.builder().nodes(3), progress)) {
-            Starts starts = new Starts(lab, progress);
+            Starts starts = new Starts(lab, Build.compared(effort), progress);
             for (int size : SIZES.subList(0, effort.of(SIZES.size(), 1))) {
                 starts.grow(size);
                 String subject = ", " + MarkdownTable.number(size) + " Services";
-                rows.accept(starts.compare("speaker" + subject, false, effort.of(3, 1), starts::speaker));
-                rows.accept(starts.compare("speaker" + subject + ", 100m", true, 1, starts::speaker));
-                rows.accept(starts.compare("controller" + subject, false, effort.of(3, 1), starts::controller));
-                rows.accept(starts.compare("controller" + subject + ", 100m", true, 1, starts::controller));
+                starts.compare("speaker" + subject, false, effort.of(3, 1), starts::speaker)
+                        .forEach(rows);
+                starts.compare("speaker" + subject + ", 100m", true, 1, starts::speaker)
+                        .forEach(rows);
+                starts.compare("controller" + subject, false, effort.of(3, 1), starts::controller)
+                        .forEach(rows);
+                starts.compare("controller" + subject + ", 100m", true, 1, starts::controller)
+                        .forEach(rows);
             }
         }
     }
@@ -67,14 +72,14 @@ public final class StartupBenchmark implements Measurement {
     private static final class Starts {
         private final Lab lab;
         private final Progress progress;
-        private final Build release;
+        private final List<Build> builds;
         private final ManyServices services;
         private int cgroups;
 
-        Starts(Lab lab, Progress progress) {
+        Starts(Lab lab, List<Build> builds, Progress progress) {
             this.lab = lab;
             this.progress = progress;
-            this.release = Build.baseline(lab.run());
+            this.builds = builds;
             this.services = ManyServices.empty(lab);
             LoopbackWebhook.withCertificate(lab);
             for (LabNode node : lab.nodes().subList(1, lab.nodes().size())) {
@@ -94,23 +99,22 @@ public final class StartupBenchmark implements Measurement {
             speaker.stop();
         }
 
-        Row compare(String subject, boolean isLimited, int rounds, BiFunction<Build, Cgroup, Start> start) {
-            List<Start> own = new ArrayList<>();
-            List<Start> released = new ArrayList<>();
+        List<Row> compare(String subject, boolean isLimited, int rounds, BiFunction<Build, Cgroup, Start> start) {
+            Map<Build, List<Start>> starts = new LinkedHashMap<>();
             for (int i = 0; i < rounds; i++) {
                 progress.step(subject + ", round " + (i + 1) + " of " + rounds);
-                released.add(start.apply(release, newCgroup(isLimited)));
-                own.add(start.apply(Build.current(), newCgroup(isLimited)));
+                for (Build build : builds) {
+                    starts.computeIfAbsent(build, _ -> new ArrayList<>()).add(start.apply(build, newCgroup(isLimited)));
+                }
             }
-            return Row.of(
-                    subject,
-                    Measure.of("CPU", median(own, Start::cpu), "s"),
-                    Measure.of("working", median(own, Start::working), "s"),
-                    Measure.of("ready", median(own, Start::ready), "s"),
-                    Measure.of("CPU, ratio to release", median(own, Start::cpu) / median(released, Start::cpu), ""),
-                    Measure.of(
-                            "ready, ratio to release", median(own, Start::ready) / median(released, Start::ready), ""),
-                    Measure.of("runs", rounds, ""));
+            return starts.entrySet().stream()
+                    .map(each -> Row.of(
+                            subject + ", " + each.getKey().name(),
+                            Measure.of("CPU", median(each.getValue(), Start::cpu), "s"),
+                            Measure.of("working", median(each.getValue(), Start::working), "s"),
+                            Measure.of("ready", median(each.getValue(), Start::ready), "s"),
+                            Measure.of("runs", rounds, "")))
+                    .toList();
         }
 
         private static double median(List<Start> starts, Function<Start, Duration> value) {
