@@ -2,7 +2,7 @@
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
 MAKEFLAGS += --no-print-directory
-export REGISTRY PLAIN_HTTP TAG
+export REGISTRY PLAIN_HTTP TAG NATIVE
 
 # Prerequisites run from left to right: for example, the API server must exist before `dist` trains the AOT caches.
 .NOTPARALLEL:
@@ -23,6 +23,10 @@ LAB_JAVA = '$(JDK)/bin/java' --enable-native-access=ALL-UNNAMED --sun-misc-unsaf
 QUICK_TESTS := $(CURDIR)/lab/quick-tests.txt
 IS_ROOT := $(filter 0,$(shell id -u))
 comma := ,
+# With NATIVE=1, the lab runs the native binary instead of the JVM.
+IS_NATIVE = $(filter 1,$(NATIVE))
+IF_NATIVE = $(if $(IS_NATIVE),native-components)
+TRAIN = $(if $(IS_NATIVE),,-Dtraining.skip=false)
 
 .PHONY: help
 help:
@@ -31,17 +35,17 @@ help:
 ##@ Try
 .PHONY: demo demo-bgp cluster
 
-demo: network apiserver dist ## Run the layer 2 demo in network namespaces. KEEP=1 leaves it running.
+demo: network apiserver dist $(IF_NATIVE) ## Run the layer 2 demo in network namespaces. KEEP=1 leaves it running; NATIVE=1 uses the native binary.
 	@$(PACKAGE) -Pdemo -Ddemo.args='$(if $(KEEP),--keep)'
 
-demo-bgp: network routers apiserver dist ## Run the BGP demo with a real router.
+demo-bgp: network routers apiserver dist $(IF_NATIVE) ## Run the BGP demo with a real router.
 	@$(PACKAGE) -Pdemo -Ddemo.args=--bgp
 
-cluster: cluster-parts image ## Install the image and chart on a local three-node cluster, then drain, fail and upgrade nodes. KEEP=1 leaves it running.
+cluster: cluster-parts $(if $(IS_NATIVE),native,image) ## Install the image and chart on a local three-node cluster, then drain, fail and upgrade nodes. KEEP=1 leaves it running.
 	@$(LAB_JAVA) dev.metallbj.lab.cluster.product.ClusterDemo $(if $(KEEP),--keep)
 
 ##@ Test
-.PHONY: lint check test test-remaining test-all coverage e2e e2e-cluster e2e-k3s test-release test-kubernetes fuzz simulation soak bench bench-quick lint-workflows
+.PHONY: lint check test test-remaining test-native test-all coverage e2e e2e-cluster e2e-k3s test-release test-kubernetes fuzz simulation soak bench bench-quick lint-workflows
 
 lint: toolchain ## Run Error Prone, NullAway and the format check. Can run at the same time as the tests.
 	@$(MVN) -Plint test-compile spotless:check
@@ -49,18 +53,23 @@ lint: toolchain ## Run Error Prone, NullAway and the format check. Can run at th
 check: lint ## Run the linters and the unit tests. Needs only a JDK and Maven.
 	@$(VERIFY)
 
-test: toolchain apiserver helm ## Run the unit tests and the integration tests in lab/quick-tests.txt. The network namespace tests need root.
+test: toolchain apiserver helm $(IF_NATIVE) ## Run the unit tests and the integration tests in lab/quick-tests.txt. The network namespace tests need root.
 	@$(PACKAGES) --optional network browser routers lint
-	@$(VERIFY) -Pintegration -Dtraining.skip=false -Dfailsafe.includesFile='$(QUICK_TESTS)' '-Dunit.groups=!long'
+	@$(VERIFY) -Pintegration $(TRAIN) -Dfailsafe.includesFile='$(QUICK_TESTS)' '-Dunit.groups=!long'
 
-test-remaining: toolchain apiserver helm ## Run the long simulations and the integration tests that make test omits. SLOW=1 adds those tagged slow.
+test-remaining: toolchain apiserver helm $(IF_NATIVE) ## Run the long simulations and the integration tests that make test omits. SLOW=1 adds those tagged slow.
 	@$(PACKAGES) --optional network gossip monitoring browser routers proxy lint
-	@$(VERIFY) -Pintegration -Dtraining.skip=false -Dfailsafe.excludesFile='$(QUICK_TESTS)' \
+	@$(VERIFY) -Pintegration $(TRAIN) -Dfailsafe.excludesFile='$(QUICK_TESTS)' \
 		-Dunit.groups=long -Djapicmp.skip=true
 
+test-native: export NATIVE = 1
+test-native: cluster-parts routers image native ## Run the tests in lab/native-tests.txt against the native image. NATIVE=1 makes the other test targets use it.
+	@$(PACKAGES) --optional browser monitoring proxy emulation
+	@$(VERIFY) -Pintegration,e2e -DskipUnitTests -Dfailsafe.includesFile='$(CURDIR)/lab/native-tests.txt'
+
 test-all: ## Run the linters and all tests except those tagged release or soak. Omits the cluster tests without root.
-	@$(MAKE) SLOW=1 lint test test-remaining $(if $(IS_ROOT),e2e)
-	@$(if $(IS_ROOT),,echo "Skipped make e2e: the tests with real kubelets need root.")
+	@$(MAKE) SLOW=1 lint test test-remaining $(if $(IS_ROOT),e2e test-native)
+	@$(if $(IS_ROOT),,echo "Skipped make e2e and make test-native: the tests with real kubelets need root.")
 
 coverage: toolchain ## Run the unit tests and write a coverage report to lab/target/site/jacoco-aggregate.
 	@$(VERIFY) -Pcoverage
@@ -68,7 +77,7 @@ coverage: toolchain ## Run the unit tests and write a coverage report to lab/tar
 e2e: ## Test the image and chart with real kubelets: as root on a local cluster, otherwise on k3s in Docker. SLOW=1 adds the tests tagged slow.
 	@$(MAKE) $(if $(IS_ROOT),e2e-cluster,e2e-k3s)
 
-e2e-cluster: cluster-parts routers image previous
+e2e-cluster: cluster-parts routers image $(if $(IS_NATIVE),native) previous
 	@$(PACKAGES) emulation
 	@$(VERIFY) -Pe2e -DskipUnitTests
 
@@ -107,10 +116,10 @@ soak: toolchain ## Run the tests in lab/soak/list.txt, which take hours. ONLY=na
 
 # As with kubeadm. Otherwise a watch on a resource that never changes gets no bookmarks, and is restarted as idle.
 bench: export ETCD_EXPERIMENTAL_WATCH_PROGRESS_NOTIFY_INTERVAL = 5s
-bench: network routers apiserver dist ## Run the published benchmarks (50 minutes). ONLY=name,name selects any benchmarks; QUICK=1 takes fewer samples; DOCS=1 updates the manual.
+bench: network routers apiserver dist $(if $(QUICK),$(IF_NATIVE),native-components) ## Run the published benchmarks (an hour). ONLY=name,name selects any benchmarks; QUICK=1 takes fewer samples; DOCS=1 updates the manual.
 	@$(PACKAGES) image bench
 	@image/build.sh --components
-	@$(PACKAGE) -Pbench -Dbench.dist='$(CURDIR)/target/image/installed/components' \
+	@$(PACKAGE) -Pbench -Dbench.dist='$(CURDIR)/target/$(if $(IS_NATIVE),native,image/installed)/components' \
 		-Dbench.args='$(if $(QUICK),--quick) $(if $(ONLY),--only=$(ONLY)) $(if $(DOCS),--docs)'
 
 bench-quick: ## Run a selection of the benchmarks with few samples (4 minutes).
@@ -120,15 +129,23 @@ lint-workflows: ## Check the GitHub Actions workflows.
 	@"$$(lab/actionlint/build.sh)/actionlint" -shellcheck= -pyflakes=
 
 ##@ Build
-.PHONY: dist image chart-repo sbom bill libraries advisories clean
+.PHONY: dist image native native-components chart-repo sbom bill libraries advisories clean
 
 dist: toolchain ## Build the controller and the speaker into target/dist.
 	@echo "Building target/dist"
-	@$(PACKAGE) -Dtraining.skip=false
+	@$(PACKAGE) $(TRAIN)
 
 image: sbom trainer ## Build the image as an OCI archive in target/image. IMAGE=registry.example/you/metallb-java:TAG names it.
 	@$(PACKAGES) image
 	@image/build.sh
+
+native: sbom ## Build the native image as an OCI archive in target/native (12 minutes, 6 GB of memory). IMAGE= names it; GRAALVM_HOME selects the compiler.
+	@$(PACKAGES) image
+	@image/native/build.sh
+
+native-components: sbom
+	@$(PACKAGES) image
+	@image/native/build.sh --components
 
 chart-repo: ## Package the chart into target/chart-repo. IMAGE=NAME:TAG sets its default image; PROCESSORS="amd64 arm64" lists that image's architectures.
 	@lab/helm/repository.sh target/chart-repo '$(IMAGE)'

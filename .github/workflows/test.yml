@@ -10,12 +10,16 @@ on:
         description: The command to run instead of .ci/run
         type: string
         required: true
+      graalvm:
+        description: Whether to install GraalVM, instead of assembling its substitute
+        type: boolean
+        default: false
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.ref }}-${{ inputs.command }}
   cancel-in-progress: true
 
 jobs:
@@ -39,6 +43,17 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
+      # This sets GRAALVM_HOME.
+      - if: inputs.graalvm
+        uses: graalvm/setup-graalvm@v1
+        with:
+          distribution: graalvm-community
+          java-version: '25'
+          set-java-home: 'false'
+          github-token: ${{ github.token }}
+      # The substitute's script installs these itself.
+      - if: inputs.graalvm
+        run: lab/setup/packages.sh native
       - uses: actions/cache@v5
         with:
           # Maven takes the home directory from /etc/passwd, while the scripts use HOME, which is /github/home.

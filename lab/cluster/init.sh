@@ -41,9 +41,17 @@ mount_filesystems() {
   mount -t sysfs sysfs /sys
   "$mount_cgroups"
   mount -t tmpfs -o mode=755 run /run
-  mount -t tmpfs -o mode=755 log /var/log
-  mkdir -p containerd kubelet cni
+  mkdir -p containerd kubelet cni log/pods
+  mount --bind log /var/log
   mount --make-rshared /
+}
+
+# The kubelet deletes a Pod's logs with the Pod. Hard links keep them, for the lab to search when the run ends.
+keep_pod_logs() {
+  mkdir -p ../pod-logs
+  while sleep 1; do
+    cp --recursive --link --no-clobber log/pods/. ../pod-logs 2>/dev/null || true
+  done
 }
 
 # A real reboot destroys the Pods' network namespaces. Here, old connections keep them alive for a while, and they would
@@ -170,6 +178,7 @@ until ctr version >/dev/null 2>&1; do
   sleep 0.05
 done
 import_images || { echo "images could not be imported:"; tail -n 5 images.log; } &
+keep_pod_logs &
 await_file kubelet.kubeconfig
 "$KUBERNETES_PROGRAMS/kubelet" --config=kubelet.yaml --kubeconfig=kubelet.kubeconfig --hostname-override="$NODE_NAME" --node-ip="$NODE_IP" \
   --root-dir="$NODE_FOLDER/kubelet" --cert-dir="$NODE_FOLDER/pki" >>kubelet.log 2>&1 &

@@ -34,7 +34,7 @@ class MakefileIT {
     @Test
     void testAllRunsTheListedClassesAndThenTheOthers() {
         String steps = steps("test-all");
-        List<String> selections = Pattern.compile("-Dfailsafe\\.(\\w+)='.*/(lab/.*?)'")
+        List<String> selections = Pattern.compile("-Dfailsafe\\.(\\w+)='.*/(lab/quick.*?)'")
                 .matcher(steps)
                 .results()
                 .map(option -> option.group(1) + " " + option.group(2))
@@ -55,6 +55,13 @@ class MakefileIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"test", "test-remaining", "e2e-cluster", "demo"})
+    void buildsTheNativeBinaryOnlyOnRequest(String target) {
+        assertFalse(steps(target).contains("image/native/build.sh"), target);
+        assertTrue(steps(target, "1").contains("image/native/build.sh"), target);
+    }
+
     @Test
     void releaseTestsRunBeforePublishing() {
         String steps = steps("release");
@@ -63,13 +70,18 @@ class MakefileIT {
     }
 
     private static String steps(String target) {
-        // With JDK set, make does not run the script that searches for one. SLOW may be inherited from make test-all.
+        return steps(target, "");
+    }
+
+    private static String steps(String target, String nativeSwitch) {
+        // With JDK set, make does not run the script that searches for one. SLOW and NATIVE may be inherited.
         return Commands.run(
                 "make",
                 "--dry-run",
                 "--directory=" + ProjectFiles.root(),
                 target,
                 "SLOW=",
+                "NATIVE=" + nativeSwitch,
                 "JDK=" + System.getProperty("java.home"));
     }
 }

@@ -6,17 +6,19 @@ import dev.metallbj.lab.project.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks the list of {@code make test}, because Maven silently ignores a class that was renamed. */
+/** Checks the lists of {@code make test} and {@code make test-native}, because Maven silently ignores a class that was renamed. */
 class QuickTestsTest {
-    @Test
-    void everyListedClassExists() throws IOException {
-        List<String> missing = Files.readAllLines(ProjectFiles.get("lab/quick-tests.txt")).stream()
+    @ParameterizedTest
+    @ValueSource(strings = {"lab/quick-tests.txt", "lab/native-tests.txt"})
+    void everyListedClassExists(String list) throws IOException {
+        List<String> missing = Files.readAllLines(ProjectFiles.get(list)).stream()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .filter(line ->
                         !Files.exists(ProjectFiles.get("lab/src/test/java").resolve(line)))
                 .toList();
-        assertEquals(List.of(), missing, "update lab/quick-tests.txt");
+        assertEquals(List.of(), missing, "update " + list);
     }
 }

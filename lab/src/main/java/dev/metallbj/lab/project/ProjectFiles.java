@@ -36,14 +36,32 @@ public final class ProjectFiles {
         return BuildScript.run("lab/setup/version.sh").toString();
     }
 
-    /** Returns the image archive that {@code make image} builds. */
+    /** Returns whether the lab runs the native binary instead of the JVM, which {@code NATIVE=1} selects. */
+    public static boolean isNative() {
+        return "1".equals(System.getenv("NATIVE"));
+    }
+
+    /** Returns the archive of the image under test. */
     public static Path image() {
+        return isNative() ? root().resolve("target/native/metallb-java-" + version() + ".tar") : jvmImage();
+    }
+
+    /** Returns the image archive that {@code make image} builds. */
+    public static Path jvmImage() {
         return root().resolve("target/image/metallb-java-" + version() + ".tar");
     }
 
-    /** Returns the directory of the built components: the property {@code metallb.dist}, or {@code target/dist}. */
+    /** Returns the directory of the components under test. The property {@code metallb.dist} overrides it. */
     public static Path dist() {
         String property = System.getProperty("metallb.dist", "");
-        return property.isEmpty() ? root().resolve("target/dist") : Path.of(property);
+        if (!property.isEmpty()) {
+            return Path.of(property);
+        }
+        return isNative() ? nativeDist() : root().resolve("target/dist");
+    }
+
+    /** Returns the directory of the components that {@code make native} builds. */
+    public static Path nativeDist() {
+        return root().resolve("target/native/components");
     }
 }

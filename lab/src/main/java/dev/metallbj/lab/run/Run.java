@@ -1,12 +1,14 @@
 package dev.metallbj.lab.run;
 
 import dev.metallbj.lab.linux.ProcessId;
+import dev.metallbj.lab.project.ProjectFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -87,7 +89,11 @@ public final class Run implements AutoCloseable {
         closeables.push(closeable);
     }
 
-    /** Closes the registered resources, then removes the recorded ones. Idempotent; a concurrent caller waits. */
+    /**
+     * Closes the registered resources, then removes the recorded ones. Idempotent; a concurrent caller waits.
+     *
+     * @throws IllegalStateException after the cleanup, if a native binary has logged that it lacks metadata
+     */
     @Override
     public synchronized void close() {
         if (closed) {
@@ -96,9 +102,13 @@ public final class Run implements AutoCloseable {
         closed = true;
         closeables.forEach(Run::closeQuietly);
         closeables.clear();
+        List<String> missing = ProjectFiles.isNative() ? MissingMetadata.find(directory()) : List.of();
         RunCleaner.remove(records);
         if (!Thread.currentThread().equals(hook)) {
             removeHook();
+        }
+        if (!missing.isEmpty()) {
+            throw new IllegalStateException("the native binary lacks metadata:\n" + String.join("\n", missing));
         }
     }
 

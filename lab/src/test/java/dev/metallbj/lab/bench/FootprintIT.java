@@ -111,21 +111,30 @@ class FootprintIT {
             assertHealthy(speaker, speakerLimits);
             assertRequestCounts(AnnouncementCounter.share(
                     node, lab.nodes(), watch.addresses().values()));
-            assertClassAndThreadCounts(controller, "controller", CONTROLLER_CLASSES);
-            assertClassAndThreadCounts(speaker, "speaker", SPEAKER_CLASSES);
+            assertThreadCount(controller, "controller");
+            assertThreadCount(speaker, "speaker");
+            if (!ProjectFiles.isNative()) {
+                assertClassCount("controller", CONTROLLER_CLASSES);
+                assertClassCount("speaker", SPEAKER_CLASSES);
+            }
         }
     }
 
-    /** Checks the class and thread counts. Each class costs about 7 KiB of memory, and each thread 100 KiB. */
-    private void assertClassAndThreadCounts(ComponentProcess component, String name, int classes) {
+    /** Each class costs about 7 KiB of memory. */
+    private void assertClassCount(String name, int classes) {
         int loaded = loadedClasses(name);
-        // The threads that write statuses and Events exit after ten idle seconds.
-        Await.every(POLL_INTERVAL, TIMEOUT, () -> threads(component) <= MAX_THREADS);
-        int threads = threads(component);
-        progress.step("%s: %d classes, %d threads when idle".formatted(name, loaded, threads));
+        progress.step("%s: %d classes".formatted(name, loaded));
         assertTrue(
                 loaded > MIN_CLASSES && loaded <= classes,
                 () -> name + " has loaded " + loaded + " classes, want " + classes);
+    }
+
+    /** Each thread costs about 100 KiB of memory. */
+    private void assertThreadCount(ComponentProcess component, String name) {
+        // The threads that write statuses and Events exit after ten idle seconds.
+        Await.every(POLL_INTERVAL, TIMEOUT, () -> threads(component) <= MAX_THREADS);
+        int threads = threads(component);
+        progress.step("%s: %d threads when idle".formatted(name, threads));
         assertTrue(threads <= MAX_THREADS, () -> name + " has " + threads + " threads, want at most " + MAX_THREADS);
     }
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
  */
 @NeedsLab
 @Tag("slow")
+@Tag("jvm")
 class HeapPerServiceIT {
     private static final int FEW = 500;
     private static final int MANY = 1_100;

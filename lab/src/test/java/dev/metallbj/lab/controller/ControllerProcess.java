@@ -1,8 +1,10 @@
 package dev.metallbj.lab.controller;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.controller.Controller;
+import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.linux.ProcessId;
 import dev.metallbj.lab.linux.Signal;
 import dev.metallbj.lab.run.Await;
@@ -14,7 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs a controller in a separate JVM. */
+/** Runs a controller in a separate process. */
 final class ControllerProcess implements AutoCloseable {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
@@ -26,32 +28,40 @@ final class ControllerProcess implements AutoCloseable {
         this.log = log;
     }
 
-    /** Starts a controller from this JVM's class path, and redirects its output to {@code log}. */
+    /** Starts the controller under test, and redirects its output to {@code log}. */
     static ControllerProcess start(Path kubeconfig, Path log, String... flags) throws IOException {
-        return start(System.getProperty("java.class.path"), kubeconfig, log, flags);
+        return start(List.of(ComponentProcess.Kind.CONTROLLER.startScript().toString()), kubeconfig, log, flags);
     }
 
     /** Starts the controller that is on this class path, for example that of an earlier release. */
     static ControllerProcess start(String classPath, Path kubeconfig, Path log, String... flags) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
+        List<String> java = List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Xmx24m",
                 "-cp",
                 classPath,
-                Controller.class.getName(),
-                "--status-page-port=0"));
+                Controller.class.getName());
+        return start(java, kubeconfig, log, flags);
+    }
+
+    private static ControllerProcess start(List<String> program, Path kubeconfig, Path log, String... flags)
+            throws IOException {
+        List<String> command = new ArrayList<>(program);
+        command.add("--status-page-port=0");
         command.addAll(List.of(flags));
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
         builder.environment().put("KUBECONFIG", kubeconfig.toString());
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().put("JAVA_OPTS", "-Xmx24m");
         return new ControllerProcess(builder.start(), log);
     }
 
     /**
      * Waits until the controller is the leader or a standby. Startup takes much longer than the steps that tests
-     * measure, because the classes load from jars while other tests run.
+     * measure, because other tests run meanwhile.
      */
     void awaitStart() {
         boolean started = Await.until(START_TIMEOUT, () -> {
@@ -87,9 +97,10 @@ final class ControllerProcess implements AutoCloseable {
         }
     }
 
-    /** Kills the process. */
+    /** Kills the process, and fails if it has reported missing metadata. */
     @Override
     public void close() {
         process.destroyForcibly();
+        assertFalse(log().contains("RegistrationError"), this::log);
     }
 }

@@ -1,7 +1,6 @@
 package dev.metallbj.lab.image;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.metallbj.lab.component.LogLine;
@@ -24,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Starts both components of the image on an emulated CPU without AVX or SSE4, like that of a VM with a generic CPU
- * model. If an AOT cache contains machine code for the build machine's CPU, the JVM crashes there with SIGILL.
+ * model. Machine code for the build machine's CPU, in an AOT cache or the native binary, crashes there with SIGILL.
  */
 @NeedsImage
 class GenericCpuIT {
@@ -34,12 +33,12 @@ class GenericCpuIT {
     Path directory = Path.of("");
 
     @Test
-    void bothComponentsStartFromTheirAotCaches() throws IOException {
+    void bothComponentsStart() throws IOException {
         assumeTrue(System.getProperty("os.arch").equals("amd64"), "the image is not for amd64");
         Optional<Path> qemu = Commands.find(QEMU);
         assumeTrue(qemu.isPresent(), QEMU + " is not installed (Debian package qemu-user-static)");
         UnpackedImage image = UnpackedImage.unpack(ProjectFiles.image(), directory);
-        emulateJava(image.root(), qemu.orElseThrow());
+        emulate(image.root(), qemu.orElseThrow());
         Path files = Files.createDirectory(directory.resolve("files"));
         Files.writeString(files.resolve("token"), "none");
 
@@ -52,7 +51,10 @@ class GenericCpuIT {
                             run, processes, image, namespace, spec("speaker", files, "--node-name=none"))) {
                 for (Container container : List.of(controller, speaker)) {
                     LogLine jvm = container.awaitLog(line -> line.event().equals("jvm"));
-                    assertTrue(jvm.json().path("aotCache").asBoolean(), jvm::text);
+                    assertEquals(
+                            !ProjectFiles.isNative(),
+                            jvm.json().path("aotCache").asBoolean(),
+                            jvm::text);
                     // There is no API server, so startup ends with the warning about a failed list or watch.
                     container.awaitLog(line ->
                             line.event().equals("waiting") || line.json().has("synced"));
@@ -62,16 +64,17 @@ class GenericCpuIT {
         }
     }
 
-    /** Replaces the java command with a wrapper, so that the image's start scripts run unchanged. */
-    private static void emulateJava(Path root, Path qemu) throws IOException {
+    /** Replaces the java command or the binary with a wrapper, so that the image's start scripts run unchanged. */
+    private static void emulate(Path root, Path qemu) throws IOException {
         Files.copy(qemu, root.resolve(QEMU));
-        Path java = root.resolve("opt/metallb/java/bin/java");
-        Files.move(java, java.resolveSibling("java.real"));
-        Files.writeString(java, """
+        String path = ProjectFiles.isNative() ? "opt/metallb/native/metallb" : "opt/metallb/java/bin/java";
+        Path program = root.resolve(path);
+        Files.move(program, root.resolve(path + ".real"));
+        Files.writeString(program, """
                 #!/bin/sh
-                exec /%s -cpu qemu64 /opt/metallb/java/bin/java.real "$@"
-                """.formatted(QEMU));
-        Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
+                exec /%s -cpu qemu64 /%s.real "$@"
+                """.formatted(QEMU, path));
+        Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
     private static Container.Spec spec(String component, Path files, String flag) {

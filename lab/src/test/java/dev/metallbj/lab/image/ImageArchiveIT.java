@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the OCI archives and their SBOMs contain what docs/development/image.md describes. */
 @NeedsImage
+@Tag("jvm")
 class ImageArchiveIT {
     private static final long MAX_COMPRESSED_BYTES = 80_000_000;
     private static final long MAX_RUNTIME_BYTES = 55_000_000;

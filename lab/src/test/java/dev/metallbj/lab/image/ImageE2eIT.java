@@ -73,21 +73,21 @@ class ImageE2eIT {
                 assertEquals(
                         Integer.toString(NOBODY_UID), controller.status("Uid").split("\t")[0]);
                 assertEquals(ONLY_NET_RAW, speaker.status("CapEff"));
-                assertUsesAotCache(controller);
-                assertUsesAotCache(speaker);
+                assertStartupLog(controller);
+                assertStartupLog(speaker);
                 assertEquals(0, controller.stop());
                 assertEquals(0, speaker.stop());
             }
         }
     }
 
-    private static void assertUsesAotCache(Container container) {
+    private static void assertStartupLog(Container container) {
         List<LogLine> log = container.log();
         LogLine jvm = log.stream()
                 .filter(line -> line.event().equals("jvm"))
                 .findFirst()
                 .orElseThrow();
-        assertTrue(jvm.json().get("aotCache").asBoolean(), jvm::text);
+        assertEquals(!ProjectFiles.isNative(), jvm.json().get("aotCache").asBoolean(), jvm::text);
         assertTrue(
                 log.stream().allMatch(line -> line.json().isObject()),
                 () -> "the log has lines that are not JSON: " + log);

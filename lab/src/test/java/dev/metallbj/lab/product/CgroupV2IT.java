@@ -77,7 +77,7 @@ class CgroupV2IT {
                 .replace("SCRIPT", kind.startScript().toString()));
     }
 
-    /** Each MiB above 100Mi adds three quarters of a MiB to the controller's 48 and the speaker's 40. */
+    /** Each MiB above 100Mi adds three quarters of a MiB to the controller's 48 and the speaker's 40, or 64. */
     @Test
     void bothComponentsSizeTheirHeapAndAnnounceAServiceWithinTheirLimit() {
         guest.run("pod controller max 104M && pod speaker max 104M");
@@ -97,12 +97,12 @@ class CgroupV2IT {
         assertTrue(
                 Await.until(TIMEOUT, () -> !lab.client().resolve("192.0.2.53").isEmpty()), guest::log);
         guest.run("""
-                grep -qzx -- -Xmx51m /proc/$controller/cmdline
-                grep -qzx -- -Xmx43m /proc/$speaker/cmdline
+                grep -qzx -- -Xmx%dm /proc/$controller/cmdline
+                grep -qzx -- -Xmx%dm /proc/$speaker/cmdline
                 kill $controller && wait $controller
                 kill $speaker && wait $speaker
                 grep -qx 'oom_kill 0' $pods/controller/memory.events && grep -qx 'oom_kill 0' $pods/speaker/memory.events
-                """);
+                """.formatted(ProjectFiles.isNative() ? 67 : 51, ProjectFiles.isNative() ? 67 : 43));
     }
 
     private static void apply(String namespace, String file) {

@@ -23,7 +23,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -125,8 +124,7 @@ class InterfaceChangesIT {
     void aSpeakerWithoutNetRawLogsOneErrorAndWaits(@TempDir Path folder) throws Exception {
         assumeTrue(Commands.find("setpriv").isPresent(), "the command setpriv is missing; install util-linux");
         speaker().stop();
-        ComponentProcess without = product.startSpeaker(
-                node, Map.of("JAVA_HOME", javaWith(folder, "-net_raw").toString()));
+        ComponentProcess without = product.startSpeakerOf(distWith(folder, "-net_raw"), node);
         LogLine line = without.awaitLog(logged -> logged.message().contains("CAP_NET_RAW"), Duration.ofSeconds(60));
         assertEquals("error", line.level());
         assertTrue(line.message().contains("capabilities.add: [NET_RAW]"), line.message());
@@ -141,24 +139,21 @@ class InterfaceChangesIT {
                         .count());
         assertEquals(List.of(), product.replyMacs(ip));
         without.stop();
-        ComponentProcess nothingElse = product.startSpeaker(
-                node, Map.of("JAVA_HOME", javaWith(folder, "-all,+net_raw").toString()));
+        ComponentProcess nothingElse = product.startSpeakerOf(distWith(folder, "-all,+net_raw"), node);
         nothingElse.awaitReady(Duration.ofSeconds(60));
         awaitAnswersFrom(first);
     }
 
-    // Creates a JAVA_HOME whose java command drops capabilities first.
-    private static Path javaWith(Path folder, String capabilities) throws IOException {
-        Path home = Files.createTempDirectory(folder, "java");
-        Path real = Path.of(System.getProperty("java.home"));
-        Files.copy(real.resolve("release"), home.resolve("release"));
-        Path java = Files.createDirectory(home.resolve("bin")).resolve("java");
+    // Creates a distribution whose start script drops capabilities first.
+    private static Path distWith(Path folder, String capabilities) throws IOException {
+        Path dist = Files.createTempDirectory(folder, "dist");
+        Path script = Files.createDirectories(dist.resolve("speaker/bin")).resolve("metallb-speaker");
         Files.writeString(
-                java,
-                "#!/bin/sh\nexec setpriv --bounding-set=" + capabilities + " --inh-caps=-all "
-                        + real.resolve("bin/java") + " \"$@\"\n");
-        Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
-        return home;
+                script,
+                "#!/bin/sh\nexec setpriv --bounding-set=" + capabilities + " --inh-caps=-all '"
+                        + ComponentProcess.Kind.SPEAKER.startScript() + "' \"$@\"\n");
+        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
+        return dist;
     }
 
     private ComponentProcess speaker() {

@@ -11,6 +11,7 @@ import dev.metallbj.lab.component.LogLine;
 import dev.metallbj.lab.process.Cgroup;
 import dev.metallbj.lab.process.Child;
 import dev.metallbj.lab.process.Command;
+import dev.metallbj.lab.project.ProjectFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,7 +104,9 @@ class StartConditionsIT {
     @Test
     void theMinimumMemoryLimitIsSufficient() {
         needsCgroups();
-        needsCaches();
+        if (!ProjectFiles.isNative()) {
+            needsCaches();
+        }
         Cgroup ofController = Cgroup.create(lab.run(), "least-controller", ONE_CPU_MILLIS, MIN_MEMORY_BYTES);
         Cgroup ofSpeaker = Cgroup.create(lab.run(), "least-speaker", ONE_CPU_MILLIS, MIN_MEMORY_BYTES);
         ComponentProcess controller = lab.startController(List.of(), Map.of(), Optional.of(ofController));
@@ -118,8 +122,26 @@ class StartConditionsIT {
         assertEquals(0, speaker.stop());
     }
 
+    @Test
+    @Tag("native")
+    void theNativeBinaryTakesItsHeapSizeFromJavaOptsAndIgnoresJvmFlags() {
+        ComponentProcess controller = lab.startController(
+                List.of(), Map.of("JAVA_OPTS", "-XX:+UseG1GC -Xlog:gc* -Xmx80m --enable-preview"), Optional.empty());
+
+        controller.awaitReady(TIMEOUT);
+
+        assertEquals(
+                80 << 20,
+                controller
+                        .metrics()
+                        .value("jvm_memory_max_bytes{area=\"heap\"}")
+                        .orElseThrow());
+        assertEquals(0, controller.stop());
+    }
+
     /** Uses an AOT cache that differs only in the JVM version that it records. */
     @Test
+    @Tag("jvm")
     void anAotCacheOfAnotherJvmIsIgnoredWithAWarning() throws IOException, InterruptedException {
         needsCaches();
         ComponentProcess.Kind kind = ComponentProcess.Kind.CONTROLLER;

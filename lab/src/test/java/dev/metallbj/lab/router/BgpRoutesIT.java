@@ -3,14 +3,13 @@ package dev.metallbj.lab.router;
 import static dev.metallbj.lab.router.BgpLab.PREFIX;
 import static dev.metallbj.lab.router.BgpLab.PREFIX_V6;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.node.ServiceEndpoint;
+import dev.metallbj.lab.project.ProjectFiles;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -57,17 +56,21 @@ class BgpRoutesIT {
     @Test
     @Order(1)
     void noBgpClassOrThreadExistsWithoutAPeer() {
-        assertBgpIsNotLoaded();
+        assertBgpIsLoaded(false);
     }
 
-    private void assertBgpIsNotLoaded() {
-        assertEquals(
-                List.of(),
-                jcmd("VM.class_hierarchy")
-                        .lines()
-                        .filter(line -> line.contains(".bgp."))
-                        .toList());
-        assertFalse(jcmd("Thread.print").contains("\"bgp-"));
+    /** The native binary loads no classes, so only its threads can show this. */
+    private void assertBgpIsLoaded(boolean expected) {
+        long pid = bgp.speaker(node).process().pid();
+        String threads = Commands.run("sh", "-c", "cat /proc/" + pid + "/task/*/comm 2>/dev/null || true");
+        assertEquals(expected, threads.lines().anyMatch(name -> name.startsWith("bgp-")), threads);
+        if (!ProjectFiles.isNative()) {
+            List<String> classes = jcmd("VM.class_hierarchy")
+                    .lines()
+                    .filter(line -> line.contains(".bgp."))
+                    .toList();
+            assertEquals(expected, !classes.isEmpty(), classes::toString);
+        }
     }
 
     @Test
@@ -79,7 +82,7 @@ class BgpRoutesIT {
         Set<String> communities = Set.of("64512:7", "4200000000:1:2");
         awaitEverywhere(PREFIX, Set.of(new ReceivedRoute(node.addresses().v4(), "64512", 100, communities)));
         awaitEverywhere(PREFIX_V6, Set.of(new ReceivedRoute(node.addresses().v6(), "64512", 100, communities)));
-        assertTrue(jcmd("VM.class_hierarchy").contains(".bgp."));
+        assertBgpIsLoaded(true);
     }
 
     @Test
@@ -162,7 +165,7 @@ class BgpRoutesIT {
         // NOTIFICATION.
         bgp.awaitText("the speaker is stopping", () -> bird.birdc("show protocols all node_a"));
         bgp.startSpeaker(node, "--bgp=false").awaitReady(BgpLab.TIMEOUT);
-        assertBgpIsNotLoaded();
+        assertBgpIsLoaded(false);
     }
 
     private Set<ReceivedRoute> plain() {

@@ -6,6 +6,7 @@ import dev.metallbj.lab.demo.Check;
 import dev.metallbj.lab.linux.Signal;
 import dev.metallbj.lab.probe.HttpProbe;
 import dev.metallbj.lab.probe.ResolutionProbe;
+import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +19,9 @@ import java.util.List;
 public final class Disruptions {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final String SPEAKER = "speaker";
-    private static final String SPEAKER_MAIN_CLASS = "dev.metallbj.speaker.Speaker";
+    /** Identifies a speaker in a command line, whose arguments are separated by NUL. */
+    private static final String SPEAKER_COMMAND =
+            ProjectFiles.isNative() ? "/metallb\0speaker" : "dev.metallbj.speaker.Speaker";
 
     /** Shorter than the time in which the kubelet restarts the speaker. */
     private static final Duration SHUTDOWN_DELAY = Duration.ofMillis(500);
@@ -169,7 +172,7 @@ public final class Disruptions {
         return measure(() -> {
             for (ClusterNode node : cluster.nodes()) {
                 int before = installation.restarts(SPEAKER, node);
-                node.signal(SPEAKER_MAIN_CLASS, Signal.KILL);
+                node.signal(SPEAKER_COMMAND, Signal.KILL);
                 Check.await(
                         TIMEOUT,
                         "the speaker of " + node + " is back",
@@ -195,7 +198,7 @@ public final class Disruptions {
      */
     public DisruptionReport shutDown(ClusterNode node) {
         DisruptionReport seen = measure(() -> {
-            node.signal(SPEAKER_MAIN_CLASS, Signal.TERM);
+            node.signal(SPEAKER_COMMAND, Signal.TERM);
             Await.pause(SHUTDOWN_DELAY);
             node.powerOff();
             installation.awaitOtherAnnouncer(ip, node);

@@ -61,7 +61,7 @@ public final class Installation {
         this.helm = Helm.of(cluster.run().directory(), cluster.apiServer().kubeconfig());
     }
 
-    /** Returns the image archive that {@code make image} builds. */
+    /** Returns the archive of the image under test. */
     public static Path image() {
         return ProjectFiles.image();
     }
