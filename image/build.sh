@@ -16,9 +16,6 @@
 set -euo pipefail
 shopt -s inherit_errexit
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-version=$(lab/setup/version.sh)
-image=${IMAGE:-localhost/metallb-java:$version}
-jdk=$(lab/setup/jdk.sh)
 . image/common.sh
 architecture=${PROCESSOR:-$host}
 kernel_name "$architecture" >/dev/null
@@ -120,18 +117,7 @@ if ! command -v buildah >/dev/null; then
   log "  docker build -t $image -f image/Containerfile $context"
   exit 2
 fi
-trap remove_store EXIT
-remove_store
-base=$(base_image)
-log "building $image"
-if [ "$architecture" = "$host" ]; then
-  in_store bud --quiet --isolation chroot --layers --build-arg BASE="$base" --timestamp "$SOURCE_DATE_EPOCH" \
-    --tag "$image" -f image/Containerfile "$context" >/dev/null
-else
-  build_foreign_image "$architecture" "$base" "$context" "$image"
-fi
-rm -f "$archive"
-in_store push --quiet "$image" "oci-archive:$archive:$image"
+build_archive
 image/contents.sh "$archive" >"$work/contents.md"
 # `make image` has Maven write the list of libraries. Without that list there is no SBOM.
 if [ -e target/sbom/libraries.cdx.json ]; then

@@ -1,6 +1,10 @@
-# shellcheck shell=bash disable=SC2154 # the scripts that source this file set $architecture and $work
-# Sourced by the build scripts of both images: CPU architectures, the base image and buildah's store.
+# shellcheck shell=bash disable=SC2034,SC2154 # this file shares its variables with the scripts that source it
+# Sourced by the build scripts of both images: CPU architectures, the base image and the OCI archive.
+# They set $architecture, $work, $context and $archive.
 
+version=$(lab/setup/version.sh)
+image=${IMAGE:-localhost/metallb-java:$version}
+jdk=$(lab/setup/jdk.sh)
 # The timestamp of the image and of all its files; equal to project.build.outputTimestamp.
 export SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-1767225600}
 
@@ -62,4 +66,21 @@ base_image() {
     mv "$work/base.oci.part" "$work/base.oci"
   fi
   echo "oci-archive:$work/base.oci"
+}
+
+# Builds $image from $context, and writes it to $archive.
+build_archive() { # build_archive [BUILDAH_OPTION...]
+  local base
+  trap remove_store EXIT
+  remove_store
+  base=$(base_image)
+  log "building $image"
+  if [ "$architecture" = "$host" ]; then
+    in_store bud --quiet --isolation chroot --layers --build-arg BASE="$base" --timestamp "$SOURCE_DATE_EPOCH" "$@" \
+      --tag "$image" -f image/Containerfile "$context" >/dev/null
+  else
+    build_foreign_image "$architecture" "$base" "$context" "$image"
+  fi
+  rm -f "$archive"
+  in_store push --quiet "$image" "oci-archive:$archive:$image"
 }

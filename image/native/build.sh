@@ -10,9 +10,6 @@
 set -euo pipefail
 shopt -s inherit_errexit
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
-version=$(lab/setup/version.sh)
-image=${IMAGE:-localhost/metallb-java:$version}
-jdk=$(lab/setup/jdk.sh)
 . image/common.sh
 architecture=$host
 work=$PWD/target/image # for the base image, which both images share
@@ -86,12 +83,5 @@ ln -s ../context/opt/metallb "$output/components/speaker"
 [ "${1:-}" != --components ] || exit 0
 
 archive=$output/metallb-java-$version.tar
-trap remove_store EXIT
-remove_store
-base=$(base_image)
-log "building $image"
-in_store bud --quiet --isolation chroot --layers --build-arg BASE="$base" --timestamp "$SOURCE_DATE_EPOCH" \
-  --target native --tag "$image" -f image/Containerfile "$context" >/dev/null
-rm -f "$archive"
-in_store push --quiet "$image" "oci-archive:$archive:$image"
+build_archive --target native
 log "$archive: $(($(stat -c %s "$archive") / 1000000)) MB"

@@ -2,14 +2,13 @@ package dev.metallbj.image.binary;
 
 import dev.metallbj.controller.Controller;
 import dev.metallbj.controller.InstallationCheck;
+import dev.metallbj.runtime.cli.CommandLine;
 import dev.metallbj.runtime.cli.StartupException;
 import dev.metallbj.speaker.Speaker;
 import java.util.Arrays;
 
 /** The native binary's entry point. The first argument selects the component, which receives the other arguments. */
 public final class Launcher {
-    private static final int USAGE_ERROR = 2;
-
     private Launcher() {}
 
     /** Runs a component, and exits with its exit code. */
@@ -22,7 +21,7 @@ public final class Launcher {
             case "check" -> InstallationCheck.main(flags);
             default -> {
                 System.err.println("usage: metallb controller|speaker|check [ARGUMENT...]");
-                System.exit(USAGE_ERROR);
+                System.exit(CommandLine.MISUSED);
             }
         }
     }
