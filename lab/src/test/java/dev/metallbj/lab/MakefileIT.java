@@ -34,13 +34,18 @@ class MakefileIT {
     @Test
     void testAllRunsTheListedClassesAndThenTheOthers() {
         String steps = steps("test-all");
-        List<String> selections = Pattern.compile("-Dfailsafe\\.(\\w+)='.*/(lab/quick.*?)'")
+        List<String> selections = Pattern.compile("-Dfailsafe\\.(\\w+)='.*/(lab/.*?)'")
                 .matcher(steps)
                 .results()
                 .map(option -> option.group(1) + " " + option.group(2))
                 .toList();
         assertEquals(
-                List.of("includesFile lab/quick-tests.txt", "excludesFile lab/quick-tests.txt"), selections, steps);
+                List.of(
+                        "includesFile lab/quick-tests.txt",
+                        "excludesFile lab/quick-tests.txt",
+                        "includesFile lab/native-tests.txt"),
+                selections,
+                steps);
     }
 
     @Test
@@ -75,12 +80,14 @@ class MakefileIT {
 
     private static String steps(String target, String nativeSwitch) {
         // With JDK set, make does not run the script that searches for one. SLOW and NATIVE may be inherited.
+        // IS_ROOT selects the steps that root gets, whichever user runs the test.
         return Commands.run(
                 "make",
                 "--dry-run",
                 "--directory=" + ProjectFiles.root(),
                 target,
                 "SLOW=",
+                "IS_ROOT=0",
                 "NATIVE=" + nativeSwitch,
                 "JDK=" + System.getProperty("java.home"));
     }

@@ -92,7 +92,7 @@ public final class ThrottledLists implements AutoCloseable {
     }
 
     private static void await(BooleanSupplier condition) {
-        Await.require(POLL_INTERVAL, Duration.ofSeconds(30), condition, () -> "the lists are not throttled");
+        Await.require(POLL_INTERVAL, Duration.ofSeconds(20), condition, () -> "the lists are not throttled");
     }
 
     private static boolean isThrottled(KubernetesClient client, String path) {
