@@ -113,10 +113,18 @@ public final class IdleBenchmark implements Measurement {
         // Evict the files from the page cache, as on a node with a new image. A page is charged to the cgroup that
         // reads it first.
         Commands.run(
-                "sh",
-                "-c",
-                "find -L \"$0\" -type f -exec dd if={} iflag=nocache count=0 status=none ';'",
-                build.dist().toString());
+                "find",
+                "-L",
+                build.dist().toString(),
+                "-type",
+                "f",
+                "-exec",
+                "dd",
+                "if={}",
+                "iflag=nocache",
+                "count=0",
+                "status=none",
+                ";");
         List<MeasuredComponent> components = new ArrayList<>();
         Cgroup group = Cgroup.create(lab.run(), "controller", MILLI_CPU, MEMORY);
         components.add(new MeasuredComponent(
