@@ -17,6 +17,7 @@ import dev.metallbj.lab.bench.measure.Progress;
 import dev.metallbj.lab.bench.measure.Row;
 import dev.metallbj.lab.bench.reply.ArpLatencyBenchmark;
 import dev.metallbj.lab.bench.reply.ArpNoiseBenchmark;
+import dev.metallbj.lab.bench.resources.BurstBenchmark;
 import dev.metallbj.lab.bench.resources.FootprintBenchmark;
 import dev.metallbj.lab.bench.resources.IdleBenchmark;
 import dev.metallbj.lab.bench.resources.JvmFlagsBenchmark;
@@ -74,6 +75,10 @@ public final class Bench {
                     "status-page",
                     "controller load while the status page is open, with 10,000 Services",
                     new StatusPageBenchmark()),
+            BenchmarkDefinition.of(
+                    "burst",
+                    "memory with 10,000 announced Services within 100Mi, and after deleting them",
+                    new BurstBenchmark()),
             BenchmarkDefinition.of("heap", "heap usage per Service", new RetainedHeapBenchmark()),
             BenchmarkDefinition.of(
                     "assignment",
