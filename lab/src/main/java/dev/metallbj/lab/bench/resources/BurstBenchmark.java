@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -27,7 +26,6 @@ import java.util.function.Consumer;
 public final class BurstBenchmark implements Measurement {
     private static final int MILLI_CPU = 2_000;
     private static final double MIB = 1 << 20;
-    private static final long MEMORY_BYTES = 100L << 20;
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
     private static final Duration SETTLE_TIME = Duration.ofSeconds(30);
@@ -41,7 +39,14 @@ public final class BurstBenchmark implements Measurement {
             List<ComponentProcess> components = List.of(
                     lab.startController(List.of(), Map.of(), limits(lab, "controller")),
                     lab.startSpeaker(lab.nodes().getFirst(), List.of(), Map.of(), limits(lab, "speaker")));
-            await(components, () -> lab.apiServer().requests().writes("servicel2statuses", "status") >= count);
+            Await.require(
+                    POLL_INTERVAL,
+                    TIMEOUT,
+                    () -> {
+                        components.forEach(BurstBenchmark::requireAlive);
+                        return lab.apiServer().requests().writes("servicel2statuses", "status") >= count;
+                    },
+                    () -> "the speaker has not written all statuses");
             rows.accept(row(MarkdownTable.number(count) + " Services with statuses", components));
 
             progress.step("deleting the Services");
@@ -52,18 +57,7 @@ public final class BurstBenchmark implements Measurement {
     }
 
     private static Optional<Cgroup> limits(Lab lab, String name) {
-        return Optional.of(Cgroup.create(lab.run(), name, MILLI_CPU, MEMORY_BYTES));
-    }
-
-    private static void await(List<ComponentProcess> components, BooleanSupplier condition) {
-        Await.require(
-                POLL_INTERVAL,
-                TIMEOUT,
-                () -> {
-                    components.forEach(BurstBenchmark::requireAlive);
-                    return condition.getAsBoolean();
-                },
-                () -> "the speaker has not written all statuses");
+        return Optional.of(Cgroup.create(lab.run(), name, MILLI_CPU, BenchLab.USERS_MEMORY));
     }
 
     private static void requireAlive(ComponentProcess component) {
