@@ -32,8 +32,8 @@ class GatewayBridgeIT {
 
     /**
      * The bridge has the name that the guide uses for the public interface, and the MAC address of its uplink. The
-     * database server needs a writable {@code /tmp}. In this guest, the switch daemon that creates the datapath often
-     * receives no packets from it, so the daemon is restarted.
+     * database server needs a writable {@code /tmp}. Open vSwitch 3.1 counts no CPUs during the first 10 s after boot,
+     * and a switch daemon that starts then creates no thread to receive packets.
      */
     private static final String DEVICES = """
             modprobe --all openvswitch overlay
@@ -49,9 +49,9 @@ class GatewayBridgeIT {
             mkdir /run/upper /run/work
             overlay='mount -t overlay -o lowerdir=/tmp,upperdir=/run/upper,workdir=/run/work none /tmp && exec "$@"'
             ovs sh -c "$overlay" overlay ovsdb-server /run/conf.db --remote=punix:/run/db.sock --detach
-            ovs ovs-vsctl --no-wait init && ovs ovs-vswitchd --detach --pidfile
+            while [ "$(cut -d . -f 1 /proc/uptime)" -le 10 ]; do sleep 0.2; done
+            ovs ovs-vsctl --no-wait init && ovs ovs-vswitchd --detach
             ovs ovs-vsctl add-br ens3 -- set bridge ens3 other-config:hwaddr=PUBLIC_MAC -- add-port ens3 uplink
-            ovs ovs-appctl exit && while [ -e /run/ovs-vswitchd.pid ]; do sleep 0.1; done && ovs ovs-vswitchd --detach
             node link set ens3 up
             node -details link show ens3 | grep -qw openvswitch
             node route add VISITOR dev ens3
