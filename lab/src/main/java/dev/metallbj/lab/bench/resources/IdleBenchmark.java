@@ -51,7 +51,6 @@ public final class IdleBenchmark implements Measurement {
     /** High enough never to throttle a component. */
     private static final int MILLI_CPU = 2_000;
 
-    private static final long MEMORY = 100L << 20;
     private static final double MIB = 1 << 20;
     private static final Targets CONTROLLER = new Targets(0.2, 52);
     private static final Targets SPEAKER = new Targets(0.45, 58);
@@ -126,11 +125,11 @@ public final class IdleBenchmark implements Measurement {
                 "status=none",
                 ";");
         List<MeasuredComponent> components = new ArrayList<>();
-        Cgroup group = Cgroup.create(lab.run(), "controller", MILLI_CPU, MEMORY);
+        Cgroup group = Cgroup.create(lab.run(), "controller", MILLI_CPU, BenchLab.USERS_MEMORY);
         components.add(new MeasuredComponent(
                 lab.startController(LoopbackWebhook.FLAGS, Map.of(), Optional.of(group)), group, CONTROLLER));
         for (LabNode node : lab.nodes()) {
-            group = Cgroup.create(lab.run(), node.name(), MILLI_CPU, MEMORY);
+            group = Cgroup.create(lab.run(), node.name(), MILLI_CPU, BenchLab.USERS_MEMORY);
             components.add(new MeasuredComponent(
                     lab.startSpeaker(node, List.of(), Map.of(), Optional.of(group)), group, SPEAKER));
         }
