@@ -13,6 +13,8 @@ import dev.metallbj.lab.run.Await;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.HashMap;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -48,13 +50,18 @@ class EtcdRestoreIT {
             }
             long before = lab.apiServer().resourceVersion();
 
+            // On a busy machine, the restart for the snapshot also makes the caches stale.
+            awaitCurrentCaches(product);
+            Map<ComponentProcess, Integer> earlierLines = new HashMap<>();
+            product.speakers()
+                    .forEach(speaker -> earlierLines.put(speaker, speaker.log().size()));
             lab.apiServer().stop();
             lab.apiServer().restoreStore(snapshot);
-            for (ComponentProcess speaker : product.speakers()) {
-                speaker.awaitLog(line -> is(line, "cachesStale"), TIMEOUT.multipliedBy(2));
+            earlierLines.forEach((speaker, from) -> {
+                speaker.awaitLog(from, line -> is(line, "cachesStale"), TIMEOUT.multipliedBy(2));
                 assertEquals(1, speaker.metrics().value(STALE_CACHE).orElseThrow());
                 assertTrue(speaker.isReady() && speaker.isHealthy());
-            }
+            });
             assertEquals(1, product.replyMacs(late).size(), "speakers announce from their stale caches");
             lab.apiServer().start();
             long restored = lab.apiServer().resourceVersion();
@@ -65,12 +72,16 @@ class EtcdRestoreIT {
             product.awaitAnnouncer(kept, lab.nodes());
             assertTrue(lab.apiServer().resourceVersion() < before, "otherwise nothing was tested: " + restored);
             product.speakers().forEach(speaker -> speaker.awaitLog(line -> is(line, "storeWentBack"), TIMEOUT));
-            for (ComponentProcess speaker : product.speakers()) {
-                assertTrue(Await.until(
-                        TIMEOUT, () -> speaker.metrics().value(STALE_CACHE).orElseThrow() == 0));
-            }
+            awaitCurrentCaches(product);
             LogLine missed = product.controller().awaitLog(line -> is(line, "servicesMissed"), TIMEOUT);
             assertEquals("1", missed.field("count"), missed.toString());
+        }
+    }
+
+    private static void awaitCurrentCaches(ProductFixture product) {
+        for (ComponentProcess speaker : product.speakers()) {
+            assertTrue(Await.until(
+                    TIMEOUT, () -> speaker.metrics().value(STALE_CACHE).orElseThrow() == 0));
         }
     }
 
