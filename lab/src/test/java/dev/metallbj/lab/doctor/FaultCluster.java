@@ -1,6 +1,7 @@
 package dev.metallbj.lab.doctor;
 
 import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.bench.fixture.AnnouncementCounter;
 import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.network.AddressPlan;
 import dev.metallbj.lab.network.Namespace;
@@ -11,6 +12,7 @@ import dev.metallbj.lab.probe.ClientHost;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.router.BgpManifests;
 import dev.metallbj.lab.router.Bird;
+import dev.metallbj.lab.run.Await;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateBuilder;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -152,9 +154,24 @@ final class FaultCluster implements AutoCloseable {
 
     void recreateServices(Map<String, String> annotations, String ipFamilyPolicy) {
         forEachService(name -> {
-            lab.kubernetes().services().inNamespace("default").withName(name).delete();
+            deleteService(name);
             createService(name, annotations, ipFamilyPolicy);
         });
+    }
+
+    /**
+     * Like {@link #recreateServices}, but waits until the speakers have withdrawn every IP in between. Otherwise a busy
+     * speaker may process a deletion together with the next assignment of that IP, and keep announcing it.
+     */
+    void reannounceServices() {
+        forEachService(this::deleteService);
+        // Only the bystander remains, unless another fault keeps a speaker from seeing the deletions.
+        var _ = Await.until(Fault.DEFAULT_TIMEOUT, () -> AnnouncementCounter.count(speakers.values()) <= 1);
+        forEachService(name -> createService(name, Map.of(), "SingleStack"));
+    }
+
+    private void deleteService(String name) {
+        lab.kubernetes().services().inNamespace("default").withName(name).delete();
     }
 
     private void createService(String name, Map<String, String> annotations, String ipFamilyPolicy) {

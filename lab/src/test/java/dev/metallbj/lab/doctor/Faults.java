@@ -532,7 +532,7 @@ final class Faults {
                         .cause(c -> {
                             c.intruder().ipBatch(mainPoolAddresses("add"));
                             // Speakers probe for conflicts when they first announce an IP.
-                            c.recreateServices(Map.of());
+                            c.reannounceServices();
                         })
                         .impact(OUTAGE)
                         .mentions(AddressPlan.client(1).mac())
