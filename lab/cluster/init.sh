@@ -72,6 +72,22 @@ protect_host_sysctls() {
   done
 }
 
+# If kube-proxy replaces a Service's rules while the kernel evaluates them for a packet, the packet finds no endpoint
+# and its connection is lost, which would fail a test of the speakers. The kernel evaluates a later NAT chain only for
+# packets that are still untranslated, so this chain gives them a second lookup, in the new rules.
+retry_service_lookups() {
+  local family
+  for family in ip ip6; do
+    nft --file - <<END
+add table $family kube-proxy
+add chain $family kube-proxy services
+add chain $family kube-proxy lab-retry { type nat hook prerouting priority dstnat + 1; }
+flush chain $family kube-proxy lab-retry
+add rule $family kube-proxy lab-retry jump services
+END
+  done
+}
+
 write_configuration() {
   cat >containerd.toml <<END
 version = 2
@@ -169,6 +185,7 @@ hostname "$NODE_NAME"
 mount_filesystems
 remove_pod_interfaces
 protect_host_sysctls
+retry_service_lookups
 write_configuration
 containerd --config containerd.toml >>containerd.log 2>&1 &
 programs=($!)
