@@ -17,14 +17,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A host that uses Services. IPs are IPv4 or IPv6 strings, unless a method states otherwise. Thread-safe. */
 public final class ClientHost {
     private static final Duration ARP_WINDOW = Duration.ofMillis(300);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
 
+    // The unprivileged ports below the kernel's ephemeral range.
+    private static final int FIRST_PROBE_PORT = 1_024;
+    private static final int PROBE_PORTS = 32_768 - FIRST_PROBE_PORT;
+
     private final Host host;
     private final Injector injector;
+    private final AtomicInteger probePortsUsed = new AtomicInteger();
 
     /** Creates a client that is closed when the run ends. */
     public ClientHost(Host host, Run run) {
@@ -138,6 +144,15 @@ public final class ClientHost {
     public Http.Reply http(String ip, int port) throws IOException {
         String literal = ip.indexOf(':') >= 0 ? "[" + ip + "]" : ip;
         return Http.get(host.namespace(), "http://" + literal + ":" + port + "/", REQUEST_TIMEOUT, Map.of());
+    }
+
+    /**
+     * Returns the least recently used source port for an {@link HttpProbe}. A connection that is open while its IP
+     * moves stays in the old node's conntrack table. If the IP returns, a connection from the same port goes to the
+     * same Pod, even if that has been deleted. The kernel would reuse some ports within seconds.
+     */
+    int nextProbePort() {
+        return FIRST_PROBE_PORT + probePortsUsed.getAndIncrement() % PROBE_PORTS;
     }
 
     /** Sends a datagram and returns the response, or empty if none arrives within 2 s. */

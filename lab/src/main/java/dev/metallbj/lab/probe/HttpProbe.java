@@ -1,6 +1,5 @@
 package dev.metallbj.lab.probe;
 
-import dev.metallbj.lab.network.Namespace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -35,7 +34,7 @@ public final class HttpProbe implements AutoCloseable {
     private static final int MAX_RESPONSE_BYTES = 4_096;
 
     private final InetSocketAddress target;
-    private final Namespace namespace;
+    private final ClientHost client;
     private final Thread thread;
     private final List<Request> requests = new ArrayList<>();
     private volatile boolean closed;
@@ -60,7 +59,7 @@ public final class HttpProbe implements AutoCloseable {
     private record Open(Request request, SocketChannel channel, ByteBuffer answer) {}
 
     private HttpProbe(ClientHost client, InetSocketAddress target) {
-        this.namespace = client.host().namespace();
+        this.client = client;
         this.target = target;
         this.thread = Thread.ofPlatform().daemon().name("http-probe").unstarted(this::run);
     }
@@ -74,7 +73,7 @@ public final class HttpProbe implements AutoCloseable {
 
     private void run() {
         try {
-            namespace.call(() -> {
+            client.host().namespace().call(() -> {
                 sendRequests();
                 return true;
             });
@@ -109,10 +108,11 @@ public final class HttpProbe implements AutoCloseable {
         }
         SocketChannel channel = SocketChannel.open();
         channel.configureBlocking(false);
-        // Skip TIME_WAIT, or the ephemeral ports would run out.
+        // Skip TIME_WAIT, so that the port is free for its next turn.
         channel.setOption(StandardSocketOptions.SO_LINGER, 0);
         Open open = new Open(request, channel, ByteBuffer.allocate(MAX_RESPONSE_BYTES));
         try {
+            channel.bind(new InetSocketAddress(client.nextProbePort()));
             channel.connect(target);
             channel.register(selector, SelectionKey.OP_CONNECT, open);
         } catch (IOException e) {
