@@ -29,6 +29,12 @@ class DisruptionReportTest {
         assertFalse(lostAt(1_500, true).lostOnlyResetsDuringMoves(), "after the move");
     }
 
+    @Test
+    void theSummaryRelatesALossToTheMove() {
+        assertTrue(lostAt(500, false).toString().endsWith("; first loss 510 ms before the first move"));
+        assertTrue(lostAt(1_500, false).toString().endsWith("; first loss 490 ms after the first move"));
+    }
+
     private static DisruptionReport lostAt(long millis, boolean isReset) {
         long at = millis * 1_000_000;
         UdpReport answers = new UdpReport(List.of(new UdpReport.Probe(at, Optional.empty())));

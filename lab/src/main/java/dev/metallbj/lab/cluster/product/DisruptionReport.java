@@ -47,6 +47,20 @@ public record DisruptionReport(HttpReport http, ResolutionReport arp, Duration t
     public String toString() {
         return "HTTP: " + http + "; ARP: " + arp.sent() + " requests, " + arp.unanswered()
                 + " unanswered, " + moves() + " moves, longest time without a reply "
-                + outage().toMillis() + " ms";
+                + outage().toMillis() + " ms" + describeFirstLoss();
+    }
+
+    /** Shows whether a move can have caused the loss. */
+    private String describeFirstLoss() {
+        if (moves() == 0 || lostNothing()) {
+            return "";
+        }
+        long lost = http.answers().probes().stream()
+                .filter(probe -> probe.answeredBy().isEmpty())
+                .findFirst()
+                .orElseThrow()
+                .sentAt();
+        long millis = Duration.ofNanos(lost - arp.owners().get(1).from()).toMillis();
+        return "; first loss " + Math.abs(millis) + " ms " + (millis < 0 ? "before" : "after") + " the first move";
     }
 }
