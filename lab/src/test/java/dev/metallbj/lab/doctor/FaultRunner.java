@@ -45,17 +45,14 @@ final class FaultRunner implements AutoCloseable {
                     .filter(fault -> fault.isJudgedByClient && serviceCount == 1)
                     .findAny()
                     .map(_ -> alert(cluster));
-            List<Long> deadlines = new ArrayList<>();
+            faults.forEach(fault -> fault.cause.accept(cluster));
+            // The views start a grace period when a request first finds the fault, and the requests begin only now.
+            long start = System.nanoTime();
+            List<Executable> steps = new ArrayList<>();
             for (Fault fault : faults) {
-                fault.cause.accept(cluster);
                 Duration timeout =
                         fault.detectionTimeout.plus(fault.detectionPerService.multipliedBy(serviceCount - 1));
-                deadlines.add(System.nanoTime() + timeout.toNanos());
-            }
-            List<Executable> steps = new ArrayList<>();
-            for (int i = 0; i < faults.size(); i++) {
-                Fault fault = faults.get(i);
-                long deadline = deadlines.get(i);
+                long deadline = start + timeout.toNanos();
                 steps.add(() -> StatusViews.await(
                         Duration.ofNanos(deadline - System.nanoTime()), () -> views.assertReports(fault, faults)));
             }
