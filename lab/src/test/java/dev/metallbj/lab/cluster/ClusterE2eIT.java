@@ -287,7 +287,7 @@ class ClusterE2eIT {
 
     /**
      * Checks only the ARP outage. HTTP requests do fail, because Kubernetes routes some to dead Pods until it notices
-     * the failure, and later to Pods that are not running yet.
+     * the failure.
      */
     private static void assertBrief(DisruptionReport seen) {
         assertTrue(seen.outage().compareTo(Duration.ofSeconds(10)) < 0, seen.toString());
