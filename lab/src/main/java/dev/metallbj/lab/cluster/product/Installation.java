@@ -166,7 +166,7 @@ public final class Installation {
 
     /**
      * A connection made before kube-proxy knows the IP stays in conntrack without a Pod for minutes. It uses its own
-     * source ports, because a probe that reused its port would lose a request.
+     * source ports, because a long-lived connection that reused its port would fail to open.
      */
     private String tryGet(String ip) {
         setSourcePorts(SETUP_PORTS);
