@@ -16,8 +16,28 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads and writes benchmark results as JSON, each with its time, effort and machine. The format is described in
- * docs/development/benchmarks.md, "Format of bench.json".
+ * Reads and writes benchmark results as JSON, each with its time, effort and machine.
+ *
+ * <p>The file has a {@code format} version, and the list {@code figures} with one entry per benchmark:
+ *
+ * <ul>
+ *   <li>{@code name}, which {@code ONLY=} accepts, and {@code title}
+ *   <li>{@code begin}: the start of the run, in UTC
+ *   <li>{@code effort}: {@code FULL}, or {@code QUICK} for few samples
+ *   <li>{@code seconds}: the duration, including lab setup
+ *   <li>{@code loadBefore} and {@code pureWorkMillis}: the one-minute load average and the duration of the
+ *       {@link CalibrationLoop}, just before the benchmark
+ *   <li>{@code machine}: {@code cores}, {@code memoryMiB}, {@code kernel} and {@code java}
+ *   <li>{@code rows}: the scenarios, each with a {@code subject} and its {@code measures}
+ * </ul>
+ *
+ * <p>A measure has these fields:
+ *
+ * <ul>
+ *   <li>{@code name}, {@code value} and {@code unit}, which is empty for a count or a ratio
+ *   <li>{@code perPureWork}: a time divided by the calibration time, or a rate as the count per calibration time
+ *   <li>{@code below} or {@code atLeast}: the target, if there is one; {@code held} is whether it was met
+ * </ul>
  */
 final class JsonReport {
     private static final ObjectMapper MAPPER = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);

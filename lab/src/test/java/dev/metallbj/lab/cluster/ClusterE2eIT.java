@@ -146,8 +146,8 @@ class ClusterE2eIT {
     }
 
     /**
-     * The upgrade removes the limits. Speakers with limits hand over slowly (docs/reference/performance.md, "Planned
-     * moves").
+     * The upgrade removes the limits. Speakers with limits hand over slowly (docs/reference/performance.md,
+     * "Startup").
      */
     @Test
     @Order(3)
