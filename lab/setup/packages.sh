@@ -6,6 +6,8 @@
 #   --optional  Exit with 0 if something is missing. The tests that need it are skipped.
 set -euo pipefail
 
+readonly lock_timeout_minutes=15
+
 # Columns: set, Debian package, a command, library or header that shows it is installed, and what it is.
 readonly catalog='
 network    iproute2                     ip                   iproute2
@@ -60,24 +62,36 @@ disable_services() { # disable_services PACKAGE...
   done < <(dpkg-query --listfiles "$@")
 }
 
-install_packages() { # install_packages PACKAGE...
-  local before added status=0 policy=/usr/sbin/policy-rc.d
-  echo "Installing Debian packages, with their services disabled: $*" >&2
-  log=$(mktemp)
-  temporary=("$log")
-  trap 'rm -f "${temporary[@]}"' EXIT
+# The subshell removes the policy on exit.
+install_without_services() ( # install_without_services PACKAGE...
+  status=0 policy=/usr/sbin/policy-rc.d
   # Keeps the packages from starting their services; see invoke-rc.d(8).
   if [ ! -e "$policy" ]; then
-    temporary+=("$policy")
+    trap 'rm -f "$policy"' EXIT
     printf '#!/bin/sh\nexit 101\n' >"$policy"
     chmod 755 "$policy"
   fi
   before=$(installed_packages)
-  { apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "$@"; } >"$log" 2>&1 || status=$?
+  DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "$@" || status=$?
   mapfile -t added < <(comm -13 <(echo "$before") <(installed_packages))
   [ ${#added[@]} -eq 0 ] || disable_services "${added[@]}"
-  [ $status -eq 0 ] || tail -n 20 "$log" >&2
-  return $status
+  exit $status
+)
+
+# A new machine often runs its own updates, so this waits for their locks. apt's DPkg::Lock::Timeout does not cover the
+# package lists, and the other process's services would be disabled too. `apt-get check` fails while dpkg is locked.
+install_packages() { # install_packages PACKAGE...
+  local log holder reported='' deadline=$((SECONDS + lock_timeout_minutes * 60))
+  echo "Installing Debian packages, with their services disabled: $*" >&2
+  until log=$(export LC_ALL=C; exec 2>&1; apt-get check && apt-get update && install_without_services "$@"); do
+    if ! holder=$(grep -m 1 -o 'Could not get lock.*' <<<"$log") || [ $SECONDS -ge $deadline ]; then
+      tail -n 20 <<<"$log" >&2
+      return 1
+    fi
+    [ -n "$reported" ] || echo "Waiting up to $lock_timeout_minutes minutes for another package manager: $holder" >&2
+    reported=yes
+    sleep 2
+  done
 }
 
 PATH=$PATH:/usr/sbin:/sbin
