@@ -1,4 +1,4 @@
-<!-- What there is to say in tests of all modules, demo and benchmarks: warnings only, beside their own output. -->
+<!-- Logging for the tests of all modules, the demo and the benchmarks: warnings and errors, on standard error. -->
 <configuration>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
@@ -6,9 +6,9 @@
       <pattern>%d{HH:mm:ss.SSS} %-5level %logger{0}: %msg%n</pattern>
     </encoder>
   </appender>
-  <!-- It warns of every version called v1beta1; MetalLB's are. -->
+  <!-- Warns about every beta API version, which includes those of MetalLB's resources. -->
   <logger name="io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils" level="error"/>
-  <!-- It tells how a socket ended whose API server was stopped on purpose. -->
+  <!-- Warns about closed WebSockets when a test stops the API server. -->
   <logger name="io.fabric8.kubernetes.client.jdkhttp.JdkWebSocketImpl" level="error"/>
   <root level="warn">
     <appender-ref ref="stderr"/>

@@ -18,6 +18,7 @@ public final class Manual {
             "SECURITY.md",
             "helm/metallb/README.md",
             "memberlist/README.md",
+            "lab/README.md",
             "lab/manifests/README.md",
             "lab/soak/results.md");
 
