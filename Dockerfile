@@ -34,7 +34,7 @@ COPY . .
 ARG MAVEN_MIRROR
 RUN image/maven-settings.sh >/tmp/settings.xml \
     && JAVA_HOME=$(lab/setup/jdk.sh) mvn -B -ntp -q -s /tmp/settings.xml -pl image -am \
-      package org.cyclonedx:cyclonedx-maven-plugin:makeAggregateBom -Dmaven.test.skip=true -Danalysis=-Xdiags:compact
+      package org.cyclonedx:cyclonedx-maven-plugin:makeAggregateBom -Dmaven.test.skip=true
 
 # The Java runtime, the AOT caches and the native binary must be made on the image's architecture.
 FROM ${BUILD_BASE} AS tools

@@ -12,11 +12,8 @@ JDK = $(shell lab/setup/jdk.sh)
 # Without these options, Maven's own libraries print JVM warnings, and color codes even in batch mode.
 QUIET_MAVEN := --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Djansi.noreset=true
 MVN = JAVA_HOME='$(JDK)' MAVEN_OPTS='$(QUIET_MAVEN) $(MAVEN_OPTS)' mvn -B -ntp $(MAVEN_ARGS)
-# Error Prone, NullAway and the format check take five times as long as the compiler. `make lint` runs them.
-NO_LINT := -Danalysis=-Xdiags:compact -Dspotless.check.skip=true
-NO_CHECKS := -DskipTests -Dmaven.test.skip=true $(NO_LINT)
-PACKAGE = $(MVN) -q package $(NO_CHECKS)
-VERIFY = $(MVN) verify $(NO_LINT)$(if $(SLOW), -Pslow)
+PACKAGE = $(MVN) -q package -DskipTests -Dmaven.test.skip=true
+VERIFY = $(MVN) verify$(if $(SLOW), -Pslow)
 PACKAGES := lab/setup/packages.sh
 LAB_JAVA = '$(JDK)/bin/java' --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC \
 	-cp 'lab/target/metallb-lab-$(shell lab/setup/version.sh).jar:lab/target/lab/lib/*'
@@ -48,7 +45,7 @@ cluster: cluster-parts $(if $(IS_NATIVE),native,image) ## Install the image and 
 .PHONY: lint check test test-remaining test-native test-all coverage e2e e2e-cluster e2e-k3s test-release test-kubernetes fuzz simulation soak bench bench-quick lint-workflows
 
 lint: toolchain ## Run Error Prone, NullAway and the format check. Can run at the same time as the tests.
-	@$(MVN) -Plint test-compile spotless:check
+	@$(MVN) -Plint test-compile
 
 check: lint ## Run the linters and the unit tests. Needs only a JDK and Maven.
 	@$(VERIFY)
@@ -98,15 +95,15 @@ test-kubernetes: toolchain apiserver helm ## Run the tests that depend on the AP
 		-Dfailsafe.includesFile='$(CURDIR)/lab/apiserver/tests.txt'
 
 fuzz: toolchain ## Run each seeded fuzz test with two million inputs.
-	@$(MVN) -q -pl memberlist,crds,runtime,controller,speaker test -Dtest='*Fuzz*' -Dfuzz.inputs=2000000 -Dtest.jit.level=4
+	@$(MVN) -q -pl controller,speaker -am test -Dtest='*Fuzz*' -Dfuzz.inputs=2000000 -Dtest.jit.level=4
 
 simulation: toolchain ## Simulate gossip in virtual time. ONLY=name,name selects tables; DOCS=1 updates the manual. ONLY=layer2 checks the layer 2 property, or random histories for MINUTES=n; SEED=n or PLAN='...' replays a history.
 ifeq ($(ONLY),layer2)
-	@$(MVN) -q package -DskipTests -Danalysis=-Xdiags:compact
+	@$(MVN) -q package -DskipTests
 	@'$(JDK)/bin/java' -XX:+UseSerialGC -cp 'lab/target/test-classes:lab/target/classes:lab/target/lab/lib/*' \
 		'-Dsimulation.minutes=$(MINUTES)' '-Dsimulation.seed=$(SEED)' '-Dsimulation.plan=$(PLAN)' $(OPTIONS) dev.metallbj.lab.simulation.Layer2Simulation
 else
-	@$(MVN) -q -pl memberlist process-test-classes -Dsimulation.skip=false \
+	@$(MVN) -q -pl memberlist -am process-test-classes -Dsimulation.skip=false \
 		'-Dsimulation.args=$(if $(DOCS),$(CURDIR)/docs/development/gossip.md,-) $(subst $(comma), ,$(ONLY))'
 endif
 
@@ -172,7 +169,7 @@ fmt: toolchain ## Format the Java sources.
 	@$(MVN) -q spotless:apply
 
 crds: toolchain ## Generate the CRDs and the configuration reference from the Java classes.
-	@$(MVN) -q -pl crds test-compile exec:exec@manifests
+	@$(MVN) -q -pl crds -am process-test-classes -Dmanifests.skip=false
 	@cp crds/manifests/*.yaml helm/metallb/files/crds/
 
 chart: dist ## Generate the chart's README and CRDs, and the plain manifests in deploy/.

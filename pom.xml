@@ -18,6 +18,7 @@
   </licenses>
 
   <modules>
+    <module>test-support</module>
     <module>memberlist</module>
     <module>crds</module>
     <module>runtime</module>
@@ -54,9 +55,6 @@
     <errorprone.version>2.50.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
-
-    <!-- The analysis takes four fifths of the compile time. To skip it, pass -Danalysis=-Xdiags:compact. -->
-    <analysis>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:StringSplitter:OFF -Xep:OperatorPrecedence:OFF -Xep:AddNullMarkedToPackageInfo:OFF -Xep:AddNullMarkedToClass:OFF</analysis>
 
     <dist.dir>${maven.multiModuleProjectDirectory}/target/dist/${dist.name}</dist.dir>
 
@@ -105,6 +103,11 @@
       <dependency>
         <groupId>dev.metallbj</groupId>
         <artifactId>metallb-speaker</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.metallbj</groupId>
+        <artifactId>metallb-test-support</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -389,6 +392,7 @@
             <excludeArtifactId>
               <exclude>metallb-image</exclude>
               <exclude>metallb-lab</exclude>
+              <exclude>metallb-test-support</exclude>
             </excludeArtifactId>
           </configuration>
         </plugin>
@@ -410,57 +414,13 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
         <configuration>
-          <fork>true</fork>
           <showWarnings>true</showWarnings>
           <parameters>true</parameters>
           <compilerArgs>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
             <arg>-Xlint:all,-processing,-serial,-classfile,-options,-this-escape,-path,-requires-automatic,-restricted</arg>
             <arg>-Werror</arg>
-            <arg>${analysis}</arg>
-            <!-- The compiler exits before C2 would pay off. -->
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <arg>-J-XX:+UseSerialGC</arg>
-            <!-- The compiler's launcher would start with an 8 MB heap. -->
-            <arg>-J-Xms512m</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
-        <executions>
-          <!-- Shares test helpers as source, because a test jar cannot be resolved in builds that skip the tests. -->
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <compileSourceRoots>
-                <compileSourceRoot>${project.build.testSourceDirectory}</compileSourceRoot>
-                <compileSourceRoot>${project.basedir}/../runtime/src/test-support/java</compileSourceRoot>
-              </compileSourceRoots>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -469,7 +429,7 @@
         <configuration>
           <skipTests>${skipUnitTests}</skipTests>
           <groups>${unit.groups}</groups>
-          <!-- So that -Dtest=NAME works with -am, where only one module has the test. -->
+          <!-- Only one module has the test that -Dtest names. The profile named-unit-tests checks the whole build. -->
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           <argLine>${test.jvm.flags}</argLine>
           <trimStackTrace>false</trimStackTrace>
@@ -496,27 +456,74 @@
             <enabled>true</enabled>
           </upToDateChecking>
         </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>check</goal>
-            </goals>
-            <phase>verify</phase>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
     <!--
-      `make lint`. The compiler skips classes that are up to date, even if they were built without the analysis, so this
-      profile has its own output directory.
+      `make lint`: Error Prone, NullAway and the format check, which take five times as long as the compiler. The compiler
+      skips classes that are up to date, even if they were built without the analysis, so this profile has its own output
+      directory.
     -->
     <profile>
       <id>lint</id>
       <build>
         <directory>${project.basedir}/target/lint</directory>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <fork>true</fork>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:StringSplitter:OFF -Xep:OperatorPrecedence:OFF -Xep:AddNullMarkedToPackageInfo:OFF -Xep:AddNullMarkedToClass:OFF</arg>
+                <!-- The compiler exits before C2 would pay off. -->
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
+                <arg>-J-XX:+UseSerialGC</arg>
+                <!-- The compiler's launcher would start with an 8 MB heap. -->
+                <arg>-J-Xms512m</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+                <phase>test-compile</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
     <!-- `make test` and `make test-remaining`. The lab module adds its timing-sensitive tests. -->
@@ -536,6 +543,91 @@
                 </goals>
                 <configuration>
                   <excludedGroups>alone,e2e,${omitted.groups}</excludedGroups>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- These two profiles fail the build if -Dtest or -Dit.test selects no test in any module. -->
+    <profile>
+      <id>named-unit-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+        <file>
+          <exists>${basedir}/src/test/java</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>named-unit-tests-must-exist</id>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <phase>test</phase>
+                <configuration>
+                  <skip>${skipUnitTests}</skip>
+                  <executable>${java.launcher}</executable>
+                  <classpathScope>test</classpathScope>
+                  <arguments>
+                    <argument>-classpath</argument>
+                    <classpath/>
+                    <argument>dev.metallbj.selection.TestSelectionCheck</argument>
+                    <argument>${maven.build.timestamp}</argument>
+                    <argument>reactor: ${session.projects}</argument>
+                    <argument>${project.build.directory}/surefire-reports</argument>
+                    <argument>No test matches -Dtest=${test}. Check the name, and the modules after -pl.</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>named-integration-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+        <file>
+          <exists>${basedir}/src/test/java</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>named-integration-tests-must-exist</id>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <phase>post-integration-test</phase>
+                <configuration>
+                  <skip>${skipTests}</skip>
+                  <executable>${java.launcher}</executable>
+                  <classpathScope>test</classpathScope>
+                  <arguments>
+                    <argument>-classpath</argument>
+                    <classpath/>
+                    <argument>dev.metallbj.selection.TestSelectionCheck</argument>
+                    <argument>${maven.build.timestamp}</argument>
+                    <argument>reactor: ${session.projects}</argument>
+                    <argument>${project.build.directory}/failsafe-reports</argument>
+                    <argument>No test matches -Dit.test=${it.test}. Check the name, and the profiles for the test's tags in docs/development/testing.md.</argument>
+                  </arguments>
                 </configuration>
               </execution>
             </executions>
@@ -610,6 +702,18 @@
       </properties>
       <build>
         <plugins>
+          <!-- With a toolchain, the compiler runs in its own process, and exits before C2 would pay off. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
+                <arg>-J-XX:+UseSerialGC</arg>
+                <arg>-J-Xms512m</arg>
+              </compilerArgs>
+            </configuration>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-toolchains-plugin</artifactId>

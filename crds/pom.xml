@@ -12,6 +12,10 @@
   <artifactId>metallb-crds</artifactId>
   <description>The custom resources of metallb.io, and their parsed, validated form.</description>
 
+  <properties>
+    <manifests.skip>true</manifests.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.fabric8</groupId>
@@ -30,11 +34,16 @@
       <artifactId>crd-generator-api-v2</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.metallbj</groupId>
+      <artifactId>metallb-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
     <plugins>
-      <!-- `make crds`: mvn -pl crds test-compile exec:exec@manifests -->
+      <!-- `make crds`: mvn -pl crds -am process-test-classes -Dmanifests.skip=false -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
@@ -44,8 +53,9 @@
             <goals>
               <goal>exec</goal>
             </goals>
-            <phase>none</phase>
+            <phase>process-test-classes</phase>
             <configuration>
+              <skip>${manifests.skip}</skip>
               <!-- The JDK that Maven runs on, which is version 25 under make. -->
               <executable>${java.home}/bin/java</executable>
               <classpathScope>test</classpathScope>

@@ -31,6 +31,11 @@
       <version>25.0.4</version>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.metallbj</groupId>
+      <artifactId>metallb-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -43,6 +43,11 @@
       <artifactId>testcontainers-k3s</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.metallbj</groupId>
+      <artifactId>metallb-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -32,11 +32,16 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.metallbj</groupId>
+      <artifactId>metallb-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
     <plugins>
-      <!-- `make simulation`: mvn -pl memberlist process-test-classes -Dsimulation.skip=false -Dsimulation.args=... -->
+      <!-- `make simulation`: mvn -pl memberlist -am process-test-classes -Dsimulation.skip=false -Dsimulation.args=... -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>

@@ -20,7 +20,7 @@ export JAVA_HOME
 source=$dir/source
 
 build_jars() {
-  # The first release has no property that turns off the static analysis.
+  # Releases up to 0.5.0 run the static analysis unless -Danalysis replaces it. The first one lacks that property.
   sed -i 's|<arg>-Xplugin:ErrorProne.*</arg>||' "$source/pom.xml"
   # shellcheck disable=SC2086 # MAVEN_ARGS is a list
   (cd "$source" && MAVEN_OPTS="-XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" \

@@ -7,12 +7,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A parsed scrape in text format 0.0.4, for the tests of several modules. Comments other than HELP and TYPE are
  * skipped, and a histogram is read as its individual series. Immutable.
  */
+@NullMarked
 public final class ExpositionText {
 
     private final Map<String, String> help = new LinkedHashMap<>();

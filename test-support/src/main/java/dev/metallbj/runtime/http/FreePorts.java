@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Finds TCP ports for flags such as {@code --port}, where 0 disables the listener. Thread-safe.
@@ -11,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <p>The ports are below the ephemeral range, so the kernel does not give them to another socket before the component
  * listens. They are also below the ports of the lab's API servers.
  */
+@NullMarked
 public final class FreePorts {
 
     private static final int FIRST = 11_000;
