@@ -225,7 +225,7 @@ public final class Speaker {
                         links::links,
                         carrier(gossipAddress, links),
                         neighbors,
-                        () -> new ProcReader(ProcReader.PROC).routes().gateways(),
+                        new ProcReader(ProcReader.PROC)::gateways,
                         captures,
                         inbox,
                         cluster,

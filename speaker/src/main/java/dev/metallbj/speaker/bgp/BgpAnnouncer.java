@@ -32,6 +32,7 @@ import dev.metallbj.speaker.bgp.socket.AddressSelector;
 import dev.metallbj.speaker.bgp.successor.SuccessorCheck;
 import dev.metallbj.speaker.cluster.ClusterCaches;
 import dev.metallbj.speaker.cluster.ClusterListener;
+import dev.metallbj.speaker.datapath.ProcReader;
 import dev.metallbj.speaker.layer2.ownership.ClusterView.Lookup;
 import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
 import dev.metallbj.speaker.netlink.NodeNetwork;
@@ -102,6 +103,7 @@ public final class BgpAnnouncer implements ClusterListener {
     private final LocalDelay localDelay;
     private final Optional<Health.Condition> starting;
     private final SharedIpTable sharedIps;
+    private final GatewayFilter gateways;
     private final RouteTable table = new RouteTable();
     private final Set<String> changedServices = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean configChanged = new AtomicBoolean(true);
@@ -139,6 +141,7 @@ public final class BgpAnnouncer implements ClusterListener {
         successorCheck = new SuccessorCheck(shared.client(), settings.namespace(), settings.pod(), settings.node());
         localDelay = new LocalDelay(settings.localDelay());
         sharedIps = new SharedIpTable(settings.node());
+        gateways = new GatewayFilter(settings.node(), cluster);
         // A speaker that is already ready stays ready when the first peer is created.
         starting = shared.health().readinessFailures().isEmpty()
                 ? Optional.empty()
@@ -221,6 +224,7 @@ public final class BgpAnnouncer implements ClusterListener {
         if (reconfigured) {
             caches.objects().ifPresentOrElse(this::configure, this::retryLater);
             routeLosses.nodesChanged();
+            followGateways();
         }
         if (rules.isEmpty()) {
             changedServices.clear();
@@ -239,6 +243,15 @@ public final class BgpAnnouncer implements ClusterListener {
             statuses.start();
         } else {
             scheduleReconcile();
+        }
+    }
+
+    private void followGateways() {
+        Set<IpAddress> nodes = cluster.nodes().stream()
+                .flatMap(node -> node.addresses().stream())
+                .collect(Collectors.toSet());
+        if (gateways.follow(new ProcReader(ProcReader.PROC).gateways().routers(nodes))) {
+            cluster.forEachService(changedServices::add);
         }
     }
 
@@ -328,6 +341,7 @@ public final class BgpAnnouncer implements ClusterListener {
             case Lookup.Present(ServiceView view) -> sharedIps.restrict(currentRules.decide(view, before));
             case Lookup.Absent(String reason) -> new Withhold(reason);
         };
+        decision = gateways.restrict(service, decision);
         if (decision instanceof Announce announce) {
             currentRules
                     .uncarriedIp(announce)

@@ -24,7 +24,8 @@ final class UncarriedFamilyReporter {
 
     private record PoolFamily(String pool, IpFamily family) {
         String remedy() {
-            return "Add a BGPPeer with the router's " + family + " address, or set dualStackAddressFamily: true";
+            return "Add a BGPPeer with the router's " + family
+                    + " address, or set dualStackAddressFamily: true, which restarts the peer's sessions";
         }
 
         Problem problem() {

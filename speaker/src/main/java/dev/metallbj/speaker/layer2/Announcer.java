@@ -1,7 +1,7 @@
 package dev.metallbj.speaker.layer2;
 
-import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
+import dev.metallbj.config.Pool;
 import dev.metallbj.election.NodeSnapshot;
 import dev.metallbj.speaker.layer2.listen.CaptureFilter;
 import dev.metallbj.speaker.layer2.members.Fence;
@@ -22,6 +22,7 @@ import dev.metallbj.speaker.layer2.telemetry.OwnershipMetrics;
 import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
+import dev.metallbj.speaker.netlink.Gateways;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.speaker.netlink.Links;
 import java.time.Duration;
@@ -103,7 +104,8 @@ public final class Announcer {
     private volatile boolean isThrottled;
 
     private String unreadyReason = "not started";
-    private Map<String, IpAddress> gateways = Map.of();
+    private Gateways gateways = Gateways.NONE;
+    private List<Pool> poolsAtGatewayCheck = List.of();
     private long nextGatewayCheck = Long.MIN_VALUE;
     private long nextIdleLog;
     private long iterationDueAt = Long.MAX_VALUE;
@@ -291,12 +293,7 @@ public final class Announcer {
         if (!inputs.links().all().equals(before.links().all())) {
             log.links(inputs.links().all());
         }
-        if (inputs.now() >= nextGatewayCheck || !inputs.links().equals(before.links())) {
-            // Routes appear a moment after the addresses that they depend on.
-            nextGatewayCheck =
-                    inputs.now() + (inputs.links().equals(before.links()) ? GATEWAY_CHECK_INTERVAL : MAX_IDLE_TIME);
-            gateways = dependencies.gateways().get();
-        }
+        followGateways(!inputs.links().equals(before.links()));
         planner.follow(
                 inputs.group(),
                 new AnnouncementPlanner.Network(
@@ -315,6 +312,18 @@ public final class Announcer {
                 planner.forEachInvolving(nodes, due::addUrgent, due::add);
             });
         }
+    }
+
+    private void followGateways(boolean haveLinksChanged) {
+        List<Pool> pools = dependencies.cluster().config().pools();
+        if (inputs.now() >= nextGatewayCheck || haveLinksChanged || !pools.equals(poolsAtGatewayCheck)) {
+            // Routes appear a moment after the addresses that they depend on.
+            nextGatewayCheck = inputs.now() + (haveLinksChanged ? MAX_IDLE_TIME : GATEWAY_CHECK_INTERVAL);
+            Gateways current = dependencies.gateways().get();
+            nodesChanged |= !current.nextHops().equals(gateways.nextHops());
+            gateways = current;
+        }
+        poolsAtGatewayCheck = pools;
     }
 
     /** Returns when the evaluation began; empty if no Service was due. */
@@ -400,6 +409,7 @@ public final class Announcer {
                 table.size() > 0,
                 planner.servicesFirst(),
                 planner.standsInFor(),
+                planner.gatewaysInPools(),
                 now);
         boolean listens = !dependencies.open().open(IpFamily.IPV4).isEmpty()
                 || inputs.links().usable(IpFamily.IPV4).isEmpty();

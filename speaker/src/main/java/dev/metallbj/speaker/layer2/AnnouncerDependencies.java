@@ -8,6 +8,7 @@ import dev.metallbj.speaker.layer2.telemetry.AnnouncedServices;
 import dev.metallbj.speaker.layer2.telemetry.ServiceEvents;
 import dev.metallbj.speaker.membership.Gossip;
 import dev.metallbj.speaker.netlink.Carrier;
+import dev.metallbj.speaker.netlink.Gateways;
 import dev.metallbj.speaker.netlink.Links;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ import java.util.function.Supplier;
  * @param links this node's interfaces
  * @param carrier the carrier state of the gossip interface, if it is known
  * @param neighborTable the kernel's neighbor table
- * @param gateways the gateway of each interface that has one; called once a minute, and when the interfaces change
+ * @param gateways this node's gateways; called once a minute, and when the interfaces or the pools change
  * @param events receives Events about Services
  * @param announced is notified of the Services that this node announces
  * @param nanoTime monotonic nanoseconds, on the same clock as the argument of {@link Announcer#iterate}
@@ -33,7 +34,7 @@ public record AnnouncerDependencies(
         Supplier<Links> links,
         Supplier<Optional<Carrier>> carrier,
         Supplier<Map<MacAddress, List<IpAddress>>> neighborTable,
-        Supplier<Map<String, IpAddress>> gateways,
+        Supplier<Gateways> gateways,
         OpenLinks open,
         Inbox inbox,
         ServiceEvents events,

@@ -67,7 +67,10 @@ public final class Inbox implements GossipInbox {
      * @return false if the queue is full
      */
     public boolean offer(ReceivedFrame frame) {
-        if (frame instanceof Claim claim && claim.form().isGratuitous() && !urgent.test(claim.ip())) {
+        if (frame instanceof Claim claim
+                && claim.form().isGratuitous()
+                && !claim.isFromRouter()
+                && !urgent.test(claim.ip())) {
             return true; // A takeover between two other nodes causes thousands of claims, which do not matter here.
         }
         boolean taken = frames.offer(frame);

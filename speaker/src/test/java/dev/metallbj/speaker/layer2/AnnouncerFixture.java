@@ -21,6 +21,7 @@ import dev.metallbj.speaker.layer2.telemetry.OwnershipMetrics;
 import dev.metallbj.speaker.layer2.telemetry.ServiceEvents;
 import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.netlink.Carrier;
+import dev.metallbj.speaker.netlink.Gateways;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.speaker.netlink.Links;
 import dev.metallbj.text.EventReason;
@@ -65,6 +66,7 @@ public final class AnnouncerFixture implements OpenLinks, ServiceEvents, Announc
     final FakeGossip gossip;
     Optional<Carrier> carrier = Optional.empty();
     Links links = new Links(List.of(link(2, "eth0", "02:00:5e:10:00:02")), Map.of());
+    Gateways gateways = Gateways.NONE;
     List<Cidr> watched = List.of();
     boolean closed;
     boolean canOpenInterfaces = true;
@@ -124,7 +126,7 @@ public final class AnnouncerFixture implements OpenLinks, ServiceEvents, Announc
                         () -> links,
                         () -> carrier,
                         Map::of,
-                        Map::of,
+                        () -> gateways,
                         this,
                         inbox,
                         this,

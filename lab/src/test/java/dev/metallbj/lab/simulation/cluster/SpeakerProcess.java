@@ -30,10 +30,12 @@ import dev.metallbj.speaker.membership.agent.MemberlistMetrics;
 import dev.metallbj.speaker.membership.config.GossipSettings;
 import dev.metallbj.speaker.membership.config.Profile;
 import dev.metallbj.speaker.membership.meta.DirectMessage;
+import dev.metallbj.speaker.netlink.Gateways;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -127,7 +129,9 @@ final class SpeakerProcess implements SimulatedSpeaker {
                         links::current,
                         links::gossipCarrier,
                         node.kernel()::neighbors,
-                        () -> links.gateways(cluster),
+                        () -> new Gateways(
+                                links.gateways(cluster),
+                                Set.copyOf(links.gateways(cluster).values())),
                         captures,
                         inbox,
                         reporter,

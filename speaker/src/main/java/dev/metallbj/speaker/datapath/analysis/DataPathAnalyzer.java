@@ -98,7 +98,7 @@ public final class DataPathAnalyzer {
                             + owner
                             + ": two nodes reply when another node announces it",
                     on.contains(owner)
-                            ? "Remove the address from the interface or from the pool"
+                            ? "Remove the address from the pool, which gives a Service that has it another IP. If the node does not need the address, remove it from the interface instead"
                             : "Set net.ipv4.conf.all.arp_ignore=1, or remove the address from the" + " interface");
         }
     }

@@ -3,6 +3,7 @@ package dev.metallbj.speaker.datapath.analysis;
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import java.nio.ByteOrder;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,10 +16,11 @@ import java.util.stream.Collectors;
  *
  * @param defaultInterface the interface of the IPv4 default route with the lowest metric, or empty if there is none
  * @param onLink the directly connected subnets and gateways
+ * @param nextHops the gateways of all routes
  */
-public record KernelRoutes(String defaultInterface, List<OnLink> onLink) {
+public record KernelRoutes(String defaultInterface, List<OnLink> onLink, Set<IpAddress> nextHops) {
     /** An empty routing table. */
-    public static final KernelRoutes NONE = new KernelRoutes("", List.of());
+    public static final KernelRoutes NONE = new KernelRoutes("", List.of(), Set.of());
 
     private static final int DESTINATION = 1;
     private static final int GATEWAY = 2;
@@ -36,6 +38,7 @@ public record KernelRoutes(String defaultInterface, List<OnLink> onLink) {
 
     public KernelRoutes {
         onLink = List.copyOf(onLink);
+        nextHops = Set.copyOf(nextHops);
     }
 
     /**
@@ -47,6 +50,7 @@ public record KernelRoutes(String defaultInterface, List<OnLink> onLink) {
         String defaultInterface = "";
         long lowest = Long.MAX_VALUE;
         Set<OnLink> onLink = new LinkedHashSet<>();
+        Set<IpAddress> nextHops = new HashSet<>();
         for (String line : lines) {
             String[] words = line.trim().split("\\s+");
             try {
@@ -64,18 +68,21 @@ public record KernelRoutes(String defaultInterface, List<OnLink> onLink) {
                     onLink.add(new OnLink(words[0], Cidr.containing(network, Integer.bitCount(mask))));
                 }
                 if ((flags & RTF_GATEWAY) != 0) {
-                    onLink.add(new OnLink(words[0], new Cidr(IpAddress.ofV4(bits(words[GATEWAY], order)), 32)));
+                    IpAddress gateway = IpAddress.ofV4(bits(words[GATEWAY], order));
+                    onLink.add(new OnLink(words[0], new Cidr(gateway, 32)));
+                    nextHops.add(gateway);
                 }
             } catch (NumberFormatException _) {
                 // This is the header line.
             }
         }
-        return new KernelRoutes(defaultInterface, List.copyOf(onLink));
+        return new KernelRoutes(defaultInterface, List.copyOf(onLink), nextHops);
     }
 
     /** Returns these routes and those in the lines of {@code /proc/net/ipv6_route}. Skips malformed lines. */
     public KernelRoutes withIpv6(List<String> lines) {
         Set<OnLink> all = new LinkedHashSet<>(onLink);
+        Set<IpAddress> allNextHops = new HashSet<>(nextHops);
         for (String line : lines) {
             // The columns are destination, prefix length, source, prefix length, gateway, metric, two counters, flags
             // and interface.
@@ -88,6 +95,7 @@ public record KernelRoutes(String defaultInterface, List<OnLink> onLink) {
                 int length = Integer.parseInt(words[1], 16);
                 if ((flags & RTF_GATEWAY) != 0) {
                     all.add(new OnLink(words[9], new Cidr(ipv6(words[4]), 128)));
+                    allNextHops.add(ipv6(words[4]));
                 } else if (length > 0) {
                     all.add(new OnLink(words[9], Cidr.containing(ipv6(words[0]), length)));
                 }
@@ -95,7 +103,7 @@ public record KernelRoutes(String defaultInterface, List<OnLink> onLink) {
                 // A malformed line does not invalidate the others.
             }
         }
-        return new KernelRoutes(defaultInterface, List.copyOf(all));
+        return new KernelRoutes(defaultInterface, List.copyOf(all), allNextHops);
     }
 
     /** Returns the names of the interfaces through which the address is reachable without a router. */
@@ -119,7 +127,7 @@ public record KernelRoutes(String defaultInterface, List<OnLink> onLink) {
     }
 
     /** Returns one gateway for each interface that has any: that of the first route, which is usually the default. */
-    public Map<String, IpAddress> gateways() {
+    public Map<String, IpAddress> firstGateways() {
         return onLink.stream()
                 .filter(route -> route.network().prefixLength()
                         == 8 * route.network().base().family().byteLength())

@@ -59,6 +59,6 @@ public final class SubnetCheck {
                         + Cidr.containing(ip, prefixLength)
                         + ", so requests from clients in that subnet probably do not reach it",
                 "Run the Service's Pods on a node in that subnet, such as " + otherNode
-                        + ", set externalTrafficPolicy: Cluster, or check the nodeSelectors of the L2Advertisement");
+                        + ", set externalTrafficPolicy: Cluster (which hides the clients' addresses from the Pods), or check the nodeSelectors of the L2Advertisement");
     }
 }

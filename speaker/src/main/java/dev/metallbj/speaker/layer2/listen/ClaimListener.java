@@ -115,6 +115,11 @@ public final class ClaimListener {
     }
 
     private void processClaim(Claim claim, long now) {
+        foreign.observe(
+                claim,
+                () -> speaker(claim.source(), now)
+                        .or(() -> speaker(claim.mac(), now))
+                        .isPresent());
         Set<String> holders = services.holders(claim.ip());
         if (holders.isEmpty() && !foreign.isWatching(claim.ip())) {
             return;

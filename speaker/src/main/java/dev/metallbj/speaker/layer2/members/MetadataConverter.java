@@ -48,6 +48,7 @@ final class MetadataConverter {
                 && one.absence().isReplaced() == other.absence().isReplaced()
                 && one.takeovers().isLeaving() == other.takeovers().isLeaving()
                 && one.servicesFirst().equals(other.servicesFirst())
+                && one.gateways().equals(other.gateways())
                 && one.interfaces().equals(other.interfaces());
     }
 }

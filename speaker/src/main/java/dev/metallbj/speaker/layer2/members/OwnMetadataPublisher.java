@@ -10,6 +10,7 @@ import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
 import dev.metallbj.speaker.membership.meta.InterfaceSelection;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
+import dev.metallbj.speaker.membership.meta.MemberMeta.GatewayDigests;
 import dev.metallbj.speaker.membership.meta.MemberMeta.Reach;
 import dev.metallbj.speaker.membership.meta.MemberMeta.StandInState;
 import dev.metallbj.speaker.membership.meta.MemberMetaCodec;
@@ -52,6 +53,7 @@ public final class OwnMetadataPublisher {
     private boolean starting = true;
     private StandInState absence = StandInState.NONE;
     private boolean isLeaving;
+    private GatewayDigests gateways = GatewayDigests.NONE;
     private OwnAddresses local = OwnAddresses.NONE;
     private MemberMeta visible;
 
@@ -164,6 +166,7 @@ public final class OwnMetadataPublisher {
      * @param rules the rule set in use
      * @param servicesFirst as in {@link MemberMeta}
      * @param standsInFor as in {@link StandInState}
+     * @param gatewaysInPools see {@link MemberMeta#gateways}
      */
     public void publish(
             GroupSnapshot group,
@@ -171,11 +174,13 @@ public final class OwnMetadataPublisher {
             boolean announces,
             Set<Integer> servicesFirst,
             Set<Integer> standsInFor,
+            GatewayDigests gatewaysInPools,
             long now) {
         if (group.phase() == Phase.OFF) {
             return;
         }
         absence = new StandInState(absence.isReplaced(), standsInFor);
+        gateways = gatewaysInPools;
         boolean isAlone = hasAloneFlag(group, announces, now);
         boolean interfacesMayWait = rules == 0
                 && now - publishedAt < INTERFACES_INTERVAL_WITH_METALLB
@@ -204,7 +209,8 @@ public final class OwnMetadataPublisher {
                 starting,
                 servicesFirst,
                 absence,
-                new MemberMeta.Takeovers(isLeaving, failoverTime.gossiped(), failoverTime.isStarting()));
+                new MemberMeta.Takeovers(isLeaving, failoverTime.gossiped(), failoverTime.isStarting()),
+                gateways);
     }
 
     private boolean hasAloneFlag(GroupSnapshot group, boolean announces, long now) {

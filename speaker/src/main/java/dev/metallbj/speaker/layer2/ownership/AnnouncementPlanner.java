@@ -22,13 +22,14 @@ import dev.metallbj.speaker.membership.meta.Holding;
 import dev.metallbj.speaker.membership.meta.Holding.Standing;
 import dev.metallbj.speaker.membership.meta.Holding.Tenure;
 import dev.metallbj.speaker.membership.meta.HoldingReport;
+import dev.metallbj.speaker.membership.meta.MemberMeta.GatewayDigests;
+import dev.metallbj.speaker.netlink.Gateways;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.speaker.netlink.Links;
 import dev.metallbj.speaker.netlink.OwnAddresses;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -46,16 +47,11 @@ public final class AnnouncementPlanner {
      *
      * @param closedInterface the gossip interface while it is down or this speaker rejoins; otherwise empty
      * @param gossipInterface the interface that has the gossip address; empty if it is not known
-     * @param gateways the gateway of each interface that has one
      */
     public record Network(
-            Links links,
-            OpenInterfaces open,
-            String closedInterface,
-            String gossipInterface,
-            Map<String, IpAddress> gateways) {
+            Links links, OpenInterfaces open, String closedInterface, String gossipInterface, Gateways gateways) {
         /** The value before the interfaces have been read. */
-        public static final Network NONE = new Network(Links.NONE, OpenInterfaces.NONE, "", "", Map.of());
+        public static final Network NONE = new Network(Links.NONE, OpenInterfaces.NONE, "", "", Gateways.NONE);
     }
 
     /** Everything on which the probes depend. */
@@ -91,7 +87,7 @@ public final class AnnouncementPlanner {
         this.sendsProbes = sendsProbes;
         this.context = context;
         this.elections = context.elections;
-        this.table = new OwnershipTable(context);
+        this.table = new OwnershipTable(context, foreign::isGateway);
         this.sharedViews = new SharedViews(context.cluster, table.sharers);
         this.plans = new PlanBuilder(context, table, foreign);
         this.foreign = foreign;
@@ -109,12 +105,18 @@ public final class AnnouncementPlanner {
         withoutFailures = unimpaired;
         servicesFirst.follow(current.addressesOfNodes(), group);
         followNodes();
+        foreign.gateways.follow(
+                network.gateways(), current.addressesOfNodes(), context.cluster.config(), group, this::isAssigned);
         speakerNodes = context.cluster.speakerPods().stream()
                 .map(SpeakerPod::node)
                 .filter(name -> !name.equals(node))
                 .collect(Collectors.toSet());
         unannounced.follow(group, current.members());
         foreign.setEnabled(sendsProbes && current.rules().wireCheck() && group.phase() != Phase.OFF);
+    }
+
+    private boolean isAssigned(IpAddress ip) {
+        return !table.sharers.inOrder(ip).isEmpty();
     }
 
     private void followNodes() {
@@ -168,7 +170,8 @@ public final class AnnouncementPlanner {
         ProbeInputs current = new ProbeInputs(context.group, network, interfaces, speakerNodes, announces);
         if (!probeInputs.equals(Optional.of(current))) {
             probeInputs = Optional.of(current);
-            context.interfaces.follow(interfaces, network.gossipInterface(), network.gateways(), now);
+            context.interfaces.follow(
+                    interfaces, network.gossipInterface(), network.gateways().byInterface(), now);
             context.proofs.follow(interfaces, speakerNodes, predecessors, announces, now);
             context.interfaces.retainInterfaces(network.links());
             context.proofs.retainInterfaces(network.links());
@@ -258,6 +261,11 @@ public final class AnnouncementPlanner {
         return servicesFirst.known();
     }
 
+    /** Returns the digests of the gateway addresses in pools that this speaker knows first-hand. */
+    public GatewayDigests gatewaysInPools() {
+        return foreign.gateways.digests();
+    }
+
     /** Returns the speakers from which this one would take over an IP, if they have changed since the last call. */
     public Optional<Set<String>> takeSuccessions() {
         if (predecessors.equals(table.predecessors.inUse())) {
@@ -301,6 +309,8 @@ public final class AnnouncementPlanner {
         boolean isKnown = !service.placedIps.isEmpty();
         if (!service.placedIps.equals(view.ips())) {
             table.passOn(service, view.ips());
+            foreign.release(name);
+            service.hasNewIps = isKnown;
         }
         elections.prepare(service, view);
         table.sharers.put(name, view.ips()).forEach(again);
@@ -468,6 +478,7 @@ public final class AnnouncementPlanner {
     public void tick(long now, Consumer<String> again) {
         unannounced.tick(now, isAnnouncing(), again);
         newEndpoints.tick(now, again);
+        foreign.gateways.removeUnused(context.cluster.config(), this::isAssigned);
         context.sync.watch(table.watched());
         followProbeInputs(now);
     }

@@ -16,14 +16,25 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
  * Handles hosts that use one of this node's Service IPs (behaviour 7.4). It reports the conflict and decides whether
- * the IP is still announced. Owned by the announcer's loop thread.
+ * the IP is still announced, which it never is if the host is a gateway. Owned by the announcer's loop thread.
  */
 public final class ForeignHosts {
+    /** Where an IP has been announced, as far as this speaker knows. */
+    enum History {
+        NOWHERE,
+        ON_ANOTHER_NODE,
+        /** This node replies for it now. */
+        HERE
+    }
+
+    final GatewayTracker gateways;
+
     private final boolean refuses;
     private final Consumer<Notice> notices;
     private final AddressConflictTracker conflicts = new AddressConflictTracker();
@@ -31,6 +42,9 @@ public final class ForeignHosts {
 
     /** The Services that do not announce an IP because another host uses it. */
     private final Map<IpAddress, Set<String>> refused = new HashMap<>();
+
+    /** The Services that do not announce an IP because it is the next hop of a route. */
+    private final Map<IpAddress, Set<String>> onNextHop = new HashMap<>();
 
     private final Set<IpAddress> toDefend = new HashSet<>();
     private final Set<String> affected = new HashSet<>();
@@ -44,11 +58,33 @@ public final class ForeignHosts {
     public ForeignHosts(boolean refuses, Consumer<Notice> notices) {
         this.refuses = refuses;
         this.notices = notices;
+        this.gateways = new GatewayTracker(notices);
     }
 
     /** Returns whether a Service is waiting to announce the IP. */
     public boolean isWatching(IpAddress ip) {
         return refused.containsKey(ip) || !probes.waiting(ip).isEmpty();
+    }
+
+    /** Returns whether the IP belongs to a gateway, as far as this speaker knows without a probe of its own. */
+    boolean isGateway(IpAddress ip) {
+        return gateways.isNextHop(ip) || enabled && gateways.isSuspect(ip);
+    }
+
+    /**
+     * Records who claims an IP. A router replies to IPv6 probes with a multicast, so every speaker learns its address.
+     *
+     * @param isFromNode whether the sender is a node of the cluster
+     */
+    public void observe(Claim claim, BooleanSupplier isFromNode) {
+        if (claim.isFromRouter() && !isFromNode.getAsBoolean()) {
+            gateways.setClaimedByRouter(claim.ip(), true);
+        } else if (gateways.isClaimedByRouter(claim.ip())
+                && claim.form().isGratuitous()
+                && !conflicts.isContested(claim.ip())
+                && isFromNode.getAsBoolean()) {
+            gateways.setClaimedByRouter(claim.ip(), false);
+        }
     }
 
     /** Turns conflict detection on or off. It is off under the classic rule set. */
@@ -66,29 +102,62 @@ public final class ForeignHosts {
     /**
      * Returns whether the Service may announce the IP.
      *
-     * @param isNew whether no node has announced it before, as far as this speaker knows
      * @param interfaces the open interfaces on which it would be announced
      */
-    boolean admits(IpAddress ip, String service, boolean isNew, OpenInterfaces open, Interfaces interfaces, long now) {
-        if (!refuses || !enabled) {
+    boolean admits(
+            IpAddress ip, String service, History history, OpenInterfaces open, Interfaces interfaces, long now) {
+        if (gateways.isNextHop(ip)) {
+            refuseNextHop(ip, service);
+            return false;
+        }
+        if (onNextHop.remove(ip) != null) {
+            notices.accept(new Notice.ConflictEnded(ip, true));
+        }
+        if (!enabled) {
             return true;
         }
-        if (conflicts.isContested(ip)) {
+        if (refuses(ip) && conflicts.isContested(ip)) {
             refused.computeIfAbsent(ip, _ -> new HashSet<>()).add(service);
             return false;
         }
-        return !isNew || probes.admits(ip, service, open.names(ip.family(), interfaces), now);
+        if (history == History.HERE) {
+            return true;
+        }
+        boolean isSuspect = gateways.isSuspect(ip);
+        boolean needsProbe = isSuspect || history == History.NOWHERE && (refuses || gateways.mayBeHidden(ip));
+        if (needsProbe && !probes.admits(ip, service, open.names(ip.family(), interfaces), isSuspect, now)) {
+            return false;
+        }
+        gateways.setClaimedByRouter(ip, false);
+        return true;
+    }
+
+    private boolean refuses(IpAddress ip) {
+        return refuses || gateways.isClaimedByRouter(ip);
+    }
+
+    private void refuseNextHop(IpAddress ip, String service) {
+        refused.remove(ip);
+        forget(ip);
+        if (onNextHop.computeIfAbsent(ip, _ -> new HashSet<>()).add(service)) {
+            notices.accept(new Notice.GatewayRefused(service, ip));
+        }
     }
 
     /** Forgets a Service that this node does not announce. */
     void release(String service) {
         probes.release(service);
-        if (!refused.isEmpty()) {
-            refused.entrySet().removeIf(entry -> {
+        release(service, refused, this::forget);
+        release(service, onNextHop, ip -> notices.accept(new Notice.ConflictEnded(ip, false)));
+    }
+
+    private static void release(String service, Map<IpAddress, Set<String>> byIp, Consumer<IpAddress> onLast) {
+        if (!byIp.isEmpty()) {
+            byIp.entrySet().removeIf(entry -> {
                 boolean isLast =
                         entry.getValue().remove(service) && entry.getValue().isEmpty();
                 if (isLast) {
-                    forget(entry.getKey());
+                    onLast.accept(entry.getKey());
                 }
                 return isLast;
             });
@@ -128,9 +197,9 @@ public final class ForeignHosts {
             return;
         }
         if (conflicts.claimed(new Target(claim.ip(), claim.interfaceName()), claim.mac(), now)) {
-            notices.accept(new Notice.AddressConflict(services, claim, refuses));
+            notices.accept(new Notice.AddressConflict(services, claim, refuses(claim.ip())));
         }
-        if (refuses) {
+        if (refuses(claim.ip())) {
             affected.addAll(services);
         } else if (conflicts.takeDefense(claim.ip(), now)) {
             toDefend.add(claim.ip());
@@ -157,7 +226,9 @@ public final class ForeignHosts {
                 conflicts.announced(target, now);
             }
         }
-        if (!anywhere && !refused.containsKey(ip)) {
+        if (anywhere) {
+            probes.forgetIfOver(ip);
+        } else if (!refused.containsKey(ip)) {
             forget(ip);
         }
     }
@@ -212,6 +283,7 @@ public final class ForeignHosts {
     /** Adds the IPs that this node does not announce, but whose claims it must process. */
     public void watched(Set<IpAddress> out) {
         probes.watched(out);
+        gateways.watched(out);
         out.addAll(refused.keySet());
     }
 

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -35,6 +36,7 @@ public final class OwnershipTable {
     final ClaimRepeater claims = new ClaimRepeater();
 
     private final PlanningContext context;
+    private final Predicate<IpAddress> isGateway;
     private final UseCounts<String> watched = new UseCounts<>("");
     private final PriorityQueue<Timer> timers = new PriorityQueue<>(Comparator.comparingLong(Timer::at));
     /** The Services that this node should announce, but that wait for evidence about other speakers. */
@@ -43,8 +45,10 @@ public final class OwnershipTable {
     /** The dead speakers that were reported to run. */
     private final Set<String> splitBrains = new HashSet<>();
 
-    OwnershipTable(PlanningContext context) {
+    /** @param isGateway tests for the IPs that an anti-spoofing check must not claim */
+    OwnershipTable(PlanningContext context, Predicate<IpAddress> isGateway) {
         this.context = context;
+        this.isGateway = isGateway;
     }
 
     /** Returns the Service that decides where an IP is announced: the first one that shares it and has a winner. */
@@ -108,7 +112,11 @@ public final class OwnershipTable {
                 case Step.Effect.Withdraw(String reason) -> service.withdrawalReason = reason;
                 case Step.Effect.RequestStandIn(String node) ->
                     context.standIns.request(
-                            service.name, service.order.ip(), node, situation.clientInterfaces(), situation.now());
+                            service.name,
+                            Optional.of(service.order.ip()).filter(isGateway.negate()),
+                            node,
+                            situation.clientInterfaces(),
+                            situation.now());
             }
         }
         if (step.next() instanceof Ownership.Waiting
@@ -317,7 +325,7 @@ public final class OwnershipTable {
     /** Returns a frame for the anti-spoofing check; empty if no other speaker announces an IP on the interface. */
     public Optional<SpoofCheckFrame> spoofCheck(String interfaceName) {
         return services.values().stream()
-                .filter(service -> context.group.isLive(service.receiver))
+                .filter(service -> context.group.isLive(service.receiver) && !isGateway.test(service.order.ip()))
                 .flatMap(service ->
                         context
                                 .standIns

@@ -4,6 +4,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.Decision;
 import dev.metallbj.election.Placement;
 import dev.metallbj.election.ServiceView;
+import dev.metallbj.speaker.layer2.ownership.ForeignHosts.History;
 import dev.metallbj.speaker.layer2.plan.AnnouncementPlan;
 import dev.metallbj.speaker.layer2.plan.Coverage;
 import dev.metallbj.speaker.layer2.plan.Origin;
@@ -37,8 +38,10 @@ final class PlanBuilder {
     AnnouncementPlan build(ServiceState service, ServiceSituation situation, ServiceView view, Coverage current) {
         if (service.ownership instanceof Ownership.Covering(Ownership.Owner hung)) {
             Optional<StandIn> standIn = Optional.of(context.standIns.identity(hung.node()));
-            Coverage unclaimed =
-                    new Coverage(service.decidedIps, service.allowed, Set.copyOf(service.decidedIps), standIn);
+            List<IpAddress> ips = service.decidedIps.stream()
+                    .filter(ip -> !foreign.isGateway(ip))
+                    .toList();
+            Coverage unclaimed = new Coverage(ips, service.allowed, Set.copyOf(ips), standIn);
             return new AnnouncementPlan.Announce(unclaimed, List.of(), "", service.origin, false);
         }
         if (view.sharedIp().isPresent() && !view.endpoints().anyServing()) {
@@ -56,6 +59,7 @@ final class PlanBuilder {
         if (!current.ips().isEmpty() && current.standIn().isEmpty() && service.origin.cause() == Origin.Cause.NEW) {
             service.origin = Origin.RESUMED;
         }
+        service.hasNewIps &= !(service.ownership instanceof Ownership.Idle);
         moves.setReceiver(service, owner, situation.now());
         List<IpAddress> unanswerable = !service.winner.equals(node) || !context.mayTakeOver
                 ? List.of()
@@ -153,13 +157,18 @@ final class PlanBuilder {
         return service.decidedIps.isEmpty() ? "announcedForAnotherService" : service.withdrawalReason;
     }
 
+    private boolean admits(ServiceState service, IpAddress ip, Coverage current, long now) {
+        History before = service.isNew || service.hasNewIps ? History.NOWHERE : History.ON_ANOTHER_NODE;
+        History history = current.ips().contains(ip) ? History.HERE : before;
+        return foreign.admits(ip, service.name, history, context.open, service.allowed, now);
+    }
+
     private Coverage coverage(
             ServiceState service, Map<IpAddress, Ownership.Held> held, String owner, Coverage current, long now) {
         List<IpAddress> ips = new ArrayList<>(2);
         Set<IpAddress> releasing = new HashSet<>();
         held.forEach((ip, state) -> {
-            if (!owner.equals(node)
-                    || foreign.admits(ip, service.name, service.isNew, context.open, service.allowed, now)) {
+            if (owner.equals(node) ? admits(service, ip, current, now) : !foreign.isGateway(ip)) {
                 ips.add(ip);
                 if (state instanceof Ownership.Releasing each && now - each.since() < OwnershipRules.RECLAIM_DELAY) {
                     releasing.add(ip);

@@ -55,6 +55,8 @@ final class ServiceState {
     Origin origin = Origin.NEW;
     /** Whether no node has announced the Service before this one, as far as this speaker knows. */
     boolean isNew;
+    /** Whether the Service's IPs have changed since another node last announced it. */
+    boolean hasNewIps;
     /** The reason to log when this node stops announcing the Service. */
     String withdrawalReason = "notOwner";
     /** When another host last claimed the IPs while this speaker held them. */

@@ -11,9 +11,17 @@ import java.util.Optional;
  * @param source the Ethernet source. It differs from {@code mac} if the sender acts as a proxy
  * @param form the kind of frame
  * @param interfaceName the interface on which it was received
+ * @param isFromRouter whether an IPv6 router advertises one of its own addresses. A proxy, and a router with an anycast
+ *     address, clear the Override flag (RFC 4861 sections 7.2.7 and 7.2.8)
  */
-public record Claim(IpAddress ip, MacAddress mac, MacAddress source, Form form, String interfaceName)
+public record Claim(
+        IpAddress ip, MacAddress mac, MacAddress source, Form form, String interfaceName, boolean isFromRouter)
         implements ReceivedFrame {
+    /** Creates a claim that is not known to come from a router. */
+    public Claim(IpAddress ip, MacAddress mac, MacAddress source, Form form, String interfaceName) {
+        this(ip, mac, source, form, interfaceName, false);
+    }
+
     /** Creates a claim that a host makes for itself. */
     public Claim(IpAddress ip, MacAddress mac, Form form, String interfaceName) {
         this(ip, mac, mac, form, interfaceName);
@@ -149,11 +157,13 @@ public record Claim(IpAddress ip, MacAddress mac, MacAddress source, Form form, 
     private static Claim ofTarget(byte[] frame, Form form, String interfaceName) {
         long advertised = NdpView.linkLayerAddress(frame);
         long station = EthernetFrame.source(frame);
+        int routerFlags = NdpView.ROUTER | NdpView.OVERRIDE;
         return new Claim(
                 new IpAddress(NdpView.targetHigh(frame), NdpView.targetLow(frame)),
                 new MacAddress(advertised == NdpView.NONE ? station : advertised),
                 new MacAddress(station),
                 form,
-                interfaceName);
+                interfaceName,
+                NdpView.type(frame) == NdpView.ADVERTISEMENT && (NdpView.flags(frame) & routerFlags) == routerFlags);
     }
 }

@@ -67,6 +67,12 @@ public sealed interface Notice {
      */
     record AddressConflict(Set<String> services, Claim claim, boolean refused) implements Notice {}
 
+    /** This node does not announce the Service's IP, because it is the next hop of a route on some node. */
+    record GatewayRefused(String service, IpAddress ip) implements Notice {}
+
+    /** The gateways of this node that are in a pool have changed. */
+    record GatewaysInPools(Set<IpAddress> ips) implements Notice {}
+
     /**
      * An address conflict has ended.
      *

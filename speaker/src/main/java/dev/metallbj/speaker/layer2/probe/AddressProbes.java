@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 
 /**
  * Probes new IPs for conflicts before they are announced, three times within 150 ms (behaviour 7.4,
- * {@code --on-conflict refuse}).
+ * {@code --on-conflict refuse}, and IPv6 addresses that may be a router's).
  */
 public final class AddressProbes {
     /** The longest that a Service waits when probes are rate limited. The background probe follows in any case. */
@@ -40,18 +40,20 @@ public final class AddressProbes {
      *
      * @param service the Service that waits for the result
      * @param interfaces the interfaces on which the IP would be announced
+     * @param isRequired whether to wait for the probes however long the rate limit delays them
      */
-    public boolean admits(IpAddress ip, String service, Set<String> interfaces, long now) {
+    public boolean admits(IpAddress ip, String service, Set<String> interfaces, boolean isRequired, long now) {
         if (interfaces.isEmpty()) {
             return true;
         }
-        Probe probe = probes.computeIfAbsent(ip, _ -> begin(ip, interfaces, now));
+        Probe probe = probes.computeIfAbsent(
+                ip, _ -> begin(ip, interfaces, isRequired ? Long.MAX_VALUE : now + MAX_WAIT, now));
         probe.services.add(service);
         return probe.isOver;
     }
 
-    private Probe begin(IpAddress ip, Set<String> interfaces, long now) {
-        Probe probe = new Probe(now + MAX_WAIT);
+    private Probe begin(IpAddress ip, Set<String> interfaces, long endsAt, long now) {
+        Probe probe = new Probe(endsAt);
         for (String name : interfaces) {
             probe.rounds.put(new Target(ip, name), PACE.startAt(now));
         }
@@ -67,6 +69,11 @@ public final class AddressProbes {
     /** Removes the Service from all probes. */
     public void release(String service) {
         probes.values().removeIf(probe -> probe.services.remove(service) && probe.services.isEmpty());
+    }
+
+    /** Discards the result of a finished probe. */
+    public void forgetIfOver(IpAddress ip) {
+        probes.computeIfPresent(ip, (_, probe) -> probe.isOver ? null : probe);
     }
 
     /** Ends the probes that have timed out. Returns the Services that waited for them. */

@@ -258,10 +258,10 @@ public final class StandIns {
     /**
      * Records that a Service needs a stand-in. The node is checked until {@link #release} is called.
      *
-     * @param ip one of the Service's IPs, for the anti-spoofing check
+     * @param ip one of the Service's IPs, for the anti-spoofing check; empty if it must not be claimed
      * @param interfaces as in {@link #verdict}
      */
-    public void request(String service, IpAddress ip, String name, Set<String> interfaces, long now) {
+    public void request(String service, Optional<IpAddress> ip, String name, Set<String> interfaces, long now) {
         AbsentNode node = Objects.requireNonNull(absent.get(name));
         node.services.add(service);
         checkKernel(node, now);
@@ -276,7 +276,7 @@ public final class StandIns {
                     checkInterface(name, node, each, now);
                 }
                 if (isNew || spoofChecker.resultOf(each) == Result.UNKNOWN) {
-                    spoofChecker.startCheck(each, ip, mac, witnesses(each), true, now);
+                    ip.ifPresent(sample -> spoofChecker.startCheck(each, sample, mac, witnesses(each), true, now));
                 }
             });
         }

@@ -5,14 +5,17 @@ import dev.metallbj.runtime.report.NodeReport.Problem;
 import dev.metallbj.runtime.report.NodeReport.Severity;
 import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.plan.Notice;
+import dev.metallbj.speaker.netlink.Gateways;
 import dev.metallbj.text.ProblemFormats;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Tracks the announcer's ongoing problems, each with a suggested fix. Owned by the announcer's loop thread. */
 final class AnnouncerProblemTracker {
     private static final String CONFLICT = "AddressConflict";
+    private static final String GATEWAY = "GatewayAddress";
     private static final String DUPLICATE = "DuplicateAnswer";
     private static final String BLOCKED = "FramesBlocked";
     private static final String NO_GOSSIP_ADDRESS = "GossipAddressGone";
@@ -24,30 +27,34 @@ final class AnnouncerProblemTracker {
     private record Key(String kind, String subject) {}
 
     private final Map<Key, Problem> present = new LinkedHashMap<>();
+    private Set<IpAddress> gatewaysInPools = Set.of();
     private boolean changed;
 
     /** Applies a notice that starts or ends a problem. */
     void apply(Notice notice) {
         switch (notice) {
-            case Notice.AddressConflict conflict -> {
-                Claim claim = conflict.claim();
-                var host = new ProblemFormats.ConflictingHost(claim.mac().toString(), claim.interfaceName());
-                begin(
-                        Severity.ERROR,
-                        CONFLICT,
-                        claim.ip().toString(),
-                        ProblemFormats.formatConflict(host) + (conflict.refused() ? ", so it is not announced" : ""),
-                        "Give that host a different address, or remove this IP from the pool");
+            case Notice.AddressConflict conflict -> beginConflict(conflict.claim(), conflict.refused());
+            case Notice.ConflictEnded over -> {
+                end(CONFLICT, over.ip().toString());
+                if (!gatewaysInPools.contains(over.ip())) {
+                    end(GATEWAY, over.ip().toString());
+                }
             }
-            case Notice.ConflictEnded over -> end(CONFLICT, over.ip().toString());
+            case Notice.GatewaysInPools(Set<IpAddress> ips) -> {
+                gatewaysInPools.forEach(ip -> end(GATEWAY, ip.toString()));
+                gatewaysInPools = ips;
+                ips.forEach(ip -> beginGateway(ip, "this IP is in a pool, and is a gateway of the node"));
+            }
             case Notice.DuplicateAnswer duplicate ->
                 begin(
                         Severity.ERROR,
                         DUPLICATE,
                         duplicate.claim().ip().toString(),
                         "the kernel of node " + duplicate.other() + " also replies for this IP",
-                        "Set ipvs.strictARP: true in kube-proxy's configuration, and remove the IP from"
-                                + " the interfaces of that node");
+                        (duplicate.claim().ip().isV4()
+                                        ? "Set ipvs.strictARP: true in kube-proxy's configuration, and remove"
+                                        : "Remove")
+                                + " the IP from the interfaces of that node");
             case Notice.DuplicateEnded over -> end(DUPLICATE, over.ip().toString());
             case Notice.SpoofCheckResult(String interfaceName, boolean isOpen)
             when isOpen -> end(BLOCKED, interfaceName);
@@ -59,12 +66,31 @@ final class AnnouncerProblemTracker {
                         "the switch drops frames sent on behalf of another node, so a node's IPs move"
                                 + " while its speaker restarts",
                         "Allow forged source addresses (port security, ARP inspection) on the nodes'"
-                                + " switch ports, or set the chart value speaker.standIn=0 (--stand-in=0s)");
+                                + " switch ports, or set the chart value speaker.standIn=0 (--stand-in=0s), which turns off stand-ins on all interfaces");
             case Notice.PathChanged path when path.silentHosts().isEmpty() -> end(UNREACHABLE, path.interfaceName());
             case Notice.PathChanged path ->
                 begin(Severity.ERROR, UNREACHABLE, path.interfaceName(), describe(path), UNREACHABLE_FIX);
             default -> {}
         }
+    }
+
+    private void beginConflict(Claim claim, boolean isRefused) {
+        String text = ProblemFormats.formatConflict(
+                new ProblemFormats.ConflictingHost(claim.mac().toString(), claim.interfaceName()));
+        if (claim.isFromRouter()) {
+            beginGateway(claim.ip(), text + ", and is an IPv6 router");
+            return;
+        }
+        begin(
+                Severity.ERROR,
+                CONFLICT,
+                claim.ip().toString(),
+                text + (isRefused ? ", so it is not announced" : ""),
+                "Give that host a different address, or remove this IP from the pool, which gives the Service another IP");
+    }
+
+    private void beginGateway(IpAddress ip, String text) {
+        begin(Severity.WARNING, GATEWAY, ip.toString(), text, Gateways.FIX);
     }
 
     static String describe(Notice.PathChanged path) {

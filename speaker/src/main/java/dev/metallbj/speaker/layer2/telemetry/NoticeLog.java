@@ -13,6 +13,7 @@ import dev.metallbj.speaker.layer2.plan.Notice.SplitBrainAvoided;
 import dev.metallbj.speaker.layer2.plan.Notice.Unannounced;
 import dev.metallbj.speaker.layer2.probe.Target;
 import dev.metallbj.speaker.layer2.standin.StandInChange;
+import dev.metallbj.speaker.netlink.Gateways;
 import dev.metallbj.text.EventReason;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -39,8 +40,10 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
             case Notice.StandIn(StandInChange change) -> write(change);
             case DuplicateAnswer duplicate -> write(duplicate);
             case Notice.DuplicateEnded _,
+                    Notice.GatewaysInPools _,
                     Notice.SpoofCheckResult _ -> {} // Not logged, because these are reported as ongoing problems.
             case AddressConflict conflict -> write(conflict);
+            case Notice.GatewayRefused refused -> write(refused);
             case ConflictEnded over ->
                 log.atInfo()
                         .addKeyValue("event", LogEvent.ADDRESS_CONFLICT_OVER)
@@ -144,9 +147,25 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
                                 : "failover from node " + failover.from() + ", whose interface has failed, to " + node);
     }
 
-    private void write(AddressConflict conflict) {
+    private void write(Notice.GatewayRefused refused) {
+        String message = Gateways.refusal(refused.ip(), node);
+        log.atWarn()
+                .addKeyValue("event", LogEvent.ADDRESS_CONFLICT)
+                .addKeyValue("ip", refused.ip().toString())
+                .addKeyValue("announced", false)
+                .addKeyValue("services", List.of(refused.service()))
+                .addKeyValue("node", node)
+                .log(message);
+        events.warning(refused.service(), EventReason.ADDRESS_CONFLICT, message);
+    }
+
+    private String describe(AddressConflict conflict) {
         Claim claim = conflict.claim();
-        String message = "another host (MAC "
+        if (claim.isFromRouter()) {
+            return "an IPv6 router (MAC " + claim.mac() + " on interface " + claim.interfaceName() + ") has replied: "
+                    + Gateways.refusal(claim.ip(), node);
+        }
+        return "another host (MAC "
                 + claim.mac()
                 + " on interface "
                 + claim.interfaceName()
@@ -156,7 +175,13 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
                 + node
                 + "\" "
                 + (conflict.refused() ? "does not announce it until the conflict ends" : "announces it anyway")
-                + " (--on-conflict); give that host a different address, or remove this IP from the pool";
+                + " (--on-conflict); give that host a different address, or remove this IP from the pool, which"
+                + " gives the Service another IP";
+    }
+
+    private void write(AddressConflict conflict) {
+        Claim claim = conflict.claim();
+        String message = describe(conflict);
         log.atWarn()
                 .addKeyValue("event", LogEvent.ADDRESS_CONFLICT)
                 .addKeyValue("ip", claim.ip().toString())
@@ -182,9 +207,11 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
                 + claim.interfaceName()
                 + ") also replies for "
                 + claim.ip()
-                + ", although its speaker does not announce it: the replies come from its kernel. Common"
-                + " causes: kube-proxy runs in IPVS mode without strictARP, or the IP is configured on an"
-                + " interface of that node";
+                + ", although its speaker does not announce it: the replies come from its kernel. Common causes: "
+                + (claim.ip().isV4()
+                        ? "kube-proxy runs in IPVS mode without strictARP"
+                        : "the IP is the first address of the nodes' subnet, which every router and forwarding node has")
+                + ", or the IP is configured on an interface of that node";
         log.atWarn()
                 .addKeyValue("event", LogEvent.DUPLICATE_ANSWER)
                 .addKeyValue("service", duplicate.service())

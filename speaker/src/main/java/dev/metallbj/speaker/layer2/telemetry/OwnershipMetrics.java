@@ -91,6 +91,7 @@ public final class OwnershipMetrics {
             case Notice.DuplicateAnswer _ -> duplicates.increment();
             case Notice.AddressConflict conflict ->
                 conflicts.set(1, conflict.claim().ip().toString());
+            case Notice.GatewayRefused refused -> conflicts.set(1, refused.ip().toString());
             case Notice.ConflictEnded over -> conflicts.remove(over.ip().toString());
             case Notice.StandIn(StandInChange change)
             when change.kind() == StandInChange.Kind.BEGUN -> standIns.set(1, change.node());
@@ -98,6 +99,7 @@ public final class OwnershipMetrics {
             case Notice.LeaderChanged _,
                     Notice.Unannounced _,
                     Notice.DuplicateEnded _,
+                    Notice.GatewaysInPools _,
                     Notice.SpoofCheckResult _,
                     Notice.Transition _,
                     Notice.FailoverTimeRaised _,

@@ -23,6 +23,7 @@ import java.util.zip.CRC32;
  * @param servicesFirst the Node addresses that a Service had first, as digests from {@link NetworkDigest#of}
  * @param absence whether it is being replaced, and the nodes for which it stands in
  * @param takeovers what other speakers need to take over its IPs
+ * @param gateways the addresses in pools that belong to routers
  */
 public record MemberMeta(
         int newestRules,
@@ -33,7 +34,8 @@ public record MemberMeta(
         boolean starting,
         Set<Integer> servicesFirst,
         StandInState absence,
-        Takeovers takeovers) {
+        Takeovers takeovers,
+        GatewayDigests gateways) {
     /** The first rule set whose speakers report their holdings. */
     public static final int FIRST_RULE_SET_WITH_HOLDINGS = 5;
 
@@ -46,6 +48,21 @@ public record MemberMeta(
      */
     public record Takeovers(boolean isLeaving, long failoverMillis, boolean isBusyStarting) {
         public static final Takeovers NONE = new Takeovers(false, 0, false);
+    }
+
+    /**
+     * The gateway addresses that a speaker knows first-hand, as digests from {@link NetworkDigest#of}.
+     *
+     * @param nextHops the next hops of its node's routes
+     * @param claimed the IPv6 addresses that a router has advertised as its own, and may have given up since
+     */
+    public record GatewayDigests(Set<Integer> nextHops, Set<Integer> claimed) {
+        public static final GatewayDigests NONE = new GatewayDigests(Set.of(), Set.of());
+
+        public GatewayDigests {
+            nextHops = Set.copyOf(nextHops);
+            claimed = Set.copyOf(claimed);
+        }
     }
 
     /**
@@ -134,6 +151,30 @@ public record MemberMeta(
     /** Returns whether the speaker reports any failed interface. */
     public boolean hasFailedInterface() {
         return interfaces.stream().anyMatch(Interface::hasFailed);
+    }
+
+    /** Creates the metadata of a speaker that reports no gateways. */
+    public MemberMeta(
+            int newestRules,
+            int rulesInUse,
+            boolean announcedAlone,
+            List<Interface> interfaces,
+            boolean truncated,
+            boolean starting,
+            Set<Integer> servicesFirst,
+            StandInState absence,
+            Takeovers takeovers) {
+        this(
+                newestRules,
+                rulesInUse,
+                announcedAlone,
+                interfaces,
+                truncated,
+                starting,
+                servicesFirst,
+                absence,
+                takeovers,
+                GatewayDigests.NONE);
     }
 
     /** Creates the metadata of a speaker of rule set 2. */

@@ -49,6 +49,8 @@ public final class MemberMetaCodec {
     private static final int TAG_ADDRESS = 8;
     private static final int TAG_FAILED = 10;
     private static final int TAG_FAILOVER_TIME = 11;
+    private static final int TAG_NEXT_HOPS = 12;
+    private static final int TAG_CLAIMED_BY_ROUTER = 13;
 
     private static final int FLAG_ANNOUNCED_ALONE = 1;
     private static final int FLAG_TRUNCATED = 2;
@@ -129,9 +131,12 @@ public final class MemberMetaCodec {
             }
         }
         end = writeFailed(buffer, end, listed);
-        end = writeServicesFirst(buffer, end, meta.servicesFirst());
+        end = writeDigests(buffer, end, TAG_SERVICES_FIRST, meta.servicesFirst());
         end = writeAddresses(buffer, end, listed);
         end = writeReach(buffer, end, listed);
+        // Last, so that a mistake in a pool cannot displace an input of the election.
+        end = writeDigests(buffer, end, TAG_NEXT_HOPS, meta.gateways().nextHops());
+        end = writeDigests(buffer, end, TAG_CLAIMED_BY_ROUTER, meta.gateways().claimed());
         buffer[HEADER_LENGTH] = TAG_FLAGS;
         buffer[HEADER_LENGTH + 1] = 1;
         buffer[HEADER_LENGTH + 2] = (byte) ((meta.announcedAlone() ? FLAG_ANNOUNCED_ALONE : 0)
@@ -230,14 +235,14 @@ public final class MemberMetaCodec {
     }
 
     // Writes the lowest digests first, so that all speakers omit the same ones.
-    private static int writeServicesFirst(byte[] target, int at, Set<Integer> digests) {
+    private static int writeDigests(byte[] target, int at, int tag, Set<Integer> digests) {
         int maxCount = Math.min(MAX_FIELD_LENGTH, MAX_LENGTH - at - FIELD_HEADER_LENGTH) / DIGEST_LENGTH;
         if (digests.isEmpty() || maxCount <= 0) {
             return at;
         }
         ByteBuffer value = ByteBuffer.wrap(target).position(at + FIELD_HEADER_LENGTH);
         digests.stream().sorted(Integer::compareUnsigned).limit(maxCount).forEach(value::putInt);
-        target[at] = TAG_SERVICES_FIRST;
+        target[at] = (byte) tag;
         target[at + 1] = (byte) (value.position() - at - FIELD_HEADER_LENGTH);
         return value.position();
     }
@@ -290,6 +295,8 @@ public final class MemberMetaCodec {
         private final List<Interface> interfaces = new ArrayList<>();
         private final List<Optional<Reach>> reaches = new ArrayList<>();
         private final Set<Integer> servicesFirst = new HashSet<>();
+        private final Set<Integer> nextHops = new HashSet<>();
+        private final Set<Integer> claimedByRouter = new HashSet<>();
         private boolean announcedAlone;
         private boolean truncated;
         private boolean starting;
@@ -335,7 +342,8 @@ public final class MemberMetaCodec {
                     starting,
                     servicesFirst,
                     new StandInState(replaced, standsInFor),
-                    new MemberMeta.Takeovers(isLeaving, failoverMillis, isBusyStarting));
+                    new MemberMeta.Takeovers(isLeaving, failoverMillis, isBusyStarting),
+                    new MemberMeta.GatewayDigests(nextHops, claimedByRouter));
         }
 
         private int length(int at) {
@@ -360,9 +368,11 @@ public final class MemberMetaCodec {
             } else if (tag == TAG_REACH) {
                 reaches.add(length == 0 ? Optional.empty() : Optional.of(readReach(at, length)));
             } else if (tag == TAG_SERVICES_FIRST) {
-                for (int i = at; i + DIGEST_LENGTH <= at + length; i += DIGEST_LENGTH) {
-                    servicesFirst.add(ByteBuffer.wrap(bytes).getInt(i));
-                }
+                readDigests(at, length, servicesFirst);
+            } else if (tag == TAG_NEXT_HOPS) {
+                readDigests(at, length, nextHops);
+            } else if (tag == TAG_CLAIMED_BY_ROUTER) {
+                readDigests(at, length, claimedByRouter);
             } else if (tag == TAG_STANDS_IN) {
                 for (int i = at;
                         i + STAND_IN_LENGTH <= at + length && standsInFor.size() < StandInState.MAX_NODES;
@@ -371,6 +381,12 @@ public final class MemberMetaCodec {
                 }
             } else if (tag == TAG_INTERFACE) {
                 readInterface(at, length).ifPresentOrElse(interfaces::add, () -> truncated = true);
+            }
+        }
+
+        private void readDigests(int at, int length, Set<Integer> digests) {
+            for (int i = at; i + DIGEST_LENGTH <= at + length; i += DIGEST_LENGTH) {
+                digests.add(ByteBuffer.wrap(bytes).getInt(i));
             }
         }
 

@@ -32,7 +32,7 @@ class DataPathAnalyzerTest {
             new LocalAddress("eth0", UP_BROADCAST, IpAddress.parse("198.51.100.11"), 24, false)));
     private final Map<String, KernelSettings> settings =
             new HashMap<>(Map.of("eth0", new KernelSettings(0, 0), "eth1", new KernelSettings(0, 0)));
-    private KernelRoutes routes = new KernelRoutes("eth0", List.of());
+    private KernelRoutes routes = new KernelRoutes("eth0", List.of(), Set.of());
     private Interfaces advertised = Interfaces.ALL;
     private Pool pool = pool("198.51.100.192/26");
 
@@ -106,11 +106,11 @@ class DataPathAnalyzerTest {
         pool = pool("192.0.2.192/26");
         settings.put("eth1", new KernelSettings(0, 1));
         assertEquals(List.of("reverse_path_filter eth1"), keys());
-        routes = new KernelRoutes("eth1", List.of());
+        routes = new KernelRoutes("eth1", List.of(), Set.of());
         assertEquals(List.of(), keys());
         routes = KernelRoutes.NONE;
         assertEquals(List.of(), keys(), "there is no default route");
-        routes = new KernelRoutes("eth0", List.of());
+        routes = new KernelRoutes("eth0", List.of(), Set.of());
         settings.put("eth1", new KernelSettings(0, 2));
         assertEquals(List.of(), keys(), "loose");
     }
@@ -120,7 +120,9 @@ class DataPathAnalyzerTest {
         pool = pool("203.0.113.0/24");
         assertEquals(List.of("other_network one"), keys());
         routes = new KernelRoutes(
-                "eth0", List.of(new KernelRoutes.OnLink("eth0", Cidr.containing(IpAddress.parse("203.0.113.0"), 24))));
+                "eth0",
+                List.of(new KernelRoutes.OnLink("eth0", Cidr.containing(IpAddress.parse("203.0.113.0"), 24))),
+                Set.of());
         assertEquals(List.of(), keys(), "an on-link route covers the pool");
         advertised = Interfaces.named(Set.of("eth1"));
         assertEquals(List.of("no_address one"), keys());
@@ -149,7 +151,8 @@ class DataPathAnalyzerTest {
                         List.of(
                                 new KernelRoutes.OnLink("eth1", new Cidr(IpAddress.parse("198.51.100.1"), 32)),
                                 new KernelRoutes.OnLink("eth0", new Cidr(IpAddress.parse("198.51.100.1"), 32)),
-                                new KernelRoutes.OnLink("eth0", Cidr.containing(IpAddress.parse("198.51.100.0"), 24)))),
+                                new KernelRoutes.OnLink("eth0", Cidr.containing(IpAddress.parse("198.51.100.0"), 24))),
+                        Set.of(IpAddress.parse("198.51.100.1"))),
                 KernelRoutes.parse(lines, ByteOrder.LITTLE_ENDIAN));
         assertEquals(
                 "eth0",
@@ -193,7 +196,7 @@ class DataPathAnalyzerTest {
                         "node-a",
                         announced,
                         others,
-                        new KernelRoutes("", List.of(new KernelRoutes.OnLink("eth0", subnet)))));
+                        new KernelRoutes("", List.of(new KernelRoutes.OnLink("eth0", subnet)), Set.of())));
     }
 
     private void ignoreArp(int value) {

@@ -34,7 +34,7 @@ final class StandInsTest {
     @Test
     void aSpeakerThatIsReplacedRightAfterASuspicionCanGetAStandIn() {
         follow(Status.SUSPECT, false);
-        standIns.request(SERVICE, IpAddress.parse("192.0.2.1"), NODE, Set.of("eth0"), 0);
+        standIns.request(SERVICE, Optional.of(IpAddress.parse("192.0.2.1")), NODE, Set.of("eth0"), 0);
         follow(Status.ALIVE, false);
         follow(Status.ALIVE, true);
 

@@ -101,6 +101,19 @@ final class MemberMetaCodecTest {
                                 + "  03 0b 03 18 c6336400 c0 b1a5822a",
                         new MemberMeta(6, 6, false, List.of(COMPLETE), true)),
                 Arguments.of(
+                        "6d6c6a 01 02 02  01 01 00  0c 04 c0000201  0d 04 01020304",
+                        new MemberMeta(
+                                2,
+                                2,
+                                false,
+                                List.of(),
+                                false,
+                                false,
+                                Set.of(),
+                                MemberMeta.StandInState.NONE,
+                                MemberMeta.Takeovers.NONE,
+                                new MemberMeta.GatewayDigests(Set.of(0xc000_0201), Set.of(0x0102_0304)))),
+                Arguments.of(
                         "6d6c6a 01 02 02  01 01 00  04 08 01020304 c6336407",
                         new MemberMeta(2, 2, false, List.of(), false, false, Set.of(0x0102_0304, 0xc633_6407))),
                 Arguments.of(

@@ -1,0 +1,46 @@
+package dev.metallbj.speaker.netlink;
+
+import dev.metallbj.config.IpAddress;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The routers that this node uses. Immutable.
+ *
+ * @param byInterface one gateway for each interface that has any, which the interface check probes
+ * @param nextHops the next hops of all routes, of both families
+ */
+public record Gateways(Map<String, IpAddress> byInterface, Set<IpAddress> nextHops) {
+    /** No route has a next hop. */
+    public static final Gateways NONE = new Gateways(Map.of(), Set.of());
+
+    /** The suggested fix for a pool that contains a gateway's address. */
+    public static final String FIX = "Limit the pool's spec.addresses to addresses that no other host uses. Every"
+            + " Service whose IP you remove gets another one. If a Service requests this IP, also change its"
+            + " annotation metallb.io/loadBalancerIPs or spec.loadBalancerIP";
+
+    private static final long LINK_LOCAL_PREFIX = 0xfe80_0000_0000_0000L;
+
+    public Gateways {
+        byInterface = Map.copyOf(byInterface);
+        nextHops = Set.copyOf(nextHops);
+    }
+
+    /** Returns the next hops that are not nodes. Many network plugins route Pod traffic through the other nodes. */
+    public Set<IpAddress> routers(Set<IpAddress> nodeAddresses) {
+        Set<IpAddress> routers = new HashSet<>(nextHops);
+        routers.removeAll(nodeAddresses);
+        return routers;
+    }
+
+    /** Returns whether an IPv6 router is known only by its link-local address, which hides its other addresses. */
+    public boolean hasLinkLocal() {
+        return nextHops.stream().anyMatch(ip -> ip.high() == LINK_LOCAL_PREFIX);
+    }
+
+    /** Returns the message of the Event and the log line for a Service that has a gateway's address. */
+    public static String refusal(IpAddress ip, String node) {
+        return ip + " is the address of a gateway, so node \"" + node + "\" does not announce it. " + FIX;
+    }
+}
