@@ -234,11 +234,14 @@ class EvidenceTest {
 
         putNodesInSubnet("198.18.0.9", 24);
         cluster.run("/doctor")
-                .assertHas(1, "broadcast address of the nodes' subnet 198.18.0.0/24", "{\"avoidBuggyIPs\":true}");
+                .assertHas(
+                        1,
+                        "broadcast address of the nodes' subnet 198.18.0.0/24",
+                        "limit spec.addresses of pool \"home\"");
 
         web.addresses = List.of("198.18.0.127");
         putNodesInSubnet("198.18.0.9", 25);
-        cluster.run("/doctor").assertHas(1, "remove it from spec.addresses");
+        cluster.run("/doctor").assertHas(1, "broadcast address of the nodes' subnet 198.18.0.0/25");
     }
 
     @Test
@@ -248,7 +251,12 @@ class EvidenceTest {
         assertEquals(List.of(), cluster.problems());
 
         putNodesInSubnet("198.18.1.9", 24);
-        cluster.run("/doctor").assertHas(1, "network address of the nodes' subnet 198.18.1.0/24", "avoidBuggyIPs");
+        cluster.run("/doctor")
+                .assertHas(
+                        1,
+                        "network address of the nodes' subnet 198.18.1.0/24",
+                        "without this address and the router's");
+        assertFalse(cluster.run("/doctor").text().contains("avoidBuggyIPs"));
     }
 
     @Test

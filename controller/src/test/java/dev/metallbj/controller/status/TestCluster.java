@@ -30,6 +30,7 @@ import dev.metallbj.controller.status.snapshot.ClusterSnapshot.PoolUsage;
 import dev.metallbj.controller.status.snapshot.DataGap;
 import dev.metallbj.controller.status.snapshot.EndpointInfo;
 import dev.metallbj.controller.status.snapshot.EventInfo;
+import dev.metallbj.controller.status.snapshot.IgnoredRequests;
 import dev.metallbj.controller.status.snapshot.OnDemandState;
 import dev.metallbj.controller.status.snapshot.OnDemandState.Announcement;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
@@ -77,6 +78,7 @@ final class TestCluster implements StatusSource {
     PoolUsage usage = new PoolUsage(1, 255, 0, 0);
     OnDemandState.Polled polled = OnDemandState.Polled.NOTHING;
     Map<String, String> namespaceLabels = Map.of();
+    IgnoredRequests ignored = IgnoredRequests.NONE;
     String poolError = "";
     Optional<Instant> apiUnreachableSince = Optional.empty();
     boolean isWatched = true;
@@ -356,6 +358,7 @@ final class TestCluster implements StatusSource {
                 new Config(pools, advertisements),
                 Map.of("home", usage),
                 infos,
+                ignored,
                 Optional.of(new Announcers(facts, speakers.keySet(), advertisements)),
                 isWatched
                         ? new OnDemandState(

@@ -170,7 +170,7 @@ final class FaultCluster implements AutoCloseable {
         forEachService(name -> createService(name, Map.of(), "SingleStack"));
     }
 
-    private void deleteService(String name) {
+    void deleteService(String name) {
         lab.kubernetes().services().inNamespace("default").withName(name).delete();
     }
 
@@ -257,6 +257,11 @@ final class FaultCluster implements AutoCloseable {
                 network(node.name()).ip("addr", "replace", node.addresses().v6() + "/64", "dev", "eth0", "nodad");
             }
         }
+    }
+
+    /** Makes every node an IPv6 router, as a network plugin does, or an ordinary host. */
+    void setIpv6Forwarding(boolean isEnabled) {
+        lab.nodes().forEach(node -> network(node.name()).sysctl("ipv6/conf/eth0/forwarding", isEnabled ? "1" : "0"));
     }
 
     /** Replaces a node's taints. */

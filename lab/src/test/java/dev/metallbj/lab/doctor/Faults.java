@@ -15,6 +15,7 @@ import dev.metallbj.crd.ConfigurationState.ConditionStatus;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.lab.GossipSetup;
 import dev.metallbj.lab.network.AddressPlan;
+import dev.metallbj.lab.run.Await;
 import dev.metallbj.runtime.report.StatusPatch;
 import io.fabric8.kubernetes.api.model.Taint;
 import java.time.Duration;
@@ -31,6 +32,13 @@ final class Faults {
     private static final String POOL_ANNOTATION = "metallb.io/address-pool";
     private static final String IP_ANNOTATION = "metallb.io/loadBalancerIPs";
     private static final String POD_SECURITY_LABEL = "pod-security.kubernetes.io/enforce";
+
+    private static final String EXTERNAL_IP_SERVICE = """
+            apiVersion: v1
+            kind: Service
+            metadata: {name: listed, namespace: default}
+            spec: {externalIPs: [ADDRESS], ports: [{port: 80}]}
+            """;
 
     private Faults() {}
 
@@ -131,6 +139,38 @@ final class Faults {
                             runPodsEverywhere(c);
                             c.removeClientNetwork();
                         })))
+                .toList();
+    }
+
+    /** Returns the faults that need Services or pools of their own, and so are not combined with others. */
+    static List<List<Fault>> standalone() {
+        return Stream.of(
+                        warning("external-ip", "external-ip")
+                                .cause(c -> c.apply(EXTERNAL_IP_SERVICE.replace("ADDRESS", "192.0.2.210")))
+                                .mentions(
+                                        "default/listed has 192.0.2.210", "spec.externalIPs", "No speaker announces it")
+                                // An address outside the pools is not a problem.
+                                .fix(c -> c.apply(EXTERNAL_IP_SERVICE.replace("ADDRESS", "203.0.113.210")))
+                                .cleanup(c -> c.deleteService("listed")),
+                        warning("ipv6-anycast-address", "network-address")
+                                .cause(c -> {
+                                    c.setIpv6Forwarding(true);
+                                    c.manifests.apply(
+                                            "IPAddressPool",
+                                            "main",
+                                            MAIN_ADDRESSES.replace(
+                                                    "]", ", '2001:db8:51::/124', '2001:db8:100::/112']"));
+                                    c.recreateServices(Map.of(), "RequireDualStack");
+                                    Await.pause(FaultRunner.LATE_REPORT_PERIOD); // The other nodes reply to a probe.
+                                })
+                                .notInMetric()
+                                .mentions("2001:db8:51:: is the Subnet-Router anycast address")
+                                .fix(c -> {
+                                    c.restoreConfiguration();
+                                    c.recreateServices(Map.of());
+                                })
+                                .cleanup(c -> c.setIpv6Forwarding(false)))
+                .map(List::of)
                 .toList();
     }
 

@@ -60,6 +60,7 @@ class FaultsIT {
                 "client-network-without-carrier",
                 "drain",
                 "scale-to-zero",
+                "ignored-requests",
                 "combinations");
     }
 
@@ -78,7 +79,8 @@ class FaultsIT {
                         Faults.inObjects(),
                         Faults.inNetwork(),
                         Faults.slow(),
-                        serviceCount() == 1 ? Faults.onTwoNetworks() : List.<List<Fault>>of())
+                        serviceCount() == 1 ? Faults.onTwoNetworks() : List.<List<Fault>>of(),
+                        serviceCount() == 1 ? Faults.standalone() : List.<List<Fault>>of())
                 .flatMap(List::stream)
                 .map(faults ->
                         faults.stream().filter(fault -> isSelected(fault.name)).toList())
@@ -88,6 +90,7 @@ class FaultsIT {
                         runner.maintain("rolling-restart", (cluster, _) -> cluster.rollSpeakers()),
                         runner.maintain("drain", FaultsIT::drain),
                         runner.test("scale-to-zero", FaultsIT::scaleToZero),
+                        runner.test("ignored-requests", FaultsIT::requestIpsWithoutEffect),
                         runner.test("bgp-last-route", FaultsIT::loseBgpRoutes),
                         runner.test("bgp-last-node", FaultsIT::loseLastBgpNode),
                         runner.test("firewalled-idle-node", FaultsIT::firewallIdleNode),
@@ -255,6 +258,38 @@ class FaultsIT {
                 Fault.DEFAULT_TIMEOUT,
                 () -> assertEquals(
                         List.of("not-on-link/main"), views.page().path("notes").findValuesAsText("id")));
+    }
+
+    /** Neither Service has a failed condition or an Event, and no node replies for the IP that the first one lists. */
+    private static void requestIpsWithoutEffect(FaultCluster cluster, StatusViews views) {
+        cluster.apply("""
+                apiVersion: v1
+                kind: Service
+                metadata: {name: listed, namespace: default}
+                spec: {type: LoadBalancer, externalIPs: [203.0.113.60], ports: [{port: 80}]}
+                ---
+                apiVersion: v1
+                kind: Service
+                metadata: {name: classy, namespace: default}
+                spec: {type: LoadBalancer, loadBalancerClass: metallb.io/metallb, ports: [{port: 80}]}
+                """);
+        cluster.lab.endpoints().setReady("default", "listed", cluster.lab.nodes());
+        try {
+            String[] listed = {
+                "default/listed has 203.0.113.60 of pool \"main\" only in spec.externalIPs",
+                "metallb.io/loadBalancerIPs instead. The Service then loses"
+            };
+            StatusViews.await(Fault.DEFAULT_TIMEOUT, () -> {
+                views.assertText("doctor?", 1, listed);
+                views.assertText("why?service=default/listed", 0, listed);
+                views.assertText(
+                        "doctor?",
+                        1,
+                        "NOTE default/classy has no IP and loadBalancerClass \"metallb.io/metallb\", but this installation manages only Services with no loadBalancerClass");
+            });
+        } finally {
+            List.of("listed", "classy").forEach(cluster::deleteService);
+        }
     }
 
     /** Ends the BGP sessions one node at a time. Only the last one causes a Warning on the Service. */

@@ -80,8 +80,11 @@ final class AllocationCauses {
     private static String remedy(ProblemCode code) {
         return switch (code) {
             case ADDRESS_IN_USE ->
-                "request another IP, or give both Services the same metallb.io/allow-shared-ip annotation";
-            case REQUESTED_POOL_MISSING -> "set the annotation metallb.io/address-pool to an existing pool";
+                "request another IP, or share this one by giving both Services the same metallb.io/allow-shared-ip"
+                        + " annotation. Alternatively, request another IP for the Service that has this one, which"
+                        + " breaks that Service's connections";
+            case REQUESTED_POOL_MISSING ->
+                "create the pool, or set the annotation metallb.io/address-pool to an existing pool. A Service whose IP is not in that pool gets another one";
             case REQUEST_NOT_ALLOWED -> "request an IP from a pool that this Service may use";
             case WRITE_REJECTED ->
                 "change the admission policy or RBAC so that the controller can patch services/status";
@@ -94,6 +97,8 @@ final class AllocationCauses {
     static Cause unknownAnnotation(ServiceInfo service, String key) {
         ObjectName about = ObjectName.service(service.key());
         Cause cause = Cause.warning(ProblemCode.UNKNOWN_ANNOTATION, about, UnknownAnnotation.message(key));
-        return cause.fix("correct or remove the annotation").withValue(key).groupedBy(key);
+        return cause.fix("remove the annotation, or correct it. A corrected request can change the Service's IP")
+                .withValue(key)
+                .groupedBy(key);
     }
 }

@@ -35,6 +35,9 @@ final class BgpChecks {
 
     private static final int MAX_REASONS = 3;
 
+    static final String RESTART_WARNING =
+            "Changing a BGPPeer can restart its working sessions, which withdraws their routes briefly";
+
     private BgpChecks() {}
 
     static void run(CheckContext context) {
@@ -77,9 +80,11 @@ final class BgpChecks {
                 .collect(Collectors.joining(" "));
         String text = down + " of " + Phrases.count(sessions.size(), "session") + " with BGPPeer \"" + peer + "\" "
                 + (down == 1 ? "is" : "are") + " down. " + reasons;
+        boolean isAnyUp = sessions.stream().anyMatch(Session::isUp);
         return Optional.of(Cause.error(ProblemCode.SESSION_DOWN, ObjectName.peer(peer), text)
-                .fix("correct the BGPPeer or the router, and watch " + context.kubectl("get bgpsessionstates"))
-                .withLevel(sessions.stream().anyMatch(Session::isUp) ? Level.WARNING : Level.ERROR));
+                .fix("correct the BGPPeer or the router, and watch " + context.kubectl("get bgpsessionstates")
+                        + (isAnyUp ? ". " + RESTART_WARNING : ""))
+                .withLevel(isAnyUp ? Level.WARNING : Level.ERROR));
     }
 
     private static List<Cause> noPeer(BgpState bgp, List<Advertisement> advertisements) {
@@ -138,7 +143,7 @@ final class BgpChecks {
                                         ObjectName.pool(service.pool()),
                                         "no established BGP session carries " + family + " routes")
                                 .fix("add a BGPPeer with the router's " + family
-                                        + " address, or set dualStackAddressFamily: true")
+                                        + " address, or set dualStackAddressFamily: true. " + RESTART_WARNING)
                                 .groupedBy(service.pool() + "/" + family))
                         .filter(_ -> context.hasPersisted(service.key())))
                 .map(cause -> cause.withLevel(Level.ERROR));

@@ -94,7 +94,7 @@ final class ConfigurationChecks {
                 : "the serviceSelectors of " + Phrases.l2Advertisements(l2) + " do not match the Service's labels";
         String fix = l2.isEmpty()
                 ? "create an " + kinds + " with spec.ipAddressPools: [" + pool + "]" + createCommand(snapshot, pool)
-                : "change spec.serviceSelectors, or label the Service";
+                : "label the Service, or add an entry that selects it to spec.serviceSelectors";
         Cause cause = Cause.error(ProblemCode.NO_ADVERTISEMENT, ObjectName.pool(pool), text);
         return snapshot.onDemand().knows(DataGap.Topic.BGP) ? Optional.of(cause.fix(fix)) : Optional.empty();
     }
@@ -122,7 +122,7 @@ final class ConfigurationChecks {
         byPool.forEach((pool, addresses) -> {
             String text = "Pool \"" + pool + "\" contains node addresses: " + Phrases.list(addresses);
             context.add(Cause.warning(ProblemCode.NODES_IN_POOL, ObjectName.pool(pool), text)
-                    .fix("remove them from spec.addresses"));
+                    .fix("remove them from spec.addresses. A Service that has one of them gets another IP"));
         });
     }
 }

@@ -69,6 +69,7 @@ public record Diagnosis(
         MigrationChecks.run(context);
         NodeChecks.run(context);
         new ReportChecks(context).run();
+        IgnoredRequestChecks.run(context);
         // The Service checks link each Service to the problems that were found above.
         List<ServiceStatus> services = ServiceChecks.run(context);
         BgpChecks.run(context);

@@ -69,7 +69,9 @@ final class InstallationChecks {
         polled.otherControllers().forEach((name, description) -> {
             String text = "Conflicting controller: " + description;
             context.add(Cause.error(ProblemCode.ANOTHER_CONTROLLER, new ObjectName("Deployment", name), text)
-                    .fix("remove one of the controllers: " + context.kubectl("get deployments")));
+                    .fix(
+                            "scale one of the controllers to zero replicas. Uninstalling its release can also delete the speakers and the pools. To find it, run "
+                                    + context.kubectl("get deployments")));
         });
         polled.webhookError().ifPresent(error -> {
             String text = "The API server does not trust the webhook, so pools and advertisements cannot be changed: ";
@@ -87,8 +89,10 @@ final class InstallationChecks {
                 .collect(Collectors.joining("; "));
         if (!denied.isEmpty()) {
             String text = "The status is incomplete because the controller lacks RBAC permissions: " + denied;
-            context.add(Cause.warning(ProblemCode.RIGHTS, ObjectName.CLUSTER, text)
-                    .fix("install the RBAC roles of this version with `helm upgrade` or `kubectl apply -k deploy`"));
+            context.add(
+                    Cause.warning(ProblemCode.RIGHTS, ObjectName.CLUSTER, text)
+                            .fix(
+                                    "install the RBAC roles of this version: repeat your `helm upgrade` or `kubectl apply` with your own values or overlay, because the defaults would replace your image and settings"));
         }
         DataGap loading = new DataGap(DataGap.Topic.ANNOUNCEMENTS, "");
         if (gaps.contains(loading) && context.hasPersisted(loading)) {
@@ -133,7 +137,8 @@ final class InstallationChecks {
             String text = "The controller has version " + own + ", but speakers have " + others;
             String command = context.kubectl("get pods -l app.kubernetes.io/component=speaker -o wide");
             context.add(Cause.warning(ProblemCode.VERSIONS, ObjectName.CLUSTER, text)
-                    .fix("finish the upgrade. With updateStrategy OnDelete, delete the old Pods: " + command));
+                    .fix("finish the upgrade. With updateStrategy OnDelete, delete the old Pods one at a time: "
+                            + command));
         }
     }
 }

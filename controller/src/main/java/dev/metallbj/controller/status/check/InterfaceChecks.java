@@ -87,7 +87,7 @@ final class InterfaceChecks {
         return Cause.error(ProblemCode.ANNOUNCED_OUTSIDE_SUBNET, ObjectName.node(node), text)
                 .fix((service.isLocal()
                                 ? "run a Pod on a node in that subnet"
-                                : "select a node in that subnet with the L2Advertisement's nodeSelectors")
+                                : "select only nodes in that subnet with the L2Advertisement's nodeSelectors (which also moves its other IPs to them)")
                         + ", or give node " + node + " an address in it")
                 .withValue(subnet);
     }

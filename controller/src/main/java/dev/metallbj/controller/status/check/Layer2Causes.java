@@ -213,9 +213,19 @@ final class Layer2Causes {
                 + (allowed.size() == 1 ? " " : "s ") + Phrases.and(allowed) + ", which " + which
                 + (exists ? " can use" : " has") + actual;
         return Cause.error(ProblemCode.NO_INTERFACE, inputs.about(), text)
-                .fix((exists ? "restore the link, or " : "") + "change spec.interfaces of " + inputs.names()
-                        + (exists ? "" : patchInterfaces(inputs, nodes)))
+                .fix(
+                        isOnAnyNode(allowed)
+                                ? (exists ? "restore the link, or " : "") + "add an interface to spec.interfaces of "
+                                        + inputs.names()
+                                : "change spec.interfaces of " + inputs.names() + patchInterfaces(inputs, nodes))
                 .withValue(String.join(",", allowed));
+    }
+
+    /** Returns whether any node has one of the interfaces, so that removing them could withdraw other Services. */
+    private boolean isOnAnyNode(List<String> interfaces) {
+        return snapshot.reports().values().stream()
+                .flatMap(report -> report.links().stream())
+                .anyMatch(link -> interfaces.contains(link.name()));
     }
 
     /** Returns a command if there is only one choice: one advertisement, and the same single interface on all nodes. */
@@ -302,7 +312,8 @@ final class Layer2Causes {
                         + " " + label + "-`";
             }
             case NETWORK_UNAVAILABLE -> "repair the node's network plugin";
-            default -> rule.remedy().isEmpty() ? "change spec.nodeSelectors of the L2Advertisement" : rule.remedy();
+            default ->
+                rule.remedy().isEmpty() ? "add the node to spec.nodeSelectors of the L2Advertisement" : rule.remedy();
         };
     }
 }

@@ -7,7 +7,6 @@ import dev.metallbj.controller.status.problem.Cause;
 import dev.metallbj.controller.status.problem.ObjectName;
 import dev.metallbj.controller.status.problem.Phrases;
 import dev.metallbj.controller.status.problem.ProblemCode;
-import dev.metallbj.controller.status.problem.ShellCommand;
 import dev.metallbj.controller.status.snapshot.BgpState.Route;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.EndpointInfo;
@@ -22,9 +21,6 @@ import java.util.Set;
 
 /** Finds the reasons why clients may not reach an announced Service, now or after a node fails. Not thread-safe. */
 final class ReachabilityChecks {
-    /** A longer IPv4 prefix has no network or broadcast address (RFC 3021). */
-    private static final int MAX_BROADCAST_PREFIX = 30;
-
     private final CheckContext context;
     private final ClusterSnapshot snapshot;
     private final Layer2Causes layer2;
@@ -42,14 +38,8 @@ final class ReachabilityChecks {
     List<Cause> find(ServiceInfo service, boolean usesLayer2, List<Route> routes) {
         List<Cause> causes = new ArrayList<>();
         for (IpAddress ip : service.ips()) {
-            List<Cidr> subnets = context.networks.of(ip).subnets();
-            for (Cidr subnet : subnets) {
-                boolean isReserved = subnet.base().equals(ip) || subnet.last().equals(ip);
-                if (isReserved && ip.isV4() && subnet.prefixLength() <= MAX_BROADCAST_PREFIX) {
-                    causes.add(reservedAddress(service, ip, subnet));
-                }
-            }
-            if (subnets.isEmpty() && usesLayer2 && routes.isEmpty() && knowsAllSubnets) {
+            context.networks.reservingSubnet(ip).ifPresent(subnet -> causes.add(reservedAddress(service, ip, subnet)));
+            if (context.networks.of(ip).subnets().isEmpty() && usesLayer2 && routes.isEmpty() && knowsAllSubnets) {
                 causes.add(notOnLinkByPool.computeIfAbsent(service.pool(), ReachabilityChecks::notOnLink));
             }
         }
@@ -66,12 +56,14 @@ final class ReachabilityChecks {
     private Cause reservedAddress(ServiceInfo service, IpAddress ip, Cidr subnet) {
         ObjectName pool = ObjectName.pool(service.pool());
         boolean isBroadcast = subnet.last().equals(ip);
-        String text = ip + " is the " + (isBroadcast ? "broadcast" : "network") + " address of the nodes' subnet "
-                + subnet + ", so " + (isBroadcast ? "" : "some ") + "clients cannot connect to it";
-        String fix = ip.confusesBuggyDevices()
-                ? "set avoidBuggyIPs, which gives the Service another IP: "
-                        + context.kubectl(ShellCommand.patch(pool, "avoidBuggyIPs", "true"))
-                : "remove it from spec.addresses of pool \"" + pool.name() + "\", which gives the Service another IP";
+        String name = !ip.isV4() ? "Subnet-Router anycast" : isBroadcast ? "broadcast" : "network";
+        String effect = ip.isV4()
+                ? (isBroadcast ? "" : "some ") + "clients cannot connect to it"
+                : "every router and forwarding node replies for it";
+        String text = ip + " is the " + name + " address of the nodes' subnet " + subnet + ", so " + effect;
+        // With avoidBuggyIPs, the Service would get the next address of the subnet, which is usually the router's.
+        String fix = "limit spec.addresses of pool \"" + pool.name() + "\" to a range that no other host uses, without"
+                + " this address and the router's. Every Service whose IP you remove gets another one";
         return Cause.warning(isBroadcast ? ProblemCode.BROADCAST_ADDRESS : ProblemCode.NETWORK_ADDRESS, pool, text)
                 .fix(fix)
                 .withValue(ip.toString())
@@ -82,7 +74,7 @@ final class ReachabilityChecks {
         String text = "IPs of pool \"" + pool + "\" are in no node's subnet, so clients need a route to them";
         return Cause.note(ProblemCode.NOT_ON_LINK, ObjectName.pool(pool), text)
                 .fix(
-                        "unless the router has an on-link route for the pool, use addresses from the nodes' subnet, or BGP");
+                        "unless the router has an on-link route for the pool, use BGP, or addresses from the nodes' subnet, which changes the Services' IPs");
     }
 
     /** The speakers announce both IPs if either family has an endpoint, but kube-proxy serves each family on its own. */
@@ -97,7 +89,9 @@ final class ReachabilityChecks {
         String text = service.name() + " has no ready " + family + " endpoint, so connections to its " + family
                 + " address fail";
         return Optional.of(Cause.error(ProblemCode.NO_FAMILY_ENDPOINTS, text)
-                .fix("give the Pods " + family + " addresses, or set ipFamilyPolicy: SingleStack on the Service")
+                .fix(
+                        "give the Pods " + family
+                                + " addresses. If that is not the Service's first IP family, you can instead set ipFamilyPolicy: SingleStack, which releases the second IP")
                 .withValue(family.toString())
                 .groupedBy(family.toString()));
     }
@@ -141,7 +135,8 @@ final class ReachabilityChecks {
         }
         return Optional.of(
                 service.isLocal()
-                        ? note.fix("run Pods on at least two eligible nodes, or set externalTrafficPolicy: Cluster")
+                        ? note.fix(
+                                        "run Pods on at least two eligible nodes, or set externalTrafficPolicy: Cluster, which hides the clients' addresses from the Pods")
                                 .groupedBy("local")
                         : note.fix(
                                 "make a second node eligible. `kubectl metallb why` lists the reason for each node"));

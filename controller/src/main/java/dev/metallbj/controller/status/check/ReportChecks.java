@@ -1,5 +1,7 @@
 package dev.metallbj.controller.status.check;
 
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.placement.SpeakerInfo;
 import dev.metallbj.controller.status.model.NodeHealth;
@@ -20,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -59,6 +62,10 @@ final class ReportChecks {
             boolean isMerged = PER_SERVICE.contains(code) && subjects.size() > 1;
             subjects.forEach((subject, byNode) -> {
                 NodeProblem first = byNode.firstEntry().getValue();
+                if (code == ProblemCode.GATEWAY_ADDRESS) {
+                    context.addFor(subject, gateway(first, byNode.keySet()));
+                    return;
+                }
                 String id =
                         isMerged ? kind : kind + "/" + subject + (byNode.size() == 1 ? "/" + byNode.firstKey() : "");
                 Level level = first.isError() ? Level.ERROR : Level.WARNING;
@@ -66,13 +73,31 @@ final class ReportChecks {
                         .map(ObjectName::peer)
                         .orElseGet(() -> about(code, subject, byNode.keySet()));
                 String text = text(code, first, byNode.keySet());
-                Cause cause = new Cause(id, code, level, about, subject, text, remedy(first));
+                Cause cause = new Cause(id, code, level, about, subject, text, remedy(first, about));
                 context.addFor(subject, cause);
                 if (isMerged || about.equals(ObjectName.CLUSTER)) {
                     context.addOn(byNode.keySet(), cause);
                 }
             });
         });
+    }
+
+    /** Returns a warning, which becomes an error if a Service has the IP. */
+    private Cause gateway(NodeProblem problem, Set<String> nodes) {
+        String ip = problem.subject();
+        Optional<String> pool = IpAddress.tryParse(ip)
+                .flatMap(context.snapshot.config()::poolOf)
+                .map(Pool::name);
+        String gateway = ProblemFormats.parseConflict(problem.text())
+                .map(host -> "an address of a gateway (the IPv6 router with MAC " + host.mac() + ")")
+                .orElse("the gateway of " + Phrases.and(nodes));
+        String text = ip + pool.map(name -> " in pool \"" + name + "\"").orElse("") + " is " + gateway
+                + ", so speakers do not announce it";
+        return Cause.warning(
+                        ProblemCode.GATEWAY_ADDRESS, pool.map(ObjectName::pool).orElse(ObjectName.CLUSTER), text)
+                .fix(problem.remedy())
+                .withValue(ip)
+                .groupedBy(ip);
     }
 
     /** Returns false for the report of a stopped speaker, which may be out of date. */
@@ -96,6 +121,12 @@ final class ReportChecks {
             case INTERFACE_UNREACHABLE -> true;
             case ANNOUNCED_OUTSIDE_SUBNET ->
                 context.snapshot.onDemand().isWatched() && isOutage(problem.subject(), node);
+            // ReachabilityChecks explains why routers and forwarding nodes reply for an anycast address.
+            case DUPLICATE_ANSWER, ADDRESS_CONFLICT ->
+                IpAddress.tryParse(problem.subject())
+                        .filter(ip -> !ip.isV4()
+                                && context.networks.reservingSubnet(ip).isPresent())
+                        .isPresent();
             default -> false;
         };
     }
@@ -116,7 +147,10 @@ final class ReportChecks {
                 .orElse("MAC " + host.mac());
     }
 
-    private String remedy(NodeProblem problem) {
+    private String remedy(NodeProblem problem, ObjectName about) {
+        if (about.kind().equals("BGPPeer")) {
+            return Phrases.terminate(problem.remedy()) + " " + BgpChecks.RESTART_WARNING;
+        }
         return ProblemFormats.parseConflict(problem.text())
                 .flatMap(host -> context.snapshot.nodeWithMac(host.mac()))
                 .map(node -> "remove the IP from the interfaces of node " + node

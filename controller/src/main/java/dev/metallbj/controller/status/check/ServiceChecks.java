@@ -91,10 +91,19 @@ final class ServiceChecks {
             routes = context.bgp.sentRoutes(service);
             List<String> noLayer2 = withoutLayer2(service, announcement);
             List<String> noBgp = withoutBgp(service, routes);
-            unannounced = noLayer2.isEmpty()
+            List<Cause> gateways = causes.stream()
+                    .filter(cause -> cause.code() == ProblemCode.GATEWAY_ADDRESS)
+                    .map(cause -> cause.withLevel(Level.ERROR))
+                    .toList();
+            // A status covers the whole Service, so it does not show that one of two IPs is a gateway's.
+            unannounced = noLayer2.isEmpty() && gateways.isEmpty()
                     ? List.of()
-                    : noLayer2.stream().filter(noBgp::contains).toList();
-            List<Cause> gaps = explain(service, announcement, noLayer2, noBgp);
+                    : service.addresses().stream()
+                            .filter(ip -> (noLayer2.contains(ip) && noBgp.contains(ip))
+                                    || gateways.stream()
+                                            .anyMatch(cause -> cause.value().equals(ip)))
+                            .toList();
+            List<Cause> gaps = gateways.isEmpty() ? explain(service, announcement, noLayer2, noBgp) : gateways;
             if (unannounced.isEmpty()) {
                 state = State.ANNOUNCED;
                 reason = Optional.empty();

@@ -11,6 +11,8 @@ import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot.Installation;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot.PoolUsage;
+import dev.metallbj.controller.status.snapshot.IgnoredRequests;
+import dev.metallbj.controller.status.snapshot.IgnoredRequests.ExternalIp;
 import dev.metallbj.controller.status.snapshot.OnDemandState;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
 import dev.metallbj.controller.status.snapshot.ServiceInfo.AllocationFailure;
@@ -28,6 +30,8 @@ import dev.metallbj.runtime.report.ConfigurationReport.Component;
 import dev.metallbj.runtime.report.ElectionReport;
 import dev.metallbj.runtime.report.NodeReport;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,6 +95,7 @@ public final class SnapshotCollector {
                 config,
                 usage(),
                 services(config),
+                ignoredRequests(config),
                 announcers,
                 onDemand.apply(pools));
     }
@@ -100,8 +105,35 @@ public final class SnapshotCollector {
         return caches.services()
                 .service(key)
                 .filter(service -> !isManaged(service))
-                .map(service -> new UnmanagedService(
-                        key, service.getSpec().type(), service.getSpec().loadBalancerClass()));
+                .map(SnapshotCollector::unmanaged);
+    }
+
+    private static UnmanagedService unmanaged(Service service) {
+        return new UnmanagedService(
+                new ServiceKey(service.namespace(), service.name()),
+                service.getSpec().type(),
+                service.getSpec().loadBalancerClass());
+    }
+
+    private IgnoredRequests ignoredRequests(Config config) {
+        List<UnmanagedService> otherClass = new ArrayList<>();
+        List<ExternalIp> externalIps = new ArrayList<>();
+        for (Service service : caches.services().services()) {
+            if (service.getSpec().type().equals("LoadBalancer")
+                    && !isManaged(service)
+                    && service.getStatus().loadBalancer().ingress().isEmpty()) {
+                otherClass.add(unmanaged(service));
+            }
+            for (String text : service.getSpec().externalIPs()) {
+                ServiceKey key = new ServiceKey(service.namespace(), service.name());
+                IpAddress.tryParse(text)
+                        .flatMap(ip -> config.poolOf(ip).map(pool -> new ExternalIp(key, ip, pool.name())))
+                        .ifPresent(externalIps::add);
+            }
+        }
+        otherClass.sort(Comparator.comparing(UnmanagedService::key));
+        externalIps.sort(Comparator.comparing(ExternalIp::service));
+        return new IgnoredRequests(otherClass, externalIps);
     }
 
     private Map<String, NodeInfo> nodes() {

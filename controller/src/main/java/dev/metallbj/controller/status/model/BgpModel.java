@@ -26,7 +26,7 @@ public final class BgpModel {
     public enum Obstacle {
         NOT_SELECTED(
                 "no BGPAdvertisement selects both the node and the Service",
-                "change nodeSelectors or serviceSelectors of the pool's BGPAdvertisements"),
+                "add an entry to nodeSelectors or serviceSelectors of the pool's BGPAdvertisements"),
         NO_SPEAKER("the node has no live speaker", "restore the node and its speaker"),
         NO_NETWORK("the node has the condition NetworkUnavailable", "repair the node's network plugin"),
         EXCLUDED(
@@ -37,7 +37,7 @@ public final class BgpModel {
                 "run a Pod on a node that advertises the pool"),
         NO_PEER(
                 "the node has no session with a peer of the BGPAdvertisement",
-                "create a BGPPeer that selects the node, or change spec.peers of the BGPAdvertisement"),
+                "create a BGPPeer that selects the node, or add a peer to spec.peers of the BGPAdvertisement"),
         SHARED_IP("the IP is shared with a Service that has no endpoint on the node", SharedIp.SUGGESTED_FIX),
         NOT_REPORTED(
                 "the speaker reports no route",

@@ -97,6 +97,19 @@ public final class ClientNetworks {
                         .toList());
     }
 
+    /**
+     * Returns the node subnet in which the IP is no host address: the network or broadcast address in IPv4, or the
+     * Subnet-Router anycast address in IPv6 (RFC 4291 section 2.6.1). A subnet of two addresses has none of these (RFC
+     * 3021 and RFC 6164).
+     */
+    public Optional<Cidr> reservingSubnet(IpAddress ip) {
+        return of(ip).subnets().stream()
+                .filter(subnet -> subnet.prefixLength() < 8 * ip.family().byteLength() - 1)
+                .filter(subnet ->
+                        subnet.base().equals(ip) || (ip.isV4() && subnet.last().equals(ip)))
+                .findFirst();
+    }
+
     /** Returns the faults of the nodes that these advertisements select, by node. */
     public Map<String, Fault> faults(List<Layer2Advertisement> advertisements, Network network) {
         Map<String, Fault> byNode = new TreeMap<>();

@@ -67,6 +67,11 @@ public final class Phrases {
         return objects("BGPAdvertisement", advertisements.stream().map(Advertisement::name));
     }
 
+    /** Returns {@code loadBalancerClass "a"}, or {@code no loadBalancerClass} for the empty string. */
+    public static String loadBalancerClass(String name) {
+        return name.isEmpty() ? "no loadBalancerClass" : "loadBalancerClass \"" + name + "\"";
+    }
+
     /** Formats an age as kubectl does: {@code 45s}, {@code 5m}, {@code 3h} or {@code 12d}. */
     public static String age(Instant since, Instant now) {
         Duration age = Duration.between(since, now);

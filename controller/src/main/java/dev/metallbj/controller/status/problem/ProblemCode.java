@@ -36,6 +36,7 @@ public enum ProblemCode {
     NO_INTERFACE(Check.CONFIGURATION, "No usable interface"),
     UNKNOWN_POOL(Check.CONFIGURATION, "Advertisement names an unknown pool"),
     NODES_IN_POOL(Check.CONFIGURATION, "Pool contains node addresses"),
+    GATEWAY_ADDRESS(Check.CONFIGURATION, "Pool contains a gateway"),
     BROADCAST_ADDRESS(Check.CONFIGURATION, "IP is a broadcast address"),
     NETWORK_ADDRESS(Check.CONFIGURATION, "IP is a network address"),
     NOT_ON_LINK(Check.CONFIGURATION, "IP in no node's subnet"),
@@ -50,6 +51,8 @@ public enum ProblemCode {
     NOT_ASSIGNED(Check.ALLOCATION, "Service not processed"),
     WRITE_REJECTED(Check.ALLOCATION, "Status update rejected"),
     UNKNOWN_ANNOTATION(Check.ALLOCATION, "Unknown annotation"),
+    EXTERNAL_IP(Check.ALLOCATION, "Pool IP in spec.externalIPs"),
+    OTHER_CLASS(Check.ALLOCATION, "Pending Service of another class"),
 
     NO_ENDPOINTS(Check.ANNOUNCEMENTS, "No ready endpoints"),
     NO_FAMILY_ENDPOINTS(Check.ANNOUNCEMENTS, "IP family without endpoints"),

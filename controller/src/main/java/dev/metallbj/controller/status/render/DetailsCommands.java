@@ -96,19 +96,16 @@ public final class DetailsCommands {
         String title = service.key() + " is not managed by this installation.";
         Details details = new Details(ObjectName.service(service.key()), Level.UNKNOWN, title);
         if (service.type().equals("LoadBalancer")) {
-            String own = describeClass(snapshot.installation().loadBalancerClass());
-            details.text = "The Service has " + describeClass(service.loadBalancerClass())
+            String own = Phrases.loadBalancerClass(snapshot.installation().loadBalancerClass());
+            details.text = "The Service has " + Phrases.loadBalancerClass(service.loadBalancerClass())
                     + ", but this installation manages only Services with " + own + ".";
-            details.remedy = "Recreate it with " + own + ", or check the load balancer that should manage it.";
+            details.remedy = "Check the load balancer that should manage it, or recreate it with " + own
+                    + ", which releases any IP that it has.";
         } else {
             details.text = "The Service has type " + service.type() + ", so it gets no external IP.";
             details.remedy = "To expose it, set spec.type to LoadBalancer.";
         }
         return details.respond(true, snapshot.time());
-    }
-
-    private static String describeClass(String name) {
-        return name.isEmpty() ? "no loadBalancerClass" : "loadBalancerClass \"" + name + "\"";
     }
 
     public static Response node(Diagnosis diagnosis, String name) throws RequestException {

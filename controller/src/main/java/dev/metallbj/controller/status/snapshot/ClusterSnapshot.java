@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param reports the ConfigurationState of each node's speaker
  * @param config the pools and L2Advertisements in effect
  * @param services the LoadBalancer Services of this installation, sorted by namespace and name
+ * @param ignored the Services whose apparent request for an IP has no effect
  * @param announcers the inputs for choosing home nodes; empty until they are loaded
  */
 public record ClusterSnapshot(
@@ -37,6 +38,7 @@ public record ClusterSnapshot(
         Config config,
         Map<String, PoolUsage> pools,
         List<ServiceInfo> services,
+        IgnoredRequests ignored,
         Optional<Announcers> announcers,
         OnDemandState onDemand) {
 
@@ -90,7 +92,7 @@ public record ClusterSnapshot(
         OnDemandState state = new OnDemandState(
                 false, Map.of(), endpoints, BgpState.NONE, List.of(), OnDemandState.Polled.NOTHING, List.of());
         return new ClusterSnapshot(
-                time, installation, nodes, speakers, reports, config, pools, services, announcers, state);
+                time, installation, nodes, speakers, reports, config, pools, services, ignored, announcers, state);
     }
 
     /** Returns the endpoints of a Service, or null if they are unknown. */

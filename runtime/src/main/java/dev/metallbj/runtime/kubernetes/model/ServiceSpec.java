@@ -16,6 +16,7 @@ import java.util.Map;
  * @param loadBalancerIP the deprecated way to request an IP
  * @param ports kept only for the type {@code LoadBalancer}, because only IP sharing depends on them
  * @param selector kept only with {@code externalTrafficPolicy: Local}, where IP sharing depends on it
+ * @param externalIPs the IPs that kube-proxy serves, but that no load balancer assigns or announces
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ServiceSpec(
@@ -28,7 +29,8 @@ public record ServiceSpec(
         String loadBalancerIP,
         String loadBalancerClass,
         List<ServicePort> ports,
-        Map<String, String> selector) {
+        Map<String, String> selector,
+        List<String> externalIPs) {
 
     /** The type of the Services that get IPs. */
     static final String LOAD_BALANCER = "LoadBalancer";
@@ -50,5 +52,32 @@ public record ServiceSpec(
         ports = type.equals(LOAD_BALANCER) ? Compact.sharedList(ports) : List.of();
         selector =
                 type.equals(LOAD_BALANCER) && externalTrafficPolicy.equals("Local") ? Compact.map(selector) : Map.of();
+        externalIPs = Compact.list(externalIPs);
+    }
+
+    /** Creates a spec without {@code externalIPs}. */
+    public ServiceSpec(
+            String type,
+            String clusterIP,
+            List<String> clusterIPs,
+            List<String> ipFamilies,
+            String ipFamilyPolicy,
+            String externalTrafficPolicy,
+            String loadBalancerIP,
+            String loadBalancerClass,
+            List<ServicePort> ports,
+            Map<String, String> selector) {
+        this(
+                type,
+                clusterIP,
+                clusterIPs,
+                ipFamilies,
+                ipFamilyPolicy,
+                externalTrafficPolicy,
+                loadBalancerIP,
+                loadBalancerClass,
+                ports,
+                selector,
+                List.of());
     }
 }
