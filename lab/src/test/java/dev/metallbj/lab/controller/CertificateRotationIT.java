@@ -18,16 +18,23 @@ import dev.metallbj.runtime.cli.ValueType;
 import dev.metallbj.runtime.http.Health;
 import dev.metallbj.runtime.http.HttpPort;
 import dev.metallbj.runtime.kubernetes.Clients;
+import dev.metallbj.runtime.tls.CertificateExtensions;
+import dev.metallbj.runtime.tls.CertificateWriter;
+import dev.metallbj.runtime.tls.CertificateWriter.Content;
 import dev.metallbj.runtime.tls.ServerTls;
 import dev.metallbj.runtime.tls.TlsSettings;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.nio.file.Files;
+import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -35,10 +42,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.SSLException;
+import javax.security.auth.x500.X500Principal;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests that webhook calls succeed while two replicas repeatedly renew certificates that last only seconds. */
+/** Tests that webhook calls succeed while certificates are renewed, and if the controller's clock is wrong. */
 @Tag("api")
 class CertificateRotationIT {
 
@@ -148,6 +156,62 @@ class CertificateRotationIT {
         }
     }
 
+    @Test
+    void aControllerWhoseClockIsAheadReplacesACertificateThatIsNotValidYet() throws Exception {
+        Clock ahead = Clock.offset(Clock.systemUTC(), Duration.ofHours(9));
+        try (ControllerCluster cluster = startWithRoles()) {
+            storeCertificates(cluster, ahead.instant().minus(Duration.ofHours(1)));
+            try (Replica replica = new Replica(cluster, Lifetimes.DEFAULT, ahead)) {
+                WebhookRegistration registration = new WebhookRegistration(cluster);
+                registration.create(replica.port.port());
+                registration.awaitValidation();
+                assertTrue(registration.bundle().contains(registration.secret().getOrDefault("ca.crt", "none")));
+            }
+        }
+    }
+
+    /** Creates the Secret with certificates that are valid for ten years from {@code start}. */
+    private static void storeCertificates(ControllerCluster cluster, Instant start) throws Exception {
+        Instant end = start.plus(Duration.ofDays(3650));
+        X500Principal caName = new X500Principal("O=metallb,CN=metallb-webhook-ca");
+        KeyPair ca = CertificateWriter.newKey();
+        KeyPair serving = CertificateWriter.newKey();
+        Content caContent = new Content(caName, ca.getPublic(), start, end, CertificateExtensions.ofCa());
+        Content servingContent = new Content(
+                new X500Principal("CN=webhook"),
+                serving.getPublic(),
+                start,
+                end,
+                List.of(CertificateExtensions.names(List.of("metallb-webhook-service." + SYSTEM + ".svc"), List.of())));
+        Map<String, String> data = Map.of(
+                "ca.crt",
+                        pem(
+                                "CERTIFICATE",
+                                CertificateWriter.write(caContent, caName, ca.getPrivate())
+                                        .getEncoded()),
+                "ca.key", pem("PRIVATE KEY", ca.getPrivate().getEncoded()),
+                "tls.crt",
+                        pem(
+                                "CERTIFICATE",
+                                CertificateWriter.write(servingContent, caName, ca.getPrivate())
+                                        .getEncoded()),
+                "tls.key", pem("PRIVATE KEY", serving.getPrivate().getEncoded()));
+        cluster.client()
+                .resource(new SecretBuilder()
+                        .withNewMetadata()
+                        .withNamespace(SYSTEM)
+                        .withName(WebhookRegistration.SECRET)
+                        .endMetadata()
+                        .withStringData(data)
+                        .build())
+                .create();
+    }
+
+    private static String pem(String label, byte[] der) {
+        return "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n"
+                .formatted(label, Base64.getMimeEncoder().encodeToString(der));
+    }
+
     /**
      * Opens a new TLS connection to a replica, as the API server would.
      *
@@ -179,6 +243,10 @@ class CertificateRotationIT {
         private final HttpPort port;
 
         Replica(ControllerCluster cluster) throws Exception {
+            this(cluster, SHORT_LIFETIMES, Clock.systemUTC());
+        }
+
+        Replica(ControllerCluster cluster, Lifetimes lifetimes, Clock clock) throws Exception {
             Config config =
                     Config.fromKubeconfig(Files.readString(cluster.server().kubeconfig()));
             config.setImpersonateUsername("webhooks");
@@ -187,8 +255,8 @@ class CertificateRotationIT {
                     client,
                     new ServiceHost(SYSTEM, "metallb-webhook-service"),
                     WebhookRegistration.SECRET,
-                    SHORT_LIFETIMES,
-                    Clock.systemUTC(),
+                    lifetimes,
+                    clock,
                     health.condition("webhooks", "no certificate yet"));
             Map<String, HttpHandler> handlers =
                     new HashMap<>(new AdmissionWebhooks(client, SYSTEM, "", List::of, Map::of).handlers());

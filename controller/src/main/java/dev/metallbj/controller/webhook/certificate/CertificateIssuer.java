@@ -7,7 +7,6 @@ import dev.metallbj.runtime.tls.TlsIdentity;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,8 +15,8 @@ import javax.security.auth.x500.X500Principal;
 /** Issues the CA certificate and serving certificates. Not thread-safe. */
 final class CertificateIssuer {
 
-    /** Certificates are backdated because an API server's clock may be behind. */
-    private static final Duration CLOCK_SKEW_ALLOWANCE = Duration.ofHours(1);
+    /** The start of every validity period, because this node's clock may be ahead of an API server's by any amount. */
+    private static final Instant NOT_BEFORE = Instant.EPOCH;
 
     /** The organization is the same as in MetalLB's CA. {@link CaBundle} uses it to recognize both. */
     private static final X500Principal CA_SUBJECT =
@@ -49,7 +48,7 @@ final class CertificateIssuer {
                 // The host name may be too long for the common name, which clients ignore.
                 new X500Principal("CN=" + host.service()),
                 pair.getPublic(),
-                now.minus(CLOCK_SKEW_ALLOWANCE),
+                NOT_BEFORE,
                 end.isBefore(last) ? end : last,
                 extensions);
         X509Certificate certificate = CertificateWriter.write(content, issuer.getSubjectX500Principal(), ca.key());
@@ -61,8 +60,7 @@ final class CertificateIssuer {
         List<byte[]> extensions = new ArrayList<>(CertificateExtensions.ofCa());
         extensions.addAll(
                 CertificateExtensions.keys(pair.getPublic(), CertificateExtensions.identifier(pair.getPublic())));
-        Content content = new Content(
-                CA_SUBJECT, pair.getPublic(), now.minus(CLOCK_SKEW_ALLOWANCE), now.plus(lifetimes.ca()), extensions);
+        Content content = new Content(CA_SUBJECT, pair.getPublic(), NOT_BEFORE, now.plus(lifetimes.ca()), extensions);
         X509Certificate certificate = CertificateWriter.write(content, CA_SUBJECT, pair.getPrivate());
         return new TlsIdentity(List.of(certificate), pair.getPrivate());
     }

@@ -175,29 +175,26 @@ public final class CertificateReconciler extends NamedObjectReconciler<WebhookCo
     private WebhookKeys rotate(KeySecret.Stored stored)
             throws GeneralSecurityException, RetryException, InterruptedException {
         Instant now = clock.instant();
-        return switch (RotationStep.decide(stored.data(), inUse, host, lifetimes, now)) {
+        return switch (RotationStep.decide(stored.data(), stored.created(), inUse, host, lifetimes, now)) {
             case RotationStep.Keep keep -> keep.keys();
             case RotationStep.Restore restore -> write(stored, restore.keys(), restore.problem());
             // No valid certificate is in use, so the Secret can be written first. If two replicas start together, only
             // the winner's CA then reaches the bundles.
             case RotationStep.IssueAll begin -> write(stored, issuer().issueAll(now), begin.problem());
             case RotationStep.RenewServing renew ->
-                write(
-                        stored,
-                        issuer().issueServing(renew.old().ca(), now),
-                        "the serving certificate is about to expire");
-            case RotationStep.RenewAll renew -> renewAll(stored, renew.old(), now);
+                write(stored, issuer().issueServing(renew.old().ca(), now), renew.reason());
+            case RotationStep.RenewAll renew -> renewAll(stored, renew, now);
         };
     }
 
     /** Adds the new CA to the bundles before any replica can find it in the Secret. */
-    private WebhookKeys renewAll(KeySecret.Stored stored, WebhookKeys old, Instant now)
+    private WebhookKeys renewAll(KeySecret.Stored stored, RotationStep.RenewAll step, Instant now)
             throws GeneralSecurityException, RetryException, InterruptedException {
         WebhookKeys next = issuer().issueAll(now);
         // The CA counts as rejected only until it is in the Secret, where other replicas may adopt it.
         rejected.add(next.ca().certificate());
-        trust(List.of(next, old));
-        write(stored, next, "the CA certificate is about to expire");
+        trust(List.of(next, step.old()));
+        write(stored, next, step.reason());
         return next;
     }
 

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,9 +23,10 @@ final class KeySecret {
      * A snapshot of the Secret.
      *
      * @param resourceVersion empty if the Secret does not exist
+     * @param created when the Secret was created, by the API server's clock; {@link Instant#MAX} if it is missing
      * @param data the decoded values; invalid base64 becomes an empty string
      */
-    record Stored(Optional<String> resourceVersion, Map<String, String> data) {}
+    record Stored(Optional<String> resourceVersion, Instant created, Map<String, String> data) {}
 
     private final KubernetesClient client;
     private final String namespace;
@@ -39,12 +41,15 @@ final class KeySecret {
     Stored read() {
         Secret secret = resource().get();
         if (secret == null) {
-            return new Stored(Optional.empty(), Map.of());
+            return new Stored(Optional.empty(), Instant.MAX, Map.of());
         }
         Map<String, String> data = new HashMap<>();
         requireNonNullElse(secret.getData(), Map.<String, String>of())
                 .forEach((key, value) -> data.put(key, decoded(value)));
-        return new Stored(Optional.of(secret.getMetadata().getResourceVersion()), data);
+        return new Stored(
+                Optional.of(secret.getMetadata().getResourceVersion()),
+                Instant.parse(secret.getMetadata().getCreationTimestamp()),
+                data);
     }
 
     /**

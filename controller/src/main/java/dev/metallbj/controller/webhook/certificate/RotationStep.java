@@ -21,19 +21,25 @@ sealed interface RotationStep {
     record IssueAll(String problem) implements RotationStep {}
 
     /** Only the serving certificate is due for renewal. */
-    record RenewServing(WebhookKeys old) implements RotationStep {}
+    record RenewServing(WebhookKeys old, String reason) implements RotationStep {}
 
     /** The CA is due for renewal. */
-    record RenewAll(WebhookKeys old) implements RotationStep {}
+    record RenewAll(WebhookKeys old, String reason) implements RotationStep {}
 
     /**
      * Chooses the action.
      *
      * @param data the Secret's PEM values, or an empty map if it does not exist
+     * @param created when the Secret was created, by the API server's clock
      * @param inUse the keys that this process serves
      */
     static RotationStep decide(
-            Map<String, String> data, Optional<WebhookKeys> inUse, ServiceHost host, Lifetimes lifetimes, Instant now) {
+            Map<String, String> data,
+            Instant created,
+            Optional<WebhookKeys> inUse,
+            ServiceHost host,
+            Lifetimes lifetimes,
+            Instant now) {
         WebhookKeys stored;
         try {
             stored = WebhookKeys.read(data, host, now);
@@ -44,10 +50,16 @@ sealed interface RotationStep {
                     .orElseGet(() -> new IssueAll(problem));
         }
         if (isDue(stored.ca().certificate(), lifetimes.caLookAhead(), now)) {
-            return new RenewAll(stored);
+            return new RenewAll(stored, "the CA certificate is about to expire");
+        }
+        if (startsAfter(stored.ca().certificate(), created)) {
+            return new RenewAll(stored, "the CA certificate may not be valid yet by the API server's clock");
+        }
+        if (startsAfter(stored.serving().certificate(), created)) {
+            return new RenewServing(stored, "the serving certificate may not be valid yet by the API server's clock");
         }
         if (isDue(stored.serving().certificate(), lifetimes.servingLookAhead(), now)) {
-            return new RenewServing(stored);
+            return new RenewServing(stored, "the serving certificate is about to expire");
         }
         return new Keep(stored);
     }
@@ -57,6 +69,14 @@ sealed interface RotationStep {
         Instant ca = WebhookKeys.expiry(keys.ca().certificate()).minus(lifetimes.caLookAhead());
         Instant serving = WebhookKeys.expiry(keys.serving().certificate()).minus(lifetimes.servingLookAhead());
         return ca.isBefore(serving) ? ca : serving;
+    }
+
+    /**
+     * Detects a certificate that MetalLB or an earlier release may have issued with a clock that was ahead. This node's
+     * clock cannot show that, because it may still be ahead. The replacement starts at the epoch, so it is kept.
+     */
+    private static boolean startsAfter(X509Certificate certificate, Instant created) {
+        return certificate.getNotBefore().toInstant().isAfter(created);
     }
 
     private static boolean isDue(X509Certificate certificate, Duration lookAhead, Instant now) {

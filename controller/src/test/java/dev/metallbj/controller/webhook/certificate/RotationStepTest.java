@@ -84,6 +84,18 @@ class RotationStepTest {
     }
 
     @Test
+    void replacesCertificatesThatWereIssuedWithAClockThatWasAhead() throws Exception {
+        Instant ahead = START.plus(Duration.ofHours(9));
+        Map<String, String> secret = MetalLbSecrets.secret(HOST.name(), ahead, Duration.ofDays(3650));
+        assertInstanceOf(RotationStep.IssueAll.class, decide(secret, Optional.empty(), START), "corrected clock");
+        assertInstanceOf(RotationStep.RenewAll.class, decide(secret, Optional.empty(), ahead), "still ahead");
+
+        Map<String, String> replacement = issuer.issueAll(ahead).data();
+        assertInstanceOf(RotationStep.Keep.class, decide(replacement, Optional.empty(), START));
+        assertInstanceOf(RotationStep.Keep.class, decide(replacement, Optional.empty(), ahead));
+    }
+
+    @Test
     void rejectsLifetimesThatWouldCauseEndlessRenewal() {
         Duration day = Duration.ofDays(1);
         assertThrows(IllegalArgumentException.class, () -> new Lifetimes(day, day, day, day, day, day));
@@ -95,6 +107,6 @@ class RotationStepTest {
     }
 
     private static RotationStep decide(Map<String, String> secret, Optional<WebhookKeys> inUse, Instant now) {
-        return RotationStep.decide(secret, inUse, HOST, LIFETIMES, now);
+        return RotationStep.decide(secret, START, inUse, HOST, LIFETIMES, now);
     }
 }

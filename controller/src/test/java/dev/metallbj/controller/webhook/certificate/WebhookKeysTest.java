@@ -65,7 +65,8 @@ class WebhookKeysTest {
         assertTrue(ca.getKeyUsage()[5], "keyCertSign");
         assertEquals(now.plus(Duration.ofDays(365)), serving.getNotAfter().toInstant());
         assertEquals(now.plus(Duration.ofDays(3650)), ca.getNotAfter().toInstant());
-        assertEquals(now.minus(Duration.ofHours(1)), serving.getNotBefore().toInstant());
+        assertEquals(Instant.EPOCH, serving.getNotBefore().toInstant());
+        assertEquals(Instant.EPOCH, ca.getNotBefore().toInstant());
         serving.verify(ca.getPublicKey());
     }
 
@@ -174,7 +175,7 @@ class WebhookKeysTest {
         assertProblem("tls.crt: is for [" + otherHost + "], not for " + HOST.name(), otherName, now);
         assertProblem("tls.crt: expired at ", good, now.plus(Duration.ofDays(366)));
         assertProblem("ca.crt: expired at ", good, now.plus(Duration.ofDays(3651)));
-        assertProblem("ca.crt: is not valid before ", good, now.minus(Duration.ofHours(2)));
+        assertProblem("ca.crt: is not valid before ", otherName, now.minus(Duration.ofHours(2)));
     }
 
     private static void assertProblem(String start, Map<String, String> secret, Instant at) {
