@@ -42,6 +42,8 @@ public record ConfigProblem(Rule rule, String object, String field, String value
         BAD_SELECTOR,
         /** A referenced BFDProfile, Secret or community is missing or invalid. The fix may be in another object. */
         UNRESOLVED_REFERENCE,
+        /** An aggregate route is larger than an entry of a pool. The fix may be in the pool. */
+        AGGREGATE_TOO_LARGE,
         /** Any other error. */
         OTHER
     }

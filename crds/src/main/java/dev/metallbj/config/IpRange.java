@@ -66,6 +66,11 @@ public record IpRange(IpAddress first, IpAddress last) {
         }
     }
 
+    /** Returns the prefix length of the largest of the {@link #cidrs}. */
+    public int shortestPrefix() {
+        return cidrs().stream().mapToInt(Cidr::prefixLength).min().orElseThrow();
+    }
+
     @Override
     public String toString() {
         return first + "-" + last;

@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param name unique among the pools
  * @param labels the labels of the custom resource, which advertisements can select
- * @param ranges the entries of {@code spec.addresses} in their original order; they do not overlap
+ * @param ranges the entries of {@code spec.addresses} in their original order; those of a valid pool do not overlap
  * @param autoAssign whether Services that do not request this pool may get its addresses
  * @param avoidBuggyIps whether IPv4 addresses that end in .0 or .255 are skipped
  * @param serviceAllocation if empty, every Service may use the pool

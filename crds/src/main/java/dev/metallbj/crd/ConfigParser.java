@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.metallbj.config.Config;
 import dev.metallbj.config.ConfigProblem;
 import dev.metallbj.config.IneffectiveRestrictions;
+import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.Pool;
 import dev.metallbj.config.PoolSelection;
 import dev.metallbj.config.address.AddressOverlaps;
@@ -20,8 +21,7 @@ import java.util.Set;
 /**
  * Converts the pools and advertisements in the operator's namespace into a {@link Config}.
  *
- * <p>Stateless and thread-safe. The caller passes only objects from that namespace, in any order, and keeps its last
- * valid configuration if the result is {@link ParsedConfig.Invalid}.
+ * <p>Stateless and thread-safe. The caller passes only objects from that namespace, in any order.
  */
 public final class ConfigParser {
     private final List<ConfigProblem> problems = new ArrayList<>();
@@ -47,6 +47,41 @@ public final class ConfigParser {
         return new ConfigParser().parseAll(inOrder, List.of());
     }
 
+    /**
+     * Returns the configuration for announcing IPs that are already assigned, whether or not the objects are valid. For
+     * valid objects, it equals the result of {@link #parse}.
+     *
+     * <p>It has every pool, without malformed entries, and every valid advertisement. An invalid advertisement keeps
+     * its previous version or is ignored, because a selector without its invalid part would select too much. Nothing
+     * else depends on the past, so speakers agree regardless of when they started.
+     *
+     * @param previous the advertisements of the previous result
+     */
+    public static Config parseUsable(
+            Collection<IPAddressPool> pools,
+            Collection<L2Advertisement> advertisements,
+            List<Layer2Advertisement> previous) {
+        List<IPAddressPool> oldestFirst = sortByName(pools);
+        oldestFirst.sort(Comparator.comparing(
+                (IPAddressPool pool) -> requireNonNullElse(pool.getMetadata().getCreationTimestamp(), "")));
+        ConfigParser parser = new ConfigParser();
+        List<Pool> readPools = parser.readPools(oldestFirst);
+        List<Layer2Advertisement> usable = new ArrayList<>(advertisements.size());
+        for (L2Advertisement resource : sortByName(advertisements)) {
+            List<ConfigProblem> found = new ArrayList<>();
+            Layer2Advertisement read =
+                    new AdvertisementReader(resource, new ProblemList(resource.describe(), found)).read();
+            if (found.isEmpty()) {
+                usable.add(read);
+            } else {
+                previous.stream()
+                        .filter(last -> last.name().equals(read.name()))
+                        .forEach(usable::add);
+            }
+        }
+        return new Config(readPools, usable, !parser.problems.isEmpty());
+    }
+
     /** Returns the problems of an advertisement, which do not depend on other objects. */
     public static List<ConfigProblem> problems(L2Advertisement advertisement) {
         List<ConfigProblem> problems = new ArrayList<>();
@@ -56,7 +91,7 @@ public final class ConfigParser {
 
     private ParsedConfig parseAll(List<IPAddressPool> pools, List<L2Advertisement> advertisements) {
         List<Pool> readPools = readPools(pools);
-        List<dev.metallbj.config.Layer2Advertisement> readAdvertisements = new ArrayList<>(advertisements.size());
+        List<Layer2Advertisement> readAdvertisements = new ArrayList<>(advertisements.size());
         for (L2Advertisement advertisement : advertisements) {
             readAdvertisements.add(new AdvertisementReader(advertisement, problemsOf(advertisement)).read());
             warnings.addAll(ConfigWarnings.unknownPools(advertisement, poolNames));

@@ -32,8 +32,8 @@ public sealed interface ParsedConfig {
     }
 
     /**
-     * An invalid configuration. As in MetalLB, no part of it takes effect, because skipping one object would move IPs
-     * for no visible reason.
+     * An invalid configuration. The controller applies no part of it, because skipping a pool would take IPs from
+     * Services. Speakers use {@link ConfigParser#parseUsable}.
      *
      * @param problems all problems found, so that users can fix them in one step; never empty
      */

@@ -34,7 +34,7 @@ final class PoolReader {
     }
 
     /**
-     * Returns the pool, which is usable only if validation recorded no problem.
+     * Returns the pool without its malformed entries. It may assign IPs only if validation recorded no problem.
      *
      * @param entries receives the valid address entries
      */

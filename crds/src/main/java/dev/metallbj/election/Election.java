@@ -36,7 +36,7 @@ public final class Election {
 
     /** Decides with the pool that currently contains the Service's IPs. Without one, no node announces the Service. */
     public static Decision decide(ServiceView service, Config config, NodeSnapshot snapshot, NodeOrder order) {
-        Optional<Placement> placement = Placement.of(config, service.ips());
+        Optional<Placement> placement = Placement.of(config, service);
         return placement.isPresent()
                 ? decide(service, placement.get(), snapshot, order)
                 : new Unannounced(Reason.IP_NOT_ALLOWED, List.of());

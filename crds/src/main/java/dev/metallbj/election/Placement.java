@@ -3,7 +3,6 @@ package dev.metallbj.election;
 import dev.metallbj.config.Config;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.Layer2Advertisement;
-import dev.metallbj.config.Pool;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,18 +19,14 @@ public record Placement(String pool, List<Layer2Advertisement> advertisements) {
         advertisements = List.copyOf(advertisements);
     }
 
-    /** Returns the placement of the IPs; empty if no single pool contains them all. */
+    /** Returns the placement of the Service's IPs; empty if no single pool contains them all. */
+    public static Optional<Placement> of(Config config, ServiceView service) {
+        return config.poolOf(service.ips(), service.assignedFrom())
+                .map(pool -> new Placement(pool.name(), config.advertisementsOf(pool.name())));
+    }
+
+    /** Returns the placement of IPs for which the assigning pool is unknown. */
     public static Optional<Placement> of(Config config, List<IpAddress> ips) {
-        Optional<Pool> pool = config.poolOf(ips.getFirst());
-        if (pool.isEmpty()) {
-            return Optional.empty();
-        }
-        String name = pool.get().name();
-        for (IpAddress ip : ips.subList(1, ips.size())) {
-            if (!config.poolOf(ip).map(Pool::name).equals(Optional.of(name))) {
-                return Optional.empty();
-            }
-        }
-        return Optional.of(new Placement(name, config.advertisementsOf(name)));
+        return config.poolOf(ips, "").map(pool -> new Placement(pool.name(), config.advertisementsOf(pool.name())));
     }
 }

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param ips {@code status.loadBalancer.ingress[].ip} in order; never empty. The first one determines the hash
  * @param endpoints the summary of all its EndpointSlices
  * @param home its home node, if it has one
+ * @param assignedFrom the pool that assigned its IPs, or an empty string if it is unknown
  * @param sharedIp present if the view stands for all Services that share its IPs; see {@link Election#withSharers}
  */
 public record ServiceView(
@@ -25,6 +26,7 @@ public record ServiceView(
         List<IpAddress> ips,
         Endpoints endpoints,
         Optional<HomeNode> home,
+        String assignedFrom,
         Optional<SharedIp> sharedIp) {
     /** The values of {@code spec.externalTrafficPolicy}. */
     public enum TrafficPolicy {
@@ -47,7 +49,8 @@ public record ServiceView(
     public ServiceView withClusterPolicy() {
         Optional<SharedIp> all = sharedIp.map(shared -> new SharedIp(
                 shared.services().stream().map(ServiceView::withClusterPolicy).toList()));
-        return new ServiceView(namespace, name, labels, TrafficPolicy.CLUSTER, sharesIp, ips, endpoints, home, all);
+        return new ServiceView(
+                namespace, name, labels, TrafficPolicy.CLUSTER, sharesIp, ips, endpoints, home, assignedFrom, all);
     }
 
     /** Creates the view of a single Service. */
@@ -60,7 +63,7 @@ public record ServiceView(
             List<IpAddress> ips,
             Endpoints endpoints,
             Optional<HomeNode> home) {
-        this(namespace, name, labels, trafficPolicy, sharesIp, ips, endpoints, home, Optional.empty());
+        this(namespace, name, labels, trafficPolicy, sharesIp, ips, endpoints, home, "", Optional.empty());
     }
 
     /** Creates a view without a home node. */
@@ -77,17 +80,33 @@ public record ServiceView(
 
     /** Returns a copy with another home node. */
     public ServiceView withHome(Optional<HomeNode> other) {
-        return new ServiceView(namespace, name, labels, trafficPolicy, sharesIp, ips, endpoints, other, sharedIp);
+        return new ServiceView(
+                namespace, name, labels, trafficPolicy, sharesIp, ips, endpoints, other, assignedFrom, sharedIp);
+    }
+
+    /** Returns a copy with the name of the pool that assigned the IPs. */
+    public ServiceView withAssignedFrom(String pool) {
+        return new ServiceView(namespace, name, labels, trafficPolicy, sharesIp, ips, endpoints, home, pool, sharedIp);
     }
 
     /** Returns the view of this Service alone, with other endpoints. */
     public ServiceView withEndpoints(Endpoints other) {
-        return new ServiceView(namespace, name, labels, trafficPolicy, sharesIp, ips, other, home);
+        return new ServiceView(
+                namespace, name, labels, trafficPolicy, sharesIp, ips, other, home, assignedFrom, Optional.empty());
     }
 
     ServiceView withSharedIp(SharedIp shared) {
         return new ServiceView(
-                namespace, name, labels, trafficPolicy, sharesIp, ips, endpoints, home, Optional.of(shared));
+                namespace,
+                name,
+                labels,
+                trafficPolicy,
+                sharesIp,
+                ips,
+                endpoints,
+                home,
+                assignedFrom,
+                Optional.of(shared));
     }
 
     /** Returns the view without the other Services that share its IPs. */

@@ -78,8 +78,7 @@ final class ElectionVectorsTest {
     private static void check(ElectionCase input, Decision decision, JsonNode expect) {
         String id = input.id();
         assertEquals(textOrEmpty(expect.get("winner")), decision.winnerIfAny(), id);
-        Optional<Placement> placement =
-                Placement.of(input.config(), input.service().ips());
+        Optional<Placement> placement = Placement.of(input.config(), input.service());
         assertEquals(textOrEmpty(expect.get("pool")), placement.map(Placement::pool), id);
         if (placement.isEmpty()) {
             assertEquals(new Unannounced(Reason.IP_NOT_ALLOWED, List.of()), decision, id);

@@ -4,7 +4,6 @@ import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.controller.placement.choice.Announcers;
 import dev.metallbj.controller.placement.choice.NodeFacts;
 import dev.metallbj.crd.ConfigParser;
-import dev.metallbj.crd.ParsedConfig;
 import dev.metallbj.runtime.kubernetes.Specs;
 import dev.metallbj.runtime.kubernetes.informer.Change;
 import dev.metallbj.runtime.kubernetes.informer.Informers;
@@ -148,13 +147,12 @@ final class AnnouncerWatch implements AutoCloseable {
         return pods.changes() + advertisements.changes();
     }
 
-    /** Keeps the last valid advertisements while any is invalid, as the speakers do. */
+    /** Keeps the last valid version of an invalid advertisement, as the speakers do. */
     private void readAdvertisements() {
         List<dev.metallbj.crd.L2Advertisement> objects = new ArrayList<>(advertisements.size());
         advertisements.forEach(objects::add);
-        if (ConfigParser.parse(List.of(), objects) instanceof ParsedConfig.Valid valid) {
-            validAdvertisements = valid.config().advertisements();
-        }
+        validAdvertisements = ConfigParser.parseUsable(List.of(), objects, validAdvertisements)
+                .advertisements();
     }
 
     private void podChanged(Change<Pod> change) {

@@ -1,6 +1,7 @@
 package dev.metallbj.config.bgp;
 
 import dev.metallbj.config.IpFamily;
+import dev.metallbj.config.IpRange;
 import dev.metallbj.config.LabelSelector;
 import java.util.List;
 import java.util.Set;
@@ -35,6 +36,11 @@ public record Advertisement(
 
     public int prefixLength(IpFamily family) {
         return family == IpFamily.IPV4 ? aggregationLength : aggregationLengthV6;
+    }
+
+    /** Returns whether the aggregate routes are larger than the range's largest CIDR block. */
+    public boolean exceeds(IpRange range) {
+        return prefixLength(range.family()) < range.shortestPrefix();
     }
 
     public boolean isFor(String peer) {

@@ -1,6 +1,5 @@
 package dev.metallbj.crd.bgp;
 
-import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.IpRange;
 import dev.metallbj.config.LabelSelector;
@@ -44,27 +43,6 @@ final class BgpAdvertisementReader {
                 communities(names));
     }
 
-    /**
-     * Returns the last valid version without the pools that have become smaller than its aggregates. Such aggregates
-     * would attract traffic for addresses outside the pool.
-     */
-    static Advertisement withinPools(Advertisement last, List<Pool> pools) {
-        Set<String> fitting = names(pools.stream()
-                .filter(pool -> last.pools().contains(pool.name()))
-                .filter(pool -> pool.ranges().stream()
-                        .allMatch(range -> last.prefixLength(range.family()) >= shortestPrefix(range))));
-        return new Advertisement(
-                last.name(),
-                fitting,
-                last.nodeSelectors(),
-                last.serviceSelectors(),
-                last.peers(),
-                last.aggregationLength(),
-                last.aggregationLengthV6(),
-                last.localPref(),
-                last.communities());
-    }
-
     private List<Pool> select(List<Pool> pools) {
         List<String> named = fields.names("spec.ipAddressPools", spec.ipAddressPools());
         List<LabelSelector> selectors = fields.selectors("spec.ipAddressPoolSelectors", spec.ipAddressPoolSelectors());
@@ -103,12 +81,12 @@ final class BgpAdvertisementReader {
         }
         for (Pool pool : pools) {
             for (IpRange range : pool.ranges()) {
-                if (range.family() == family && length < shortestPrefix(range)) {
-                    fields.reject(
+                if (range.family() == family && length < range.shortestPrefix()) {
+                    fields.rejectAggregate(
                             field,
                             length,
                             "would announce more than " + range + " of IPAddressPool " + pool.name()
-                                    + "; it must be at least " + shortestPrefix(range));
+                                    + "; it must be at least " + range.shortestPrefix());
                     return length;
                 }
             }
@@ -130,10 +108,6 @@ final class BgpAdvertisementReader {
                             + " community counts as three");
         }
         return values;
-    }
-
-    private static int shortestPrefix(IpRange range) {
-        return range.cidrs().stream().mapToInt(Cidr::prefixLength).min().orElseThrow();
     }
 
     private static Set<String> names(Stream<Pool> pools) {

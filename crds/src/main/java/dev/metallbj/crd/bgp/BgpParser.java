@@ -2,6 +2,7 @@ package dev.metallbj.crd.bgp;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.metallbj.config.ConfigProblem;
 import dev.metallbj.config.LabelSelector;
 import dev.metallbj.config.Pool;
 import dev.metallbj.config.bgp.Advertisement;
@@ -98,7 +99,7 @@ public final class BgpParser {
             }
             checked.add(fields);
             if (!fields.problems().isEmpty()) {
-                lastAdvertisement(read.name()).ifPresent(effective::add);
+                usableVersion(read, fields).ifPresent(effective::add);
                 continue;
             }
             for (Advertisement other : effective) {
@@ -112,6 +113,21 @@ public final class BgpParser {
         }
         effective.sort(Comparator.comparing(Advertisement::name));
         return effective;
+    }
+
+    /**
+     * Returns what replaces an invalid advertisement. If only its aggregates are too large, and it was not edited to
+     * enlarge them, the mistake is in a pool. It then stays in effect, and the speaker skips the entries that it
+     * {@linkplain Advertisement#exceeds exceeds}.
+     */
+    private Optional<Advertisement> usableVersion(Advertisement read, FieldValidator fields) {
+        Optional<Advertisement> last = lastAdvertisement(read.name());
+        boolean isOtherwiseValid = fields.problems().stream()
+                .allMatch(problem -> problem.rule() == ConfigProblem.Rule.AGGREGATE_TOO_LARGE);
+        boolean wasEnlarged = last.filter(old -> read.aggregationLength() < old.aggregationLength()
+                        || read.aggregationLengthV6() < old.aggregationLengthV6())
+                .isPresent();
+        return isOtherwiseValid && !wasEnlarged ? Optional.of(read) : last;
     }
 
     private List<Candidate> readPeers(BgpObjects objects, Map<String, BfdProfile> profiles) {
@@ -179,8 +195,7 @@ public final class BgpParser {
         return before.advertisements().stream()
                 .filter(last ->
                         last.name().equals(name) && LabelSelector.matchesAnyOrEmpty(last.nodeSelectors(), nodeLabels))
-                .findFirst()
-                .map(last -> BgpAdvertisementReader.withinPools(last, pools));
+                .findFirst();
     }
 
     // A conflict is attributed to the newer object. Sorting also keeps the messages stable, because a cache has no

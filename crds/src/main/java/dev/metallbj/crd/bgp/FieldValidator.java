@@ -63,6 +63,10 @@ final class FieldValidator {
         found.add(ConfigProblem.Rule.OTHER, field, value.toString(), explanation);
     }
 
+    void rejectAggregate(String field, int length, String explanation) {
+        found.add(ConfigProblem.Rule.AGGREGATE_TOO_LARGE, field, Integer.toString(length), explanation);
+    }
+
     void unresolved(String field, String name, String explanation) {
         found.add(ConfigProblem.Rule.UNRESOLVED_REFERENCE, field, name, explanation);
     }

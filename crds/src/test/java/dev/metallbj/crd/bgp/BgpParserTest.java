@@ -7,11 +7,9 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.bgp.BfdProfile;
 import dev.metallbj.config.bgp.BgpConfig;
 import dev.metallbj.config.bgp.Peer;
-import dev.metallbj.crd.IPAddressPool;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -111,16 +109,19 @@ class BgpParserTest {
     }
 
     @Test
-    void anAggregateIsDroppedWhenItsPoolShrinks() {
+    void anAdvertisementThatIsEditedToExceedItsPoolKeepsItsLastValidVersion() {
         cluster.apply(BGPAdvertisement.class, "a", "{aggregationLength: 24}");
-        assertEquals(Set.of("main"), effective().advertisements().getFirst().pools());
-        cluster.apply(IPAddressPool.class, "main", "{addresses: [203.0.113.0/28]}");
+        BgpConfig good = effective();
+        cluster.apply(BGPAdvertisement.class, "a", "{aggregationLength: 16}");
+        assertEquals(good, effective("BGPAdvertisement a: spec.aggregationLength \"16\" would announce more"));
+    }
+
+    @Test
+    void anAdvertisementWithATooLargeAggregateAndAnotherErrorIsIgnored() {
+        cluster.apply(BGPAdvertisement.class, "a", "{aggregationLength: 16, communities: [unknown]}");
         assertEquals(
-                Set.of(),
-                effective("BGPAdvertisement a: spec.aggregationLength \"24\" would announce more")
-                        .advertisements()
-                        .getFirst()
-                        .pools());
+                BgpConfig.EMPTY,
+                effective("BGPAdvertisement a: spec.aggregationLength", "BGPAdvertisement a: spec.communities"));
     }
 
     /** The API server drops such fields, unless the CRDs of an earlier release are still installed. */

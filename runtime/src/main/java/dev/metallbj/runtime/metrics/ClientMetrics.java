@@ -46,7 +46,7 @@ public final class ClientMetrics {
         updateStaleGauge();
     }
 
-    /** Records that the latest configuration is invalid. The last valid one, if any, stays in use. */
+    /** Records that the latest configuration is invalid, whether or not a part of it is in use. */
     public synchronized void configRejected() {
         configRejected = true;
         updateStaleGauge();

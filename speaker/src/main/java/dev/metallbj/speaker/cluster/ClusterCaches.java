@@ -72,7 +72,7 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     private final SpeakerRestartTracker restarts = new SpeakerRestartTracker(System::nanoTime);
     private final NativeSpeakerTracker nativeSpeakers;
     private final NodeLeaseReader leases;
-    private final LastValidConfig config;
+    private final ConfigCache config;
     private volatile Optional<PodMembers> members = Optional.empty();
     private volatile Optional<ClusterListener> listener = Optional.empty();
     private volatile Optional<ObjectCache<Pod>> ownPodCache = Optional.empty();
@@ -112,7 +112,7 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
                 Selection.in(scope.namespace(), IPAddressPool.class), counted(metrics, this::configChanged));
         ObjectCache<L2Advertisement> advertisements = informers.add(
                 Selection.in(scope.namespace(), L2Advertisement.class), counted(metrics, this::configChanged));
-        this.config = new LastValidConfig(pools, advertisements, metrics, parsed -> {
+        this.config = new ConfigCache(pools, advertisements, metrics, parsed -> {
             configListener.accept(parsed);
             listener.ifPresent(ClusterListener::clusterChanged);
         });

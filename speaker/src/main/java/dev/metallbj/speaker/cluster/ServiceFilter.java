@@ -57,6 +57,8 @@ record ServiceFilter(String loadBalancerClass) {
                 annotations.containsKey(SHARED_IP) || annotations.containsKey(SHARED_IP_DEPRECATED),
                 ips,
                 endpoints,
-                service.home());
+                service.home(),
+                annotations.getOrDefault(Service.ALLOCATED_FROM, ""),
+                Optional.empty());
     }
 }

@@ -26,13 +26,15 @@ class ServiceFilterTest {
         Lookup found = lookup(
                 "",
                 "{'metadata': {'namespace': 'default', 'name': 'web', 'labels': {'a': 'b'},"
-                        + " 'annotations': {'metallb.universe.tf/allow-shared-ip': 'key'}},"
+                        + " 'annotations': {'metallb.universe.tf/allow-shared-ip': 'key',"
+                        + " 'metallb.io/ip-allocated-from-pool': 'lan'}},"
                         + " 'spec': {'type': 'LoadBalancer', 'externalTrafficPolicy': 'Local'},"
                         + " 'status': {'loadBalancer': {'ingress': [{'ip': '198.51.100.1'}, {'hostname': 'x'}, {'ip': '2001:DB8::1'}]}}}");
         ServiceView view = assertInstanceOf(Lookup.Present.class, found).view();
         assertEquals(List.of(IpAddress.parse("198.51.100.1"), IpAddress.parse("2001:db8::1")), view.ips());
         assertEquals(TrafficPolicy.LOCAL, view.trafficPolicy());
         assertTrue(view.sharesIp());
+        assertEquals("lan", view.assignedFrom());
         assertEquals("b", view.labels().get("a"));
     }
 

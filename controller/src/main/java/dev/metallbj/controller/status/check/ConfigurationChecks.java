@@ -30,8 +30,7 @@ final class ConfigurationChecks {
 
     static void run(CheckContext context) {
         ClusterSnapshot snapshot = context.snapshot;
-        String poolError = snapshot.installation().poolError();
-        checkValidity(context, poolError);
+        checkValidity(context, snapshot.installation().poolError());
         if (!snapshot.knowsElectionInputs()) {
             return;
         }
@@ -39,8 +38,7 @@ final class ConfigurationChecks {
         Map<String, Map<String, String>> labels = Config.labels(config.pools());
         for (Layer2Advertisement advertisement : config.advertisements()) {
             Set<String> missing = PoolSelection.of(advertisement, labels).missing();
-            // While the pools are invalid, a pool may exist without being in effect.
-            if (!missing.isEmpty() && poolError.isEmpty()) {
+            if (!missing.isEmpty()) {
                 ObjectName about = new ObjectName("L2Advertisement", advertisement.name());
                 context.add(Cause.danglingReference(ProblemCode.UNKNOWN_POOL, about, "pool", missing)
                         .fix("correct spec.ipAddressPools, or create the pool"));
@@ -57,14 +55,15 @@ final class ConfigurationChecks {
 
     private static void checkValidity(CheckContext context, String poolError) {
         if (!poolError.isEmpty()) {
-            String text = "The pools are invalid, so the last valid configuration stays in effect: " + poolError;
+            String text = "The pools are invalid, so no pool change applies to IP assignment: " + poolError;
             context.add(Cause.error(ProblemCode.CONFIGURATION, text)
                     .fix("correct the named object: " + context.kubectl("get ipaddresspools")));
         }
         context.nodes.groupRunningBy(SpeakerReport::configError, poolError).forEach((error, nodes) -> {
             String text = "The configuration is rejected on " + Phrases.and(nodes) + ": " + error;
             context.add(Cause.error(ProblemCode.SPEAKER_CONFIGURATION, ObjectName.node(nodes.getFirst()), text)
-                    .fix("correct the named object. Until then, its last valid version stays in effect"));
+                    .fix("correct the named object. A speaker ignores an invalid advertisement or BGP object, unless it"
+                            + " has been running since the object was valid"));
         });
     }
 

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Converts deserialized values, which may be null or oversized, into small immutable ones. Thread-safe. */
@@ -118,10 +119,10 @@ final class Compact {
         return shared(Map.copyOf(others));
     }
 
-    /** Returns the annotations whose key has the given suffix. */
-    static Map<String, String> only(String suffix, Map<String, String> annotations) {
+    /** Returns the annotations whose key matches. */
+    static Map<String, String> only(Predicate<String> isKept, Map<String, String> annotations) {
         Map<String, String> matching = new HashMap<>(annotations);
-        return matching.keySet().removeIf(key -> !key.endsWith(suffix)) ? shared(Map.copyOf(matching)) : annotations;
+        return matching.keySet().removeIf(isKept.negate()) ? shared(Map.copyOf(matching)) : annotations;
     }
 
     /** Like {@link HomeNode#parse}, but shares the node name between Services. */

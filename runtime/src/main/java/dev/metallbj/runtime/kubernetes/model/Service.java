@@ -33,6 +33,9 @@ public final class Service extends BriefObject implements Namespaced {
     /** The annotation that lists the Service's current and previous IPs, newest first. */
     public static final String ADDRESS_HISTORY = "metallb.io/address-history";
 
+    /** The annotation that names the pool of the Service's IPs. */
+    public static final String ALLOCATED_FROM = "metallb.io/ip-allocated-from-pool";
+
     private String name = "";
     // The fields of a Uid are inlined, which saves 16 bytes.
     private long uidHigh;
@@ -271,7 +274,7 @@ public final class Service extends BriefObject implements Namespaced {
         storedHome = home().orElse(null);
         storedHistory = null;
         storedHistoryIsIngress = false;
-        annotations = Compact.only("/allow-shared-ip", annotations);
+        annotations = Compact.only(key -> key.endsWith("/allow-shared-ip") || key.equals(ALLOCATED_FROM), annotations);
         spec = Compact.shared(new ServiceSpec(
                 spec.type(),
                 "",

@@ -27,7 +27,7 @@ public record AdvertisingNodes(
         boolean ignoreExcludeLabel) {
     /** Returns the advertisements that select the Service and its pool. */
     List<Advertisement> advertisementsOf(ServiceView service) {
-        String pool = Placement.of(pools, service.ips()).map(Placement::pool).orElse("");
+        String pool = Placement.of(pools, service).map(Placement::pool).orElse("");
         return advertisements.stream()
                 .filter(advertisement -> advertisement.pools().contains(pool)
                         && LabelSelector.matchesAnyOrEmpty(advertisement.serviceSelectors(), service.labels()))

@@ -2,12 +2,13 @@ package dev.metallbj.speaker.bgp.routes;
 
 import dev.metallbj.config.Config;
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpRange;
 import dev.metallbj.config.LabelSelector;
+import dev.metallbj.config.Pool;
 import dev.metallbj.config.bgp.Advertisement;
 import dev.metallbj.config.bgp.BgpConfig;
 import dev.metallbj.config.bgp.Peer;
 import dev.metallbj.election.NodeView;
-import dev.metallbj.election.Placement;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.speaker.bgp.routes.RouteDecision.Announce;
 import dev.metallbj.speaker.bgp.routes.RouteDecision.Withhold;
@@ -30,10 +31,13 @@ public record RouteRules(Config pools, BgpConfig config, NodeView node, boolean 
      *     its IPs while a pool is replaced.
      */
     public RouteDecision decide(ServiceView service, Optional<Announce> before) {
-        Optional<String> pool = Placement.of(pools, service.ips()).map(Placement::pool);
-        if (pool.isPresent()) {
+        Pool pool = pools.poolOf(service.ips(), service.assignedFrom()).orElse(null);
+        if (pool != null) {
             return decide(
-                    service, pool.get(), advertisement -> advertisement.pools().contains(pool.get()));
+                    service,
+                    pool.name(),
+                    advertisement -> advertisement.pools().contains(pool.name())
+                            && service.ips().stream().allMatch(ip -> fits(advertisement, pool, ip)));
         }
         if (before.isEmpty() || !before.get().ips().equals(service.ips())) {
             return new Withhold("ipNotAllowed");
@@ -41,6 +45,17 @@ public record RouteRules(Config pools, BgpConfig config, NodeView node, boolean 
         List<String> kept =
                 before.get().advertisements().stream().map(Advertisement::name).toList();
         return decide(service, before.get().pool(), advertisement -> kept.contains(advertisement.name()));
+    }
+
+    /** An aggregate that is larger than the IP's entry would attract traffic for addresses outside the pool. */
+    private static boolean fits(Advertisement advertisement, Pool pool, IpAddress ip) {
+        if (advertisement.prefixLength(ip.family()) == 8 * ip.family().byteLength()) {
+            return true;
+        }
+        List<IpRange> entries =
+                pool.ranges().stream().filter(range -> range.contains(ip)).toList();
+        // An invalid pool can have several entries for an IP, or none.
+        return entries.isEmpty() || !entries.stream().allMatch(advertisement::exceeds);
     }
 
     private RouteDecision decide(ServiceView service, String pool, Predicate<Advertisement> isOfPool) {

@@ -171,6 +171,30 @@ class RouteRulesTest {
                 routes());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            203.0.113.0/24                  | 203.0.113.77/32 | announce
+            203.0.113.0/24                  | 192.0.2.0/28    | announce
+            203.0.113.0/24, 192.0.2.0/28    | 198.51.100.0/24 | announce
+            203.0.113.0/24, 203.0.113.77/32 | 198.51.100.0/24 | announce
+            203.0.113.0/240                 | 192.0.2.0/28    | announce
+            203.0.113.64/28                 | 198.51.100.0/24 | notOwner
+            203.0.113.64/28, 192.0.2.0/24   | 198.51.100.0/24 | notOwner
+            """)
+    void anAggregateIsWithheldOnlyForTheEntriesThatItExceeds(String lan, String other, String outcome) {
+        peer("tor", "peerAddress: 192.0.2.1");
+        advertisement("block", "aggregationLength: 24");
+        Config pools = ConfigParser.parseUsable(
+                List.of(
+                        resource(IPAddressPool.class, "lan", "addresses: [" + lan + "]"),
+                        resource(IPAddressPool.class, "another", "addresses: [" + other + "]")),
+                List.of(),
+                List.of());
+        ParsedBgp parsed = parse(pools);
+        assertEquals(1, parsed.problems().size(), parsed::toString);
+        assertEquals(outcome, decide(pools, parsed, IPV4));
+    }
+
     private void peer(String name, String spec) {
         peers.add(resource(BGPPeer.class, name, "myASN: 64496, peerASN: 64496, " + spec));
     }
@@ -184,12 +208,20 @@ class RouteRulesTest {
         IPAddressPool pool = resource(IPAddressPool.class, "lan", "addresses: [203.0.113.0/24, '2001:db8:7::/64']");
         Config pools = assertInstanceOf(ParsedConfig.Valid.class, ConfigParser.parse(List.of(pool), List.of()))
                 .config();
-        ParsedBgp parsed = BgpParser.parse(
+        ParsedBgp parsed = parse(pools);
+        assertEquals(List.of(), parsed.problems());
+        return decide(pools, parsed, ips);
+    }
+
+    private ParsedBgp parse(Config pools) {
+        return BgpParser.parse(
                 new BgpObjects(peers, advertisements, List.of(), List.of(), Map.of()),
                 pools.pools(),
                 node.labels(),
                 BgpConfig.EMPTY);
-        assertEquals(List.of(), parsed.problems());
+    }
+
+    private String decide(Config pools, ParsedBgp parsed, String... ips) {
         ServiceView service = new ServiceView(
                 "shop",
                 "web",
@@ -199,7 +231,7 @@ class RouteRulesTest {
                 Stream.of(ips).map(IpAddress::parse).toList(),
                 endpoints);
         RouteRules rules = new RouteRules(pools, parsed.config(), node, ignoreExcludeLabel);
-        RouteDecision decision = rules.decide(service, Optional.empty());
+        RouteDecision decision = rules.decide(service.withAssignedFrom("lan"), Optional.empty());
         uncarried =
                 decision instanceof RouteDecision.Announce announce ? rules.uncarriedIp(announce) : Optional.empty();
         table.configure(parsed.config());
