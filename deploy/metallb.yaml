@@ -71,7 +71,6 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/instance: metallb
     app.kubernetes.io/version: "0.5.0"
   name: bfdprofiles.metallb.io
 spec:
@@ -164,7 +163,6 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/instance: metallb
     app.kubernetes.io/version: "0.5.0"
   name: bgpadvertisements.metallb.io
 spec:
@@ -377,7 +375,6 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/instance: metallb
     app.kubernetes.io/version: "0.5.0"
   name: bgppeers.metallb.io
 spec:
@@ -747,7 +744,6 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/instance: metallb
     app.kubernetes.io/version: "0.5.0"
   name: bgpsessionstates.frrk8s.metallb.io
 spec:
@@ -825,7 +821,6 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/instance: metallb
     app.kubernetes.io/version: "0.5.0"
   name: communities.metallb.io
 spec:
@@ -881,7 +876,6 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/instance: metallb
     app.kubernetes.io/version: "0.5.0"
   name: configurationstates.metallb.io
 spec:
@@ -991,7 +985,6 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/instance: metallb
     app.kubernetes.io/version: "0.5.0"
   name: ipaddresspools.metallb.io
 spec:
@@ -1201,7 +1194,6 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/instance: metallb
     app.kubernetes.io/version: "0.5.0"
   name: l2advertisements.metallb.io
 spec:
@@ -1438,7 +1430,6 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/instance: metallb
     app.kubernetes.io/version: "0.5.0"
   name: servicebgpstatuses.metallb.io
 spec:
@@ -1515,7 +1506,6 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/instance: metallb
     app.kubernetes.io/version: "0.5.0"
   name: servicel2statuses.metallb.io
 spec:

@@ -82,7 +82,6 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/instance: metallb
     app.kubernetes.io/version: "0.5.0"
   name: bfdprofiles.metallb.io
 spec:
@@ -175,7 +174,6 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/instance: metallb
     app.kubernetes.io/version: "0.5.0"
   name: bgpadvertisements.metallb.io
 spec:
@@ -388,7 +386,6 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/instance: metallb
     app.kubernetes.io/version: "0.5.0"
   name: bgppeers.metallb.io
 spec:
@@ -758,7 +755,6 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/instance: metallb
     app.kubernetes.io/version: "0.5.0"
   name: bgpsessionstates.frrk8s.metallb.io
 spec:
@@ -836,7 +832,6 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/instance: metallb
     app.kubernetes.io/version: "0.5.0"
   name: communities.metallb.io
 spec:
@@ -892,7 +887,6 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/instance: metallb
     app.kubernetes.io/version: "0.5.0"
   name: configurationstates.metallb.io
 spec:
@@ -1002,7 +996,6 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/instance: metallb
     app.kubernetes.io/version: "0.5.0"
   name: ipaddresspools.metallb.io
 spec:
@@ -1212,7 +1205,6 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/instance: metallb
     app.kubernetes.io/version: "0.5.0"
   name: l2advertisements.metallb.io
 spec:
@@ -1449,7 +1441,6 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/instance: metallb
     app.kubernetes.io/version: "0.5.0"
   name: servicebgpstatuses.metallb.io
 spec:
@@ -1526,7 +1517,6 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/instance: metallb
     app.kubernetes.io/version: "0.5.0"
   name: servicel2statuses.metallb.io
 spec:

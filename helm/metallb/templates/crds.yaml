@@ -1,8 +1,10 @@
 {{- /*
 CRDs are kept on uninstall, even in a release upgraded from MetalLB, because deleting a CRD deletes all of its objects.
+They have no instance label, because Argo CD would then track them and prune them despite the keep policy.
 */ -}}
 {{- if .Values.crds.enabled }}
-{{- $metadata := printf "metadata:\n  annotations:\n    helm.sh/resource-policy: keep\n  labels:\n    %s\n" (include "metallb.labels" . | nindent 4 | trim) }}
+{{- $labels := regexReplaceAll "(?m)^app.kubernetes.io/instance: .*\n" (include "metallb.labels" .) "" }}
+{{- $metadata := printf "metadata:\n  annotations:\n    helm.sh/resource-policy: keep\n  labels:\n    %s\n" ($labels | nindent 4 | trim) }}
 {{- range $path, $_ := .Files.Glob "files/crds/*.yaml" }}
 {{- $definition := $.Files.Get $path | replace "\nmetadata:\n" (printf "\n%s" $metadata) }}
 {{- if and (contains "bgppeers" $path) (include "metallb.webhooks" $) }}
