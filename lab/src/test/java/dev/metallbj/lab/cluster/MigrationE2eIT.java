@@ -140,6 +140,7 @@ class MigrationE2eIT {
                         "other/metallb-java:" + ProjectFiles.version());
         kubectl("create", "namespace", NAMESPACE);
         DocumentedCommands commands = new DocumentedCommands(kubeconfig(), directory, Registry.ADDRESS + "/" + path);
+        commands.run("add image", 3);
         CompletableFuture<String> check = CompletableFuture.supplyAsync(() -> commands.run("check image", 3));
         Check.await(
                 TIMEOUT,
