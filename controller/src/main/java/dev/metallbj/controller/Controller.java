@@ -41,6 +41,7 @@ import dev.metallbj.runtime.log.LogEvent;
 import dev.metallbj.runtime.metrics.ClientMetrics;
 import dev.metallbj.runtime.metrics.Metrics;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -123,8 +124,9 @@ public final class Controller implements AutoCloseable {
                 Clock.systemUTC(),
                 MAX_QUEUED_EVENTS);
         PoolReports reports = new PoolReports(client, thread, namespace);
-        ConfigSource<Service> configuration = new ConfigSource<>(namespace, thread, clientMetrics, reports);
-        valuesReconciler = newValuesReconciler(arguments, client, namespace);
+        ConfigurationVerdicts verdicts = new ConfigurationVerdicts(reports);
+        ConfigSource<Service> configuration = new ConfigSource<>(namespace, thread, clientMetrics, verdicts);
+        valuesReconciler = newValuesReconciler(arguments, client, namespace, verdicts);
         rights = new WatchPermissions(client);
         speakers = new SpeakerWatch(client, namespace);
         reconciler = new ServiceReconciler(
@@ -178,6 +180,7 @@ public final class Controller implements AutoCloseable {
                 nodes,
                 speakers,
                 configuration,
+                () -> valuesReconciler.map(ValuesReconciler::error).orElse(""),
                 health,
                 () -> Clients.unreachableSince(client)));
         endpoints = new EndpointWatch(client);
@@ -205,13 +208,18 @@ public final class Controller implements AutoCloseable {
     }
 
     private Optional<ValuesReconciler> newValuesReconciler(
-            Arguments arguments, KubernetesClient client, String namespace) {
+            Arguments arguments, KubernetesClient client, String namespace, ConfigurationVerdicts verdicts) {
         // A webhook-only controller never leads, so it would never become ready.
         boolean applies = arguments.get(ControllerFlags.WEBHOOK_MODE) != WebhookMode.ONLYWEBHOOK;
         return Optional.of(arguments.get(ControllerFlags.OBJECTS_CONFIGMAP))
                 .filter(name -> applies && !name.isEmpty())
                 .map(name -> new ValuesReconciler(
-                        client, namespace, name, events, health.condition("values", "not applied yet")));
+                        client,
+                        new ResourceID(name, namespace),
+                        thread::after,
+                        events,
+                        health.condition("values", "not applied yet"),
+                        problems -> thread.execute(() -> verdicts.valuesValidated(problems))));
     }
 
     /**

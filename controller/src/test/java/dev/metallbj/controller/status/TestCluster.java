@@ -350,6 +350,7 @@ final class TestCluster implements StatusSource {
                         namespaceLabels,
                         new ImageArchitectures(List.of("amd64")),
                         readinessProblems,
+                        "",
                         poolError,
                         apiUnreachableSince),
                 nodes,

@@ -161,7 +161,15 @@ class RbacPermissionsIT {
 
     /** Without any pool, the controller checks for the ConfigMap that configured MetalLB before 0.13. */
     private void removeAllPools() {
-        install("ipAddressPools: []");
+        lab.kubernetes()
+                .configMaps()
+                .inNamespace(SYSTEM)
+                .withName("metallb-values-objects")
+                .edit(values -> {
+                    values.setData(Map.of("objects.json", "[]"));
+                    return values;
+                });
+        await("the pool from the values is pruned", () -> count("IPAddressPool") == 1);
         lab.kubernetes().resources(IPAddressPool.class).inNamespace(SYSTEM).delete();
         createService();
         awaitControllerRequest("get", "configmaps");

@@ -1,127 +1,155 @@
 package dev.metallbj.controller.bootstrap.values;
 
-import dev.metallbj.controller.leader.Term;
-import dev.metallbj.runtime.kubernetes.BoundedRequests;
+import dev.metallbj.controller.bootstrap.values.ObjectsPlan.Candidate;
+import dev.metallbj.controller.operator.RetryException;
 import dev.metallbj.runtime.kubernetes.Causes;
 import dev.metallbj.runtime.log.LogEvent;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import dev.metallbj.runtime.report.WritePermission;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.time.Duration;
-import java.util.HashSet;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries out an {@link ObjectsPlan}. Runs on the thread of {@link ValuesReconciler}. */
+/**
+ * Carries out one {@link ObjectsPlan}, on the thread of {@link ValuesReconciler}. The methods return the rejected
+ * writes. They throw {@link KubernetesClientException} after a transient failure, and {@link RetryException} if this
+ * replica may no longer write.
+ */
 final class ValuesApplier {
 
     private static final Logger LOG = LoggerFactory.getLogger(ValuesApplier.class);
 
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
-
-    /**
-     * Failures that are unrelated to the object: no response, failed authentication, a CRD that is not served yet, or
-     * an overloaded API server. Any other code is a rejection, including 500, which the API server returns for an
-     * unknown field.
-     */
-    private static final Set<Integer> TRANSIENT_STATUS_CODES = Set.of(0, 401, 404, 429, 502, 503, 504);
-
-    private final BoundedRequests requests;
     private final ObjectsApi api;
+    private final WritePermission permit;
 
-    /** An object that the API server rejected, with the API server's message. */
-    record Rejection(ValuesObjectName name, String cause) {
-        String text() {
-            return name + ": " + cause;
-        }
-    }
-
-    /** Sends an apply request, or returns empty if this replica may no longer write. */
-    private interface Sender {
-        Optional<GenericKubernetesResource> send(Function<KubernetesClient, GenericKubernetesResource> request);
-    }
-
-    ValuesApplier(KubernetesClient client, ObjectsApi api) {
-        this.requests = new BoundedRequests(client, REQUEST_TIMEOUT);
+    ValuesApplier(ObjectsApi api, WritePermission permit) {
         this.api = api;
+        this.permit = permit;
+    }
+
+    /** Applies objects that do not depend on each other. It continues after a rejection. */
+    List<Rejection> add(List<DesiredObject> additions) throws RetryException {
+        List<Rejection> rejections = new ArrayList<>();
+        for (DesiredObject object : additions) {
+            apply(object).ifPresent(rejections::add);
+        }
+        return rejections;
     }
 
     /**
-     * Applies the desired objects that do not exist yet. This needs no leadership, because the leader would send the
-     * same requests.
+     * Deletes the displaced pools and applies the changes. If a write is rejected, the earlier ones are undone. The dry
+     * run cannot rule that out, because the denial of an overlap hides the verdicts of other admission plugins.
      *
-     * @param rejections receives the rejected objects
-     * @throws KubernetesClientException after a transient failure
+     * @param stored the objects from which the plan was computed
      */
-    void createMissing(List<DesiredObject> desired, List<Rejection> rejections) {
-        apply(request -> Optional.of(requests.send(request)), ObjectsPlan.missing(desired, labelled()), rejections);
-    }
-
-    /**
-     * Applies the desired objects and deletes the obsolete ones. A rejected object does not block the others.
-     *
-     * @param rejections receives the rejected objects
-     * @return false if the term ended before all requests were sent
-     * @throws KubernetesClientException after a transient failure
-     */
-    boolean reconcile(Term term, List<DesiredObject> desired, List<Rejection> rejections) {
-        ObjectsPlan plan = ObjectsPlan.of(desired, labelled());
-        if (!apply(term::write, plan.apply(), rejections) || !prune(term, plan.prune())) {
-            return false;
-        }
-        if (rejections.isEmpty() || plan.prune().isEmpty()) {
-            return true;
-        }
-        // A new pool may have been rejected because it overlapped one that has now been deleted.
-        rejections.clear();
-        return apply(term::write, plan.apply(), rejections);
-    }
-
-    private Set<ValuesObjectName> labelled() {
-        Set<ValuesObjectName> all = new HashSet<>();
-        for (ObjectKind kind : ObjectKind.values()) {
-            all.addAll(requests.send(client -> api.labelled(client, kind)));
-        }
-        return all;
-    }
-
-    private boolean apply(Sender sender, List<DesiredObject> objects, List<Rejection> rejections) {
-        for (DesiredObject object : objects) {
-            try {
-                var applied = sender.send(client -> api.apply(client, object));
-                if (applied.isEmpty()) {
-                    return false;
-                }
-                LOG.atDebug()
-                        .addKeyValue("object", object.name().toString())
-                        .addKeyValue(
-                                "resourceVersion", applied.get().getMetadata().getResourceVersion())
-                        .log("applied from the values");
-            } catch (KubernetesClientException e) {
-                if (TRANSIENT_STATUS_CODES.contains(e.getCode())) {
-                    throw e;
-                }
-                rejections.add(new Rejection(object.name(), Causes.line(e)));
+    List<Rejection> change(ObjectsPlan plan, List<StoredObject> stored) throws RetryException {
+        Deque<Consumer<KubernetesClient>> undo = new ArrayDeque<>();
+        for (StoredObject pool : plan.displaced()) {
+            Optional<Rejection> rejection = delete(pool, "deleted a pool whose addresses move to other pools");
+            if (rejection.isPresent()) {
+                return undo(undo, rejection.get());
             }
+            undo.push(client -> api.recreate(client, pool));
         }
-        return true;
+        for (Candidate change : plan.changes()) {
+            Optional<Rejection> rejection = apply(change.object());
+            if (rejection.isPresent()) {
+                return undo(undo, rejection.get());
+            }
+            Optional<StoredObject> previous = stored.stream()
+                    .filter(object -> object.name().equals(change.name()))
+                    .filter(object -> !plan.displaced().contains(object))
+                    .findFirst();
+            undo.push(client -> previous.ifPresentOrElse(
+                    object -> api.revert(client, object), () -> api.delete(client, change.name())));
+        }
+        return List.of();
     }
 
-    private boolean prune(Term term, List<ValuesObjectName> names) {
-        for (ValuesObjectName name : names) {
-            Optional<Boolean> deleted = term.write(client -> api.delete(client, name));
-            if (deleted.isEmpty()) {
-                return false;
+    /** Deletes or releases the objects that are no longer in the values. */
+    List<Rejection> prune(ObjectsPlan plan) throws RetryException {
+        List<Rejection> rejections = new ArrayList<>();
+        for (StoredObject object : plan.obsolete()) {
+            delete(object, "deleted an object that is no longer in the chart values")
+                    .ifPresent(rejections::add);
+        }
+        for (StoredObject object : plan.released()) {
+            write(object.name(), client -> api.release(client, object))
+                    .ifPresentOrElse(
+                            rejections::add,
+                            () -> LOG.atInfo()
+                                    .addKeyValue("object", object.name().toString())
+                                    .log(
+                                            "kept an object that is no longer in the chart values, because a manifest defines it"));
+        }
+        return rejections;
+    }
+
+    private Optional<Rejection> apply(DesiredObject object) throws RetryException {
+        try {
+            ObjectContent result =
+                    permit.write(client -> api.apply(client, object)).orElseThrow(ValuesApplier::notPermitted);
+            if (!result.spec().equals(ObjectsApi.contentOf(object).spec())) {
+                send(client -> api.replaceSpec(client, object));
             }
+        } catch (KubernetesClientException e) {
+            return Optional.of(Rejection.of(object.name(), e));
+        }
+        LOG.atInfo().addKeyValue("object", object.name().toString()).log("applied an object from the chart values");
+        return Optional.empty();
+    }
+
+    private Optional<Rejection> delete(StoredObject object, String message) throws RetryException {
+        Optional<Rejection> rejection = write(object.name(), client -> api.deleteIfUnchanged(client, object));
+        if (rejection.isEmpty()) {
             LOG.atInfo()
                     .addKeyValue("event", LogEvent.VALUES_OBJECT_PRUNED)
-                    .addKeyValue("object", name.toString())
-                    .log("deleted an object that is no longer in the chart values");
+                    .addKeyValue("object", object.name().toString())
+                    .log(message);
         }
-        return true;
+        return rejection;
+    }
+
+    private List<Rejection> undo(Deque<Consumer<KubernetesClient>> requests, Rejection cause) throws RetryException {
+        for (Consumer<KubernetesClient> request : requests) {
+            try {
+                send(request);
+            } catch (KubernetesClientException e) {
+                LOG.atError()
+                        .addKeyValue("object", cause.name().toString())
+                        .addKeyValue("cause", Causes.line(e))
+                        .log("cannot restore what a rejected object of the chart values was to replace");
+            }
+        }
+        return List.of(cause);
+    }
+
+    private Optional<Rejection> write(ValuesObjectName name, Consumer<KubernetesClient> request) throws RetryException {
+        try {
+            send(request);
+            return Optional.empty();
+        } catch (KubernetesClientException e) {
+            return Optional.of(Rejection.of(name, e));
+        }
+    }
+
+    private void send(Consumer<KubernetesClient> request) throws RetryException {
+        Optional<Boolean> sent = permit.write(client -> {
+            request.accept(client);
+            return true;
+        });
+        if (sent.isEmpty()) {
+            throw notPermitted();
+        }
+    }
+
+    private static RetryException notPermitted() {
+        return new RetryException("this replica no longer holds the Lease");
     }
 }

@@ -2,6 +2,7 @@ package dev.metallbj.controller.bootstrap.values;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.metallbj.config.ConfigProblem;
 import dev.metallbj.controller.leader.Leadership;
 import dev.metallbj.controller.leader.Term;
 import dev.metallbj.controller.operator.NamedObjectReconciler;
@@ -9,9 +10,11 @@ import dev.metallbj.controller.operator.RetryException;
 import dev.metallbj.controller.operator.RetryLog;
 import dev.metallbj.runtime.http.Health;
 import dev.metallbj.runtime.kubernetes.Backoff;
+import dev.metallbj.runtime.kubernetes.BoundedRequests;
 import dev.metallbj.runtime.kubernetes.Causes;
 import dev.metallbj.runtime.kubernetes.events.EventRecorder;
 import dev.metallbj.runtime.kubernetes.events.ObjectRef;
+import dev.metallbj.runtime.report.WritePermission;
 import dev.metallbj.text.EventReason;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -23,55 +26,107 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps pools and advertisements in sync with the chart's ConfigMap. It reconciles when the ConfigMap changes or a term
- * begins, and retries while an object is rejected. The leader applies and prunes. A missing or invalid ConfigMap
- * changes nothing, so pools outlive an installation.
+ * Keeps pools and advertisements in sync with the chart's ConfigMap. It reconciles when the ConfigMap or one of its
+ * objects changes and when a term begins, and retries while an object is rejected. Every replica validates the values,
+ * and the leader applies and prunes. A missing or invalid ConfigMap changes nothing, so pools outlive an installation.
  *
- * <p>The controller becomes ready only when all objects exist, so a user who waits for the installation finds them.
- * Until then, a standby creates the missing objects itself: in a rolling update, the leader is the old Pod, which may
- * not watch the ConfigMap and is terminated only after the new Pod is ready.
+ * <p>The controller becomes ready when all objects exist, so a user who waits for the installation finds them. Until
+ * then, a standby creates the missing objects itself: in a rolling update, the leader is the old Pod, which may not
+ * watch the ConfigMap and is terminated only after the new Pod is ready. A rejected object blocks readiness only if no
+ * earlier values are in effect, so a restart does not change it.
  */
 public final class ValuesReconciler extends NamedObjectReconciler<ConfigMap> implements Leadership.Listener {
 
     private static final Logger LOG = LoggerFactory.getLogger(ValuesReconciler.class);
 
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(20));
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+
+    /** How long to wait before pools are deleted again for a change that had to be undone. */
+    private static final Duration UNDONE_CHANGE_RETRY_INTERVAL = Duration.ofMinutes(5);
 
     private final String namespace;
     private final String name;
-    private final ValuesApplier applier;
+    private final BoundedRequests requests;
+    private final ObjectsApi api;
+    private final ValuesPlanner planner;
+    private final DriftWatch drift;
     private final EventRecorder events;
     private final Health.Condition ready;
+    private final Consumer<List<ConfigProblem>> problemListener;
     private final RetryLog retryLog;
     private volatile Optional<Term> term = Optional.empty();
-    private boolean isReady;
+    private volatile String error = "";
+    private Readiness readiness = Readiness.STARTING;
+    private Optional<UndoneChange> undone = Optional.empty();
+
+    private enum Readiness {
+        /** The objects have not been listed yet. */
+        STARTING,
+        /** No object from the values existed at startup, so all must be accepted. */
+        FIRST_VALUES,
+        /** Objects from earlier values existed at startup, so one reconciliation is enough. */
+        EARLIER_VALUES,
+        READY
+    }
+
+    private record UndoneChange(List<DesiredObject> desired, List<Rejection> rejections, long nanos) {
+        boolean blocks(List<DesiredObject> now) {
+            return desired.equals(now) && System.nanoTime() - nanos < UNDONE_CHANGE_RETRY_INTERVAL.toNanos();
+        }
+    }
 
     /**
      * Creates an instance that does nothing until {@link #start} is called.
      *
      * @param client remains owned by the caller
-     * @param namespace the controller's namespace
-     * @param name the ConfigMap's name
+     * @param configMap the ConfigMap, which is in the controller's namespace
+     * @param timer runs a task after a delay
      * @param ready the readiness condition, which is met once the objects exist
+     * @param problemListener receives the rejected objects whenever they change, and must not block
      */
     public ValuesReconciler(
-            KubernetesClient client, String namespace, String name, EventRecorder events, Health.Condition ready) {
-        super("values-objects", client, new ConfigMap(), new ResourceID(name, namespace), BACKOFF);
-        this.namespace = namespace;
-        this.name = name;
-        this.applier = new ValuesApplier(client, new ObjectsApi(namespace));
+            KubernetesClient client,
+            ResourceID configMap,
+            BiConsumer<Duration, Runnable> timer,
+            EventRecorder events,
+            Health.Condition ready,
+            Consumer<List<ConfigProblem>> problemListener) {
+        super("values-objects", client, new ConfigMap(), configMap, BACKOFF);
+        this.namespace = configMap.getNamespace().orElseThrow();
+        this.name = configMap.getName();
+        this.requests = new BoundedRequests(client, REQUEST_TIMEOUT);
+        this.api = new ObjectsApi(namespace);
+        this.planner = new ValuesPlanner(requests, api);
+        this.drift = new DriftWatch(client, namespace, timer, this::trigger);
         this.events = events;
         this.ready = ready;
+        this.problemListener = problemListener;
         this.retryLog = new RetryLog(
                 LOG,
                 "configMap",
                 namespace + "/" + name,
                 "cannot apply all pools and advertisements from the chart values, trying again");
+    }
+
+    /** Returns the rejected objects with their causes, or an empty string if there are none. Any thread. */
+    public String error() {
+        return error;
+    }
+
+    @Override
+    public void close() {
+        drift.close();
+        super.close();
     }
 
     @Override
@@ -93,6 +148,7 @@ public final class ValuesReconciler extends NamedObjectReconciler<ConfigMap> imp
             apply(desired, map);
         } catch (ValuesDocument.InvalidDocumentException e) {
             // No retry is needed. Only a change to the ConfigMap can help, and that triggers a reconciliation.
+            publish(List.of());
             warn("ConfigMap " + name + ": " + e.getMessage());
         }
         return UpdateControl.noUpdate();
@@ -115,40 +171,88 @@ public final class ValuesReconciler extends NamedObjectReconciler<ConfigMap> imp
     }
 
     private void apply(List<DesiredObject> desired, ConfigMap map) throws RetryException {
-        List<ValuesApplier.Rejection> rejections = new ArrayList<>();
+        List<StoredObject> stored = planner.list();
+        if (readiness == Readiness.STARTING) {
+            boolean hasEarlierValues = stored.stream().anyMatch(StoredObject::isLabelled);
+            readiness = hasEarlierValues ? Readiness.EARLIER_VALUES : Readiness.FIRST_VALUES;
+            drift.start(); // The list has shown that the CRDs are served.
+        }
+        ObjectsPlan plan = planner.plan(desired, stored);
         Optional<Term> leading = term;
-        boolean sent = true;
+        List<Rejection> rejections = new ArrayList<>(plan.rejections());
         if (leading.isPresent()) {
-            sent = applier.reconcile(leading.get(), desired, rejections);
-        } else if (!isReady) {
-            applier.createMissing(desired, rejections);
-        }
-        if (!rejections.isEmpty()) {
-            String text = rejections.stream().map(ValuesApplier.Rejection::text).collect(Collectors.joining("; "));
-            if (warn(text)) {
-                events.record(
-                        ObjectRef.of(map),
-                        EventRecorder.Type.WARNING,
-                        EventReason.VALUES_REFUSED,
-                        "Pools or advertisements in the chart values were rejected: " + text);
+            if (plan.hasWrites()) {
+                drift.recordWrite(map.getMetadata().getResourceVersion());
             }
-            throw new RetryException(text);
+            ValuesApplier applier = new ValuesApplier(api, leading.get());
+            rejections.addAll(applier.add(plan.additions()));
+            if (rejections.isEmpty()) {
+                rejections.addAll(change(applier, plan, desired, stored));
+            }
+            if (rejections.isEmpty()) {
+                rejections.addAll(applier.prune(plan));
+            }
+        } else if (readiness != Readiness.READY) {
+            rejections.addAll(createMissing(plan, stored));
         }
-        // If the term has ended, the next one triggers a reconciliation.
-        if (sent) {
-            markReady();
+        publish(rejections);
+        if (rejections.isEmpty() || readiness == Readiness.EARLIER_VALUES) {
+            readiness = Readiness.READY;
+            ready.holds();
         }
+        if (rejections.isEmpty()) {
+            retryLog.reset();
+            return;
+        }
+        if (warn(error)) {
+            events.record(
+                    ObjectRef.of(map),
+                    EventRecorder.Type.WARNING,
+                    EventReason.VALUES_REFUSED,
+                    "Pools or advertisements in the chart values were rejected: " + error);
+        }
+        throw new RetryException(error);
     }
 
-    private void markReady() {
-        isReady = true;
-        retryLog.reset();
-        ready.holds();
+    private List<Rejection> change(
+            ValuesApplier applier, ObjectsPlan plan, List<DesiredObject> desired, List<StoredObject> stored)
+            throws RetryException {
+        if (!plan.displaced().isEmpty() && undone.isPresent() && undone.get().blocks(desired)) {
+            return undone.get().rejections();
+        }
+        List<Rejection> rejections = applier.change(plan, stored);
+        undone = rejections.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new UndoneChange(desired, rejections, System.nanoTime()));
+        return rejections;
+    }
+
+    /** Needs no leadership, because the leader would send the same requests. */
+    private List<Rejection> createMissing(ObjectsPlan plan, List<StoredObject> stored) throws RetryException {
+        Set<ValuesObjectName> existing = stored.stream().map(StoredObject::name).collect(Collectors.toSet());
+        List<DesiredObject> missing = plan.additions().stream()
+                .filter(object -> !existing.contains(object.name()))
+                .toList();
+        WritePermission always = new WritePermission() {
+            @Override
+            public <T> Optional<T> write(Function<KubernetesClient, T> request) {
+                return Optional.of(requests.send(request));
+            }
+        };
+        return new ValuesApplier(api, always).add(missing);
+    }
+
+    private void publish(List<Rejection> rejections) {
+        String text = rejections.stream().map(Rejection::toString).collect(Collectors.joining("; "));
+        if (!text.equals(error)) {
+            error = text;
+            problemListener.accept(rejections.stream().map(Rejection::toProblem).toList());
+        }
     }
 
     /** Returns whether the cause is new. A ready controller stays ready, because its previous objects still work. */
     private boolean warn(String cause) {
-        if (!isReady) {
+        if (readiness != Readiness.READY) {
             ready.fails(cause);
         }
         return retryLog.warn(cause);

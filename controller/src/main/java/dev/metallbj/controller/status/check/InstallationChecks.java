@@ -31,6 +31,7 @@ final class InstallationChecks {
 
     static void run(CheckContext context) {
         checkController(context, context.snapshot.onDemand().polled());
+        checkValues(context, context.snapshot.installation().valuesError());
         checkGaps(context, context.snapshot.onDemand().gaps());
         checkPodSecurity(context, context.snapshot.installation());
         checkVersions(context, context.snapshot);
@@ -80,6 +81,15 @@ final class InstallationChecks {
                             .fix(
                                     "let the controller write the caBundle with the chart's RBAC roles, or delete unused webhooks"));
         });
+    }
+
+    private static void checkValues(CheckContext context, String error) {
+        if (!error.isEmpty()) {
+            String text = "The chart values are not fully applied, and the existing objects stay in effect: " + error;
+            context.add(Cause.error(ProblemCode.CONFIGURATION, text)
+                    .groupedBy("values")
+                    .fix("correct the named entry of ipAddressPools or l2Advertisements, and upgrade the release"));
+        }
     }
 
     private static void checkGaps(CheckContext context, List<DataGap> gaps) {

@@ -21,5 +21,6 @@ public record ControllerCaches(
         NodeAddresses nodes,
         SpeakerWatch speakers,
         ConfigSource<Service> pools,
+        Supplier<String> valuesError,
         Health health,
         Supplier<Optional<Instant>> apiUnreachableSince) {}

@@ -58,6 +58,7 @@ public final class SnapshotCollector {
         return serviceChanges.get()
                 + caches.services().rejectedWrites().size()
                 + caches.pools().changes()
+                + caches.valuesError().get().hashCode()
                 + caches.nodes().changes()
                 + caches.speakers().changes()
                 + caches.speakers().states().changes()
@@ -84,6 +85,7 @@ public final class SnapshotCollector {
                 caches.pools().labelsOf(caches.namespace()),
                 caches.architectures(),
                 caches.health().readinessFailures(),
+                caches.valuesError().get(),
                 caches.pools().error(),
                 caches.apiUnreachableSince().get());
         return new ClusterSnapshot(

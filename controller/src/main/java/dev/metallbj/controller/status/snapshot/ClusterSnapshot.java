@@ -46,6 +46,7 @@ public record ClusterSnapshot(
      * The controller that took the snapshot.
      *
      * @param readinessProblems why the controller is not ready
+     * @param valuesError the objects in the chart values that were rejected, and why; empty if there are none
      * @param poolError why the latest pools were rejected; empty if they are valid
      * @param apiUnreachableSince present while the controller cannot reach the API server
      */
@@ -56,6 +57,7 @@ public record ClusterSnapshot(
             Map<String, String> namespaceLabels,
             ImageArchitectures architectures,
             List<String> readinessProblems,
+            String valuesError,
             String poolError,
             Optional<Instant> apiUnreachableSince) {}
 
