@@ -19,6 +19,7 @@ import dev.metallbj.controller.status.snapshot.ServiceInfo.AllocationFailure;
 import dev.metallbj.controller.status.snapshot.SpeakerReport;
 import dev.metallbj.controller.status.snapshot.SpeakerReport.NodeProblem;
 import dev.metallbj.controller.status.snapshot.UnmanagedService;
+import dev.metallbj.crd.ConfigParser;
 import dev.metallbj.crd.ConfigurationState;
 import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.election.NodeReachability;
@@ -74,9 +75,8 @@ public final class SnapshotCollector {
     /** Takes a snapshot. {@code onDemand} returns the watched state, given the pools in effect. */
     public ClusterSnapshot collect(Function<List<Pool>, OnDemandState> onDemand) {
         Optional<Announcers> announcers = caches.speakers().announcers();
-        List<Pool> pools = caches.pools().effectiveConfig().map(Config::pools).orElse(List.of());
-        Config config =
-                new Config(pools, announcers.map(Announcers::advertisements).orElse(List.of()));
+        Config config = announcedPools()
+                .withAdvertisements(announcers.map(Announcers::advertisements).orElse(List.of()));
         Map<String, NodeInfo> nodes = nodes();
         Installation installation = new Installation(
                 caches.version(),
@@ -99,7 +99,14 @@ public final class SnapshotCollector {
                 services(config),
                 ignoredRequests(config),
                 announcers,
-                onDemand.apply(pools));
+                onDemand.apply(config.pools()));
+    }
+
+    /** Returns the pools as the speakers see them. While one is invalid, the allocator has older pools or none. */
+    private Config announcedPools() {
+        return caches.pools().error().isEmpty()
+                ? caches.pools().effectiveConfig().orElse(Config.EMPTY)
+                : ConfigParser.parseUsable(caches.pools().cachedPools(), List.of(), List.of());
     }
 
     /** Returns the Service if it exists and this installation ignores it. */
@@ -272,7 +279,10 @@ public final class SnapshotCollector {
                 .toList();
         ServiceAnnotations annotations = ServiceAnnotations.of(service.annotations());
         Optional<IpAddress> ip = addresses.isEmpty() ? Optional.empty() : IpAddress.tryParse(addresses.getFirst());
-        String pool = ip.flatMap(first -> config.poolOf(first).map(Pool::name).or(annotations::allocatedFrom))
+        String assignedFrom = annotations.allocatedFrom().orElse("");
+        String pool = ip.map(first -> config.poolOf(List.of(first), assignedFrom)
+                        .map(Pool::name)
+                        .orElse(assignedFrom))
                 .orElse("");
         Optional<AllocationFailure> condition = service.getStatus()
                 .assigned()

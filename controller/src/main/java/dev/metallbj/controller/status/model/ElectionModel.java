@@ -173,7 +173,7 @@ public final class ElectionModel {
     private Decision decide(ServiceInfo service, UnaryOperator<ServiceInfo> change) {
         if (nodes.rules().allServicesDecide() && sharing(service).size() > 1) {
             return elect(view(change.apply(service))
-                    .map(own -> Placement.of(snapshot.config(), own.ips())
+                    .map(own -> Placement.of(snapshot.config(), own)
                             .map(placement -> Election.withSharers(own, sharerViews(service), placement, nodes.rules()))
                             .orElse(own)));
         }
@@ -202,7 +202,7 @@ public final class ElectionModel {
     /** Returns the ineligible nodes, each under the first rule that excludes it. */
     public List<Decision.Excluded> excluded(ServiceInfo service) {
         return view(service)
-                .flatMap(view -> Placement.of(snapshot.config(), view.ips())
+                .flatMap(view -> Placement.of(snapshot.config(), view)
                         .map(placement -> Election.excluded(view, placement, nodes)))
                 .orElse(List.of());
     }
@@ -228,7 +228,9 @@ public final class ElectionModel {
                 service.sharesIp(),
                 ips,
                 endpoints == null ? UNREAD : remaining(endpoints),
-                service.home().filter(home -> snapshot.nodes().containsKey(home.name()))));
+                service.home().filter(home -> snapshot.nodes().containsKey(home.name())),
+                service.pool(),
+                Optional.empty()));
     }
 
     private Endpoints remaining(Endpoints endpoints) {

@@ -20,6 +20,9 @@ import java.util.stream.Stream;
  * announcer's loop thread.
  */
 public final class CaptureFilter {
+    /** An address from the discard prefix (RFC 6666), which only keeps the NDP captures open. */
+    private static final Cidr IPV6_PLACEHOLDER = new Cidr(IpAddress.parse("100::"), 8 * IpFamily.IPV6.byteLength());
+
     private final ClusterView cluster;
     private final OpenLinks open;
     private final AddressTable table;
@@ -53,6 +56,10 @@ public final class CaptureFilter {
         config = cluster.config();
         probedIps = present;
         List<Cidr> blocks = blocks(config, announced, present);
+        if (config.hasInvalidPools()) {
+            // A malformed entry may be the only one of its family, and its IPs are still announced.
+            blocks.add(IPV6_PLACEHOLDER);
+        }
         hasIpv6 = blocks.stream().anyMatch(block -> block.base().family() == IpFamily.IPV6);
         if (!blocks.isEmpty()) {
             blocks.add(new Cidr(LivenessProbe.TARGET, 8 * IpFamily.IPV4.byteLength()));

@@ -87,7 +87,7 @@ final class Elections {
     void prepare(ServiceState service, ServiceView view) {
         IpAddress ip = view.rankingIp();
         service.order = service.order.ip().equals(ip) ? service.order.withNodes(nodes) : NodeOrder.of(ip, nodes);
-        service.placement = placement(service, view.ips());
+        service.placement = placement(service, view);
         if (!service.placedIps.equals(view.ips())) {
             service.placedIps = view.ips();
         }
@@ -156,10 +156,10 @@ final class Elections {
     }
 
     // An IP whose pool is deleted keeps its last advertisements until the status drops it (behaviour 6.8).
-    private Optional<Placement> placement(ServiceState service, List<IpAddress> ips) {
-        Optional<Placement> current = Placement.of(cluster.config(), ips);
+    private Optional<Placement> placement(ServiceState service, ServiceView view) {
+        Optional<Placement> current = Placement.of(cluster.config(), view);
         if (current.isEmpty()) {
-            return service.placedIps.equals(ips) ? service.placement : current;
+            return service.placedIps.equals(view.ips()) ? service.placement : current;
         }
         if (!current.equals(lastPlacement)) {
             lastPlacement = current;
