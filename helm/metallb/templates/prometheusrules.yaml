@@ -62,15 +62,16 @@ spec:
 {{- end }}
 {{- /*
 Takes {rule, labels, except}. Returns the rule with its labels replaced, if labels is set, and with the pools that match
-the except pattern excluded.
+the except pattern excluded. The message is also the description, which notification templates for MetalLB print.
 */ -}}
 {{- define "metallb.alert" -}}
-{{- $rule := .rule -}}
+{{- $rule := deepCopy .rule -}}
+{{- $_ := set $rule.annotations "description" $rule.annotations.message -}}
 {{- with .except -}}
-{{- $rule = set (deepCopy $rule) "expr" ($rule.expr | replace "pool!~\"\"" (printf "pool!~%s" (quote .))) -}}
+{{- $rule = set $rule "expr" ($rule.expr | replace "pool!~\"\"" (printf "pool!~%s" (quote .))) -}}
 {{- end -}}
 {{- with .labels -}}
-{{- $rule = set (deepCopy $rule) "labels" . -}}
+{{- $rule = set $rule "labels" . -}}
 {{- end -}}
 {{- toYaml $rule -}}
 {{- end -}}

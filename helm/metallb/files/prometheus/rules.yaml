@@ -10,15 +10,15 @@ groups:
       severity: warning
     annotations:
       summary: The latest configuration is invalid
-      message: '{{ $labels.pod }} has been using its last valid configuration for more than a minute because it rejected the latest one. To see the error, run: kubectl get configurationstates -A'
+      message: '{{ $labels.pod }} has been rejecting an invalid configuration object for more than a minute. To see the error, run: kubectl get configurationstates -A'
   - alert: MetalLBConfigNotLoaded
     expr: metallb_k8s_client_config_loaded_bool == 0
     for: 1m
     labels:
       severity: warning
     annotations:
-      summary: No configuration has been loaded
-      message: '{{ $labels.pod }} has not loaded any configuration for more than a minute. Check its log and the output of kubectl get configurationstates -A.'
+      summary: No valid configuration has been loaded
+      message: '{{ $labels.pod }} has not loaded a fully valid configuration since it started. Check its log and the output of kubectl get configurationstates -A.'
   - alert: MetalLBAddressPoolExhausted
     expr: |-
       label_replace(metallb_allocator_ipv4_addresses_in_use_total{pool!~""} >= metallb_allocator_ipv4_addresses_total > 0, "family", "IPv4", "", "")

@@ -19,7 +19,7 @@ tests:
     - exp_labels: {severity: warning, pod: controller-1}
       exp_annotations:
         summary: The latest configuration is invalid
-        message: 'controller-1 has been using its last valid configuration for more than a minute because it rejected the latest one. To see the error, run: kubectl get configurationstates -A'
+        message: 'controller-1 has been rejecting an invalid configuration object for more than a minute. To see the error, run: kubectl get configurationstates -A'
   - {eval_time: 150s, alertname: MetalLBStaleConfig, exp_alerts: []}
   - {eval_time: 2m, alertname: MetalLBConfigNotLoaded, exp_alerts: []}
 
@@ -55,8 +55,8 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, pod: speaker-1}
       exp_annotations:
-        summary: No configuration has been loaded
-        message: speaker-1 has not loaded any configuration for more than a minute. Check its log and the output of kubectl get configurationstates -A.
+        summary: No valid configuration has been loaded
+        message: speaker-1 has not loaded a fully valid configuration since it started. Check its log and the output of kubectl get configurationstates -A.
 
 - name: the IPv4 range of a dual-stack pool fills up; another pool has no addresses at all
   interval: 30s

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.project.ProjectFiles;
 import java.io.IOException;
@@ -12,12 +13,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Validates the chart's alerting rules with promtool, and tests when each one fires. */
+/** Validates the chart's alerting rules and dashboard queries with promtool, and tests when each alert fires. */
 class PrometheusRulesIT {
     @TempDir
     Path directory = Path.of("");
@@ -36,9 +39,13 @@ class PrometheusRulesIT {
     }
 
     @Test
-    void theDefaultRenderedRulesPassPromtool() throws IOException {
+    void theDefaultRenderedRulesHaveADescriptionAndPassPromtool() throws IOException {
         JsonNode rule = rendered().getFirst();
         assertEquals(names(ProjectFiles.get("helm/metallb/files/prometheus/rules.yaml")), names(rule.path("spec")));
+        for (JsonNode annotations : rule.path("spec").findValues("annotations")) {
+            // The cases for promtool expect the annotations of the rule file.
+            assertEquals(annotations.required("message"), ((ObjectNode) annotations).remove("description"));
+        }
         Files.writeString(directory.resolve("rules.yaml"), RenderedChart.yaml(rule.path("spec")));
         check();
     }
@@ -86,6 +93,37 @@ class PrometheusRulesIT {
     @Test
     void rendersNoRulesByDefault() {
         assertEquals(List.of(), RenderedChart.with(directory).of("PrometheusRule"));
+    }
+
+    /** A speaker uses the host network, so its replacement has the same instance. Both series can exist at once. */
+    @Test
+    void theDashboardsJoinsWorkWhileASpeakerIsReplaced() throws IOException {
+        List<String> joins = Dashboard.queries().values().stream()
+                .filter(query -> query.contains("group_left(component)"))
+                .toList();
+        assertEquals(7, joins.size());
+        ObjectNode file = RenderedChart.YAML.createObjectNode();
+        ObjectNode test = file.putArray("tests").addObject().put("interval", "15s");
+        Set<String> metrics = new TreeSet<>();
+        for (String query : joins) {
+            metrics.addAll(Dashboard.series(query));
+            ObjectNode check = test.withArrayProperty("promql_expr_test").addObject();
+            check.put("expr", "count(" + query + ") > bool 0").put("eval_time", "1m");
+            check.putArray("exp_samples").addObject().put("labels", "{}").put("value", 1);
+        }
+        for (String metric : metrics) {
+            String own = metric.equals("metallb_build_info") ? "component='speaker'" : "area='heap'";
+            for (String pod : List.of("old", "new")) {
+                String series = "%s{job='metallb',instance='192.0.2.1:7472',pod='%s',%s}".formatted(metric, pod, own);
+                test.withArrayProperty("input_series")
+                        .addObject()
+                        .put("series", series)
+                        .put("values", "1x8");
+            }
+        }
+        Path cases = Files.writeString(directory.resolve("dashboard-test.yaml"), RenderedChart.yaml(file));
+        String output = Commands.run("promtool", "test", "rules", cases.toString());
+        assertTrue(output.contains("SUCCESS"), output);
     }
 
     private List<JsonNode> rendered(String... settings) {
