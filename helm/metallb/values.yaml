@@ -176,6 +176,7 @@ prometheus:
   namespace: ""
   podMonitor:
     enabled: false
+    tlsConfig: {}
     additionalLabels: {}
     annotations: {}
     jobLabel: app.kubernetes.io/name

@@ -177,6 +177,7 @@ prometheus:
   namespace: ""
   podMonitor:
     enabled: false
+    tlsConfig: {}
     additionalLabels: {}
     annotations: {}
     jobLabel: app.kubernetes.io/name

@@ -97,6 +97,7 @@ prometheus.podMonitor.interval: used
 prometheus.podMonitor.jobLabel: used
 prometheus.podMonitor.metricRelabelings: used
 prometheus.podMonitor.relabelings: used
+prometheus.podMonitor.tlsConfig: used
 prometheus.prometheusRule: group
 prometheus.prometheusRule.additionalLabels: used
 prometheus.prometheusRule.addressConflict: group

@@ -102,7 +102,7 @@ spec:
       credentials:
         name: {{ $fullname }}-metrics-reader
         key: token
-    {{- with omit ((index $monitor $component).tlsConfig) "caFile" "certFile" "keyFile" }}
+    {{- with omit ($pods.tlsConfig | default (index $monitor $component).tlsConfig) "caFile" "certFile" "keyFile" }}
     tlsConfig:
       {{- toYaml . | nindent 6 }}
     {{- end }}

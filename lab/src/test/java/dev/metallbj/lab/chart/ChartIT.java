@@ -609,6 +609,38 @@ class ChartIT {
     }
 
     @Test
+    void defaultDenyLetsTheTestPodReachTheApiServerAndTheMetrics() {
+        String values = "networkpolicies: {enabled: true, defaultDeny: true, apiPort: 443}\n";
+        RenderedObjects rendered = Charts.render(helm, directory, values + "prometheus: {metricsPort: 7500}");
+        JsonNode policy = rendered.get("NetworkPolicy/metallb-test").path("spec");
+        JsonNode pod = rendered.get("Pod/metallb-test");
+        JsonNode selector = policy.at("/podSelector/matchLabels");
+        assertEquals("test", selector.path("app.kubernetes.io/component").asText());
+        assertTrue(pod.at("/metadata/labels").properties().containsAll(selector.properties()), selector::toString);
+        assertEquals(List.of("443", pod.at("/spec/containers/0/args/2").asText()), policy.findValuesAsText("port"));
+
+        RenderedObjects https = Charts.render(helm, directory, values + "prometheus: {secureMetrics: true}");
+        assertEquals(List.of("443"), https.get("NetworkPolicy/metallb-test").findValuesAsText("port"));
+    }
+
+    @Test
+    void podMonitorsPreferTheirOwnTlsConfig() {
+        RenderedObjects rendered = Charts.render(helm, directory, """
+                prometheus:
+                  secureMetrics: true
+                  rbacPrometheus: false
+                  podMonitor: {enabled: true, tlsConfig: {insecureSkipVerify: false}}
+                """);
+        for (String component : List.of("controller", "speaker")) {
+            assertEquals(
+                    "{\"insecureSkipVerify\":false}",
+                    rendered.get("PodMonitor/metallb-" + component)
+                            .at("/spec/podMetricsEndpoints/0/tlsConfig")
+                            .toString());
+        }
+    }
+
+    @Test
     void disablingWebhooksRemovesTheirObjects() {
         RenderedObjects rendered = Charts.render(helm, directory, "controller: {webhookMode: disabled}");
         assertTrue(rendered.find("ValidatingWebhookConfiguration/metallb-webhook-configuration")
