@@ -13,7 +13,6 @@ sed -E -i \
   -e '/^## Install without a registry$/,/^## /b' \
   -e "s#(helm [a-z].* )(helm/metallb|oci://[^ ]*/metallb) #\1oci://$1/metallb #" \
   -e "s#oci://[^ ]*/metallb-java#oci://$1/metallb-java#" \
-  -e "s#(repository: |newName: )[^ ]*/metallb-java#\1$1/metallb-java#" \
-  -e "/helm show chart/s#image=[^ ]*/metallb-java#image=$1/metallb-java#" "${pages[@]}"
+  -e "s#(repository: |newName: )[^ ]*/metallb-java#\1$1/metallb-java#" "${pages[@]}"
 [ -z "$(git status --porcelain "${pages[@]}" 2>/dev/null)" ] \
   || echo "the README and the docs now refer to $1; commit the changes" >&2

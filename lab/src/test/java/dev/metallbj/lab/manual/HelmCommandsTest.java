@@ -61,7 +61,7 @@ class HelmCommandsTest {
 
             String manual = userPages(directory);
             assertEquals(List.of("oci://" + registry + "/metallb"), charts(manual));
-            List<String> images = matches(Pattern.compile("(repository|newName): \\S+|image=.*helm show.*"), manual);
+            List<String> images = matches(Pattern.compile("(repository|newName): \\S+"), manual);
             assertFalse(images.isEmpty());
             images.forEach(image -> assertTrue(image.contains(registry + "/metallb-java"), image));
             assertEquals(List.of(), matches(Pattern.compile("(?m)^(<!-- (not )?published|-->)"), manual));
