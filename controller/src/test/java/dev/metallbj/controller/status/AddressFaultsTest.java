@@ -11,7 +11,7 @@ import dev.metallbj.controller.status.snapshot.IgnoredRequests;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests the diagnosis of IPs that a Service cannot use, and that a fix says what it does to working Services. */
+/** Tests the diagnosis of IPs that a Service cannot use, and that a fix states its effect on working Services. */
 class AddressFaultsTest {
     private static final String WHY = "/why?service=shop/web";
 

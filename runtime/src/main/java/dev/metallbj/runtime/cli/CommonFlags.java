@@ -84,7 +84,7 @@ public final class CommonFlags {
 
     /** MetalLB's flags that have no effect here. */
     public static final List<IgnoredFlag> IGNORED = List.of(
-            new IgnoredFlag("pprof-bind-address", false, "there is no Go profiler; use JDK Flight Recorder"),
+            new IgnoredFlag("pprof-bind-address", false, "there is no Go profiler"),
             new IgnoredFlag("host", false, "the ports listen on all addresses"),
             new IgnoredFlag("bgp-debounce-timeout", false, "route changes are sent immediately"),
             new IgnoredFlag("frrk8s-namespace", false, "the speaker implements BGP natively and does not use FRR"),
