@@ -113,7 +113,7 @@ final class InstallationChecks {
         }
         DataGap bgp = new DataGap(DataGap.Topic.BGP, "");
         if (gaps.contains(bgp) && !gaps.contains(loading) && context.hasPersisted(bgp)) {
-            String command = context.kubectl("get bgppeers,bgpadvertisements,bgpsessionstates");
+            String command = context.kubectl("get bgppeers.metallb.io,bgpadvertisements,bgpsessionstates");
             context.add(Cause.warning(
                             ProblemCode.STATUS_UNKNOWN,
                             ObjectName.CLUSTER,
