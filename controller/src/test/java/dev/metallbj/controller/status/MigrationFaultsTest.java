@@ -115,4 +115,13 @@ class MigrationFaultsTest {
                 state,
                 List.of());
     }
+
+    @Test
+    void aSplitFromMetalLbSpeakersNamesVersion013AndKubespray() {
+        runMetalLbOn("c");
+        cluster.reportProblem("a", true, "GossipWrongKey", "c", "cannot decrypt");
+
+        cluster.run("/doctor")
+                .assertHas(1, "MetalLB 0.13", "Kubespray", "replace all remaining MetalLB speakers at once");
+    }
 }
