@@ -28,6 +28,7 @@ final class Fault {
     final String level;
     Impact impact = Impact.NONE;
     List<String> mentions = List.of();
+    String suggestion = "";
     List<String> relatedCodes = List.of();
     boolean inMetric = true;
     boolean perNode;
@@ -69,6 +70,12 @@ final class Fault {
     /** Requires the problem's message to contain each of these strings. */
     Fault mentions(String... parts) {
         mentions = List.of(parts);
+        return this;
+    }
+
+    /** Requires the problem's fix to contain this string. */
+    Fault suggests(String part) {
+        suggestion = part;
         return this;
     }
 

@@ -234,6 +234,26 @@ final class FaultCluster implements AutoCloseable {
                 .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"ports\": null}"));
     }
 
+    /** Gives every Service the endpoint of a Cilium Ingress: one placeholder without a node, with one unnamed port. */
+    void usePlaceholderEndpoints() {
+        forEachService(name -> lab.kubernetes()
+                .discovery()
+                .v1()
+                .endpointSlices()
+                .inNamespace("default")
+                .withName(name + "-lab")
+                .patch(PatchContext.of(PatchType.JSON_MERGE), """
+                        {"ports": [{"port": 9999}], "endpoints": [{"addresses": ["192.0.2.192"], "conditions": {"ready": true}}]}
+                        """));
+    }
+
+    /** Gives every Service these TCP ports. */
+    void setPorts(int... ports) {
+        patchServices(IntStream.of(ports)
+                .mapToObj(port -> "{\"name\": \"p%1$d\", \"port\": %1$d}".formatted(port))
+                .collect(Collectors.joining(",", "{\"spec\": {\"ports\": [", "]}}")));
+    }
+
     /** Adds the slices that Kubernetes creates for a dual-stack Service whose Pods have only IPv4 addresses. */
     void addEmptyIpv6Slices() {
         forEachService(name -> apply("""

@@ -145,6 +145,10 @@ final class Faults {
     /** Returns the faults that need Services or pools of their own, and so are not combined with others. */
     static List<List<Fault>> standalone() {
         return Stream.of(
+error("local-cilium-ingress", "no-local-endpoint")
+.cause(c -> { c.usePlaceholderEndpoints(); c.setTrafficPolicy("Local"); })
+.impact(OUTAGE).mentions("no ready endpoint is on a known node").suggests("externalTrafficPolicy: Cluster").notInMetric()
+.fix(c -> c.setTrafficPolicy("Cluster")).cleanup(Faults::runPodsEverywhere),
                         warning("external-ip", "external-ip")
                                 .cause(c -> c.apply(EXTERNAL_IP_SERVICE.replace("ADDRESS", "192.0.2.210")))
                                 .mentions(

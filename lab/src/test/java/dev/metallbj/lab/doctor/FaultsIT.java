@@ -91,6 +91,7 @@ class FaultsIT {
                         runner.maintain("drain", FaultsIT::drain),
                         runner.test("scale-to-zero", FaultsIT::scaleToZero),
                         runner.test("ignored-requests", FaultsIT::requestIpsWithoutEffect),
+                        runner.test("cilium-ingress", FaultsIT::serveLikeCiliumIngress),
                         runner.test("bgp-last-route", FaultsIT::loseBgpRoutes),
                         runner.test("bgp-last-node", FaultsIT::loseLastBgpNode),
                         runner.test("firewalled-idle-node", FaultsIT::firewallIdleNode),
@@ -289,6 +290,20 @@ class FaultsIT {
             });
         } finally {
             List.of("listed", "classy").forEach(cluster::deleteService);
+        }
+    }
+
+    /** Cilium serves both ports in its own proxy, although the placeholder endpoint has only one. */
+    private static void serveLikeCiliumIngress(FaultCluster cluster, StatusViews views) {
+        try {
+            cluster.setPorts(80, 443);
+            cluster.usePlaceholderEndpoints();
+            StatusViews.await(statusTimeout(cluster), views::assertHealthy);
+            // Longer than the diagnosis's grace period.
+            StatusViews.assertThroughout(Duration.ofSeconds(10), views::assertHealthy);
+        } finally {
+            cluster.recreateServices(Map.of());
+            cluster.runPodsOn("node-a", "node-b", "node-c");
         }
     }
 

@@ -185,6 +185,7 @@ final class StatusViews {
                         () -> new AssertionError("no " + fault.code + " with " + fault.mentions + " in " + problems));
         assertEquals(fault.level, problem.path("level").asText(), problem::toString);
         assertFalse(problem.path("remedy").asText().isBlank(), problem::toString);
+        assertTrue(problem.path("remedy").asText().contains(fault.suggestion), problem::toString);
         assertEquals(
                 "troubleshooting/problems.md#" + fault.code,
                 problem.path("docs").asText());

@@ -170,13 +170,13 @@ final class Layer2Causes {
         };
         ObjectName about = nodes.size() == 1 ? ObjectName.node(nodes.getFirst()) : ObjectName.CLUSTER;
         return Cause.error(ProblemCode.NO_LOCAL_ENDPOINT, about, "externalTrafficPolicy is Local and " + where)
-                .fix("run a Pod on another node"
-                        + (byRule.isEmpty()
-                                ? ""
-                                : ", or "
+                .fix(
+                        byRule.isEmpty()
+                                ? "set externalTrafficPolicy: Cluster, which endpoints without a node need, such as those of Cilium's Ingress and Gateway"
+                                : "run a Pod on another node, or "
                                         + remedy(
                                                 byRule.lastKey(),
-                                                byRule.lastEntry().getValue())))
+                                                byRule.lastEntry().getValue()))
                 .withValue(String.join(",", nodes))
                 .groupedBy(byRule.isEmpty() ? "" : byRule.lastKey().name().toLowerCase(Locale.ROOT));
     }

@@ -101,7 +101,8 @@ final class ReachabilityChecks {
         EndpointInfo endpoints = snapshot.endpointInfo(service.key());
         int ports = service.ports().size();
         if (endpoints == null
-                || !endpoints.serving().anyServing()
+                // Endpoints without a node, such as Cilium's placeholder for an Ingress, do not come from containers.
+                || endpoints.serving().servingNodes().isEmpty()
                 || endpoints.ports().size() >= ports
                 || !context.hasPersisted(List.of(ProblemCode.MISSING_PORT, service.key()))) {
             return Optional.empty();
