@@ -15,6 +15,8 @@ import dev.metallbj.lab.router.Bird;
 import dev.metallbj.lab.run.Await;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateBuilder;
+import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
+import io.fabric8.kubernetes.api.model.LoadBalancerIngressBuilder;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodConditionBuilder;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -35,6 +37,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -79,6 +84,7 @@ final class FaultCluster implements AutoCloseable {
     private final Map<String, LabNode> machinelessNodes = new HashMap<>();
     private Optional<Namespace> intruder = Optional.empty();
     private Optional<ClientNetwork> clientNetwork = Optional.empty();
+    private Optional<ScheduledExecutorService> serviceLb = Optional.empty();
     private Optional<Bird> router = Optional.empty();
 
     private FaultCluster(Lab lab, int serviceCount) {
@@ -282,6 +288,35 @@ final class FaultCluster implements AutoCloseable {
     /** Makes every node an IPv6 router, as a network plugin does, or an ordinary host. */
     void setIpv6Forwarding(boolean isEnabled) {
         lab.nodes().forEach(node -> network(node.name()).sysctl("ipv6/conf/eth0/forwarding", isEnabled ? "1" : "0"));
+    }
+
+    /** Keeps writing the nodes' addresses to the status of every Service, as k3s's ServiceLB does. */
+    void startServiceLb() {
+        List<LoadBalancerIngress> ingress = lab.nodes().stream()
+                .map(node -> new LoadBalancerIngressBuilder()
+                        .withIp(node.addresses().v4())
+                        .build())
+                .toList();
+        String patch = lab.kubernetes()
+                .getKubernetesSerialization()
+                .asJson(Map.of("status", Map.of("loadBalancer", Map.of("ingress", ingress))));
+        ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor();
+        serviceLb = Optional.of(writer);
+        var _ = writer.scheduleWithFixedDelay(
+                () -> forEachService(name -> lab.kubernetes()
+                        .services()
+                        .inNamespace("default")
+                        .withName(name)
+                        .subresource("status")
+                        .patch(PatchContext.of(PatchType.JSON_MERGE), patch)),
+                0,
+                200,
+                TimeUnit.MILLISECONDS);
+    }
+
+    void stopServiceLb() {
+        serviceLb.ifPresent(ScheduledExecutorService::close);
+        serviceLb = Optional.empty();
     }
 
     /** Replaces a node's taints. */
@@ -495,6 +530,7 @@ final class FaultCluster implements AutoCloseable {
 
     @Override
     public void close() {
+        stopServiceLb();
         lab.close();
     }
 }

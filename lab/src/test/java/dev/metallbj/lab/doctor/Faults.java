@@ -145,6 +145,8 @@ final class Faults {
     /** Returns the faults that need Services or pools of their own, and so are not combined with others. */
     static List<List<Fault>> standalone() {
         return Stream.of(
+error("k3s-servicelb", "another-controller").cause(FaultCluster::startServiceLb).impact(OUTAGE).mentions("ServiceLB").suggests("--disable servicelb").notInMetric()
+.fix(FaultCluster::stopServiceLb).clearedWithin(45) /* The controller retries every 30 s. */,
 error("local-cilium-ingress", "no-local-endpoint")
 .cause(c -> { c.usePlaceholderEndpoints(); c.setTrafficPolicy("Local"); })
 .impact(OUTAGE).mentions("no ready endpoint is on a known node").suggests("externalTrafficPolicy: Cluster").notInMetric()

@@ -102,8 +102,11 @@ final class Layer2Causes {
             case NO_MATCHING_ADVERTISEMENT -> ConfigurationChecks.noAdvertisement(snapshot, inputs.pool);
             case NO_CANDIDATE -> noCandidate(inputs, outcome.excluded());
             case IP_NOT_ALLOWED ->
-                Optional.of(Cause.error(ProblemCode.NO_ELIGIBLE_NODE, "no IPAddressPool contains the IP")
-                        .fix("add the IP to a pool"));
+                Optional.of(
+                        inputs.nodeAddresses.isEmpty()
+                                ? Cause.error(ProblemCode.NO_ELIGIBLE_NODE, "no IPAddressPool contains the IP")
+                                        .fix("add the IP to a pool")
+                                : serviceLb());
             case SHARED_IP_WITH_SERVICE_SELECTOR -> {
                 String text = "a shared IP cannot be announced with the serviceSelectors of " + inputs.names();
                 yield Optional.of(Cause.error(ProblemCode.NO_ELIGIBLE_NODE, ObjectName.pool(inputs.pool), text)
@@ -111,6 +114,15 @@ final class Layer2Causes {
                         .groupedBy(inputs.pool + "/shared-ip"));
             }
         };
+    }
+
+    private static Cause serviceLb() {
+        String text =
+                "the Service's status has node addresses that are in no pool, which is what k3s's ServiceLB assigns";
+        return Cause.error(ProblemCode.ANOTHER_CONTROLLER, text)
+                .fix(
+                        "start every k3s server with `--disable servicelb`, or remove the other load balancer. Its Services"
+                                + " then get IPs from the pools, and are no longer reachable on the nodes' addresses");
     }
 
     private Optional<Cause> noCandidate(Inputs inputs, List<Decision.Excluded> excluded) {
