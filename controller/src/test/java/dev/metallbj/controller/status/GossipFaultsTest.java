@@ -103,4 +103,13 @@ class GossipFaultsTest {
         cluster.services.values().forEach(service -> service.endpoints = Set.of("a", "b"));
         assertFalse(cluster.run("/status").text().contains("ready endpoints"));
     }
+
+    @Test
+    void aLostGossipAddressExplainsWhatLooksLikeAFirewall() {
+        reportBothWays("GossipPeerSilent");
+        isolateC();
+        cluster.reportProblem("c", true, "GossipAddressGone", "192.0.2.3", "the node no longer has this address");
+
+        assertEquals(List.of("error GossipAddressGone/192.0.2.3/c"), cluster.problems());
+    }
 }

@@ -17,8 +17,10 @@ import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateBuilder;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngressBuilder;
+import io.fabric8.kubernetes.api.model.NodeAddress;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodConditionBuilder;
+import io.fabric8.kubernetes.api.model.PodIP;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
@@ -317,6 +319,39 @@ final class FaultCluster implements AutoCloseable {
     void stopServiceLb() {
         serviceLb.ifPresent(ScheduledExecutorService::close);
         serviceLb = Optional.empty();
+    }
+
+    /** Sets the InternalIP of a Node, and the IP of its speaker Pod, which uses the host network. */
+    void setNodeIp(String name, String ip) {
+        List<String> ips = List.of(ip, node(name).addresses().v6());
+        lab.kubernetes().nodes().withName(name).editStatus(node -> {
+            node.getStatus()
+                    .setAddresses(ips.stream()
+                            .map(each -> new NodeAddress(each, "InternalIP"))
+                            .toList());
+            return node;
+        });
+        lab.kubernetes()
+                .pods()
+                .inNamespace(NAMESPACE)
+                .withName(node(name).speakerPod())
+                .editStatus(pod -> new PodBuilder(pod)
+                        .editStatus()
+                        .withPodIP(ip)
+                        .withPodIPs(ips.stream().map(PodIP::new).toList())
+                        .endStatus()
+                        .build());
+    }
+
+    /** Replaces all speakers with ones that use the same address, which each node has on an interface of its own. */
+    void useSameNodeIp(String ip) {
+        for (LabNode node : lab.nodes()) {
+            network(node.name()).ip("addr", "add", ip + "/32", "dev", "lo");
+            startSpeaker(node.name(), Map.of("METALLB_ML_BIND_ADDR", ip));
+            setNodeIp(node.name(), ip);
+        }
+        speakers.values().forEach(speaker -> speaker.awaitReady(STARTUP_TIMEOUT));
+        ageSpeakerPods();
     }
 
     /** Replaces a node's taints. */

@@ -31,6 +31,8 @@ import java.util.stream.Stream;
 final class Faults {
     private static final String POOL_ANNOTATION = "metallb.io/address-pool";
     private static final String IP_ANNOTATION = "metallb.io/loadBalancerIPs";
+    private static final String NAT_ADDRESS = "203.0.113.250";
+    private static final String LEASED_ADDRESS = "198.51.100.99";
     private static final String POD_SECURITY_LABEL = "pod-security.kubernetes.io/enforce";
 
     private static final String EXTERNAL_IP_SERVICE = """
@@ -142,9 +144,21 @@ final class Faults {
                 .toList();
     }
 
-    /** Returns the faults that need Services or pools of their own, and so are not combined with others. */
+    /** Returns the faults that change the addresses or Services on which other rows rely, and so are not combined. */
     static List<List<Fault>> standalone() {
         return Stream.of(
+error("same-internal-ip", "gossip-blocked").cause(c -> c.useSameNodeIp(NAT_ADDRESS))
+.mentions("node-a, node-b and node-c", "the same InternalIP " + NAT_ADDRESS).suggests("--node-ip").detectedWithin(30)
+.fix(c -> { c.lab.nodes().forEach(node -> c.setNodeIp(node.name(), node.addresses().v4())); c.restartAllSpeakers(); })
+.clearedWithin(30)
+.cleanup(c -> c.lab.nodes().forEach(node -> c.network(node.name()).ip("addr", "del", NAT_ADDRESS + "/32", "dev", "lo"))),
+error("dhcp-changes-address", "gossip-address-gone").cause(c -> {
+c.network("node-c").ip("addr", "add", LEASED_ADDRESS + "/32", "dev", "eth0");
+c.restartSpeaker("node-c", Map.of("METALLB_ML_BIND_ADDR", LEASED_ADDRESS));
+c.network("node-c").ip("addr", "del", LEASED_ADDRESS + "/32", "dev", "eth0");
+Await.pause(Fault.DEFAULT_TIMEOUT); // By now, the other speakers report what looks like a firewall.
+})
+.mentions("node-c", LEASED_ADDRESS).fix(c -> c.restartSpeaker("node-c", Map.of())).clearedWithin(30),
 error("k3s-servicelb", "another-controller").cause(FaultCluster::startServiceLb).impact(OUTAGE).mentions("ServiceLB").suggests("--disable servicelb").notInMetric()
 .fix(FaultCluster::stopServiceLb).clearedWithin(45) /* The controller retries every 30 s. */,
 error("local-cilium-ingress", "no-local-endpoint")

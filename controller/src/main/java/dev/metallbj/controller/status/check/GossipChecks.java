@@ -1,5 +1,6 @@
 package dev.metallbj.controller.status.check;
 
+import dev.metallbj.config.IpAddress;
 import dev.metallbj.controller.status.problem.Cause;
 import dev.metallbj.controller.status.problem.ObjectName;
 import dev.metallbj.controller.status.problem.Phrases;
@@ -13,6 +14,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -60,6 +62,9 @@ final class GossipChecks {
     /** Adds the causes, and returns the reports that they do not explain. */
     static List<Report> run(CheckContext context, List<Report> reports) {
         GossipChecks checks = new GossipChecks(context, reports);
+        reports.stream()
+                .filter(report -> report.code() == ProblemCode.GOSSIP_ADDRESS_GONE)
+                .forEach(report -> checks.explained.add(report.node));
         checks.checkKeys();
         checks.checkFirewall();
         checks.checkConflicts();
@@ -141,8 +146,36 @@ final class GossipChecks {
         }
         if (!reportersByPeer.isEmpty()) {
             explained.addAll(reportersByPeer.keySet());
-            context.addOn(reportersByPeer.keySet(), blocked(reportersByPeer));
+            context.addOn(
+                    reportersByPeer.keySet(),
+                    sharedAddress(reportersByPeer.keySet()).orElseGet(() -> blocked(reportersByPeer)));
         }
+    }
+
+    /** Returns the cause if an unreachable node has the same address as another one, as behind VirtualBox's NAT. */
+    private Optional<Cause> sharedAddress(Set<String> unreachable) {
+        Map<IpAddress, Set<String>> nodesByAddress = new TreeMap<>();
+        context.snapshot
+                .nodes()
+                .forEach((name, node) -> node.view().addresses().stream()
+                        .findFirst()
+                        .ifPresent(ip -> nodesByAddress
+                                .computeIfAbsent(ip, _ -> new TreeSet<>())
+                                .add(name)));
+        return nodesByAddress.entrySet().stream()
+                .filter(entry -> entry.getValue().stream()
+                                        .filter(context.nodes.runningReports()::containsKey)
+                                        .count()
+                                > 1
+                        && !Collections.disjoint(entry.getValue(), unreachable))
+                .findFirst()
+                .map(entry -> Cause.error(
+                                ProblemCode.GOSSIP_BLOCKED,
+                                "Gossip cannot connect the nodes " + Phrases.and(entry.getValue())
+                                        + ", because they have the same InternalIP " + entry.getKey())
+                        .fix(
+                                "set each kubelet's --node-ip to an address that the other nodes can reach. Then replace the speaker Pods, which can move IPs")
+                        .withValue(String.join(",", entry.getValue())));
     }
 
     /** Returns whether the peer is down or restarting, or the reporter is the node that is cut off. */
