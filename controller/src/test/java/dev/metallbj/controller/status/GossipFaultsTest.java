@@ -7,6 +7,7 @@ import dev.metallbj.controller.status.problem.Level;
 import dev.metallbj.controller.status.row.NodeRow;
 import dev.metallbj.text.ProblemFormats;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -111,5 +112,21 @@ class GossipFaultsTest {
         cluster.reportProblem("c", true, "GossipAddressGone", "192.0.2.3", "the node no longer has this address");
 
         assertEquals(List.of("error GossipAddressGone/192.0.2.3/c"), cluster.problems());
+    }
+
+    @Test
+    void aNotReadyNodeCountsAsAnnouncingOnlyWhileGossipHasItsSpeaker() {
+        cluster.service("kept").on("c");
+        cluster.node("c", false, false, Map.of());
+        cluster.speaker("c", false, cluster.now, "");
+        cluster.reportProblem("a", false, ProblemFormats.UNREADY_MEMBER_KIND, "c", "its speaker still runs");
+        cluster.waitForGracePeriod();
+
+        assertEquals(List.of("warning node-down/c"), cluster.problems());
+        cluster.run("/why?service=shop/kept")
+                .assertHas(0, "is announced by c", "Node c is NotReady, but its speaker runs and still announces");
+
+        cluster.report("a").problems.clear();
+        cluster.run("/why?service=shop/kept").assertHas(1, "Node c is down");
     }
 }

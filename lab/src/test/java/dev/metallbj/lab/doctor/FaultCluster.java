@@ -443,6 +443,12 @@ final class FaultCluster implements AutoCloseable {
                         .build());
     }
 
+    /** Sets the conditions of a Node and its speaker Pod as Kubernetes does when the kubelet stops or returns. */
+    void setKubeletReporting(String name, boolean isReporting) {
+        node(name).setCondition("Ready", isReporting ? "True" : "Unknown");
+        setSpeakerReady(node(name), isReporting, Instant.now());
+    }
+
     /** Makes all speaker Pods ready since an hour ago, because the checks give new Pods a grace period. */
     void ageSpeakerPods() {
         Stream.concat(speakers.keySet().stream(), machinelessNodes.values().stream())

@@ -147,6 +147,11 @@ final class Faults {
     /** Returns the faults that change the addresses or Services on which other rows rely, and so are not combined. */
     static List<List<Fault>> standalone() {
         return Stream.of(
+warning("not-ready-node-with-speaker", "node-down").cause(c -> {
+c.advertiseFrom("node-c");
+c.setKubeletReporting("node-c", false);
+}).mentions("Node node-c is NotReady, but its speaker runs and still announces").suggests("kubectl cordon node-c")
+.fix(c -> c.setKubeletReporting("node-c", true)).cleanup(FaultCluster::restoreConfiguration),
 error("same-internal-ip", "gossip-blocked").cause(c -> c.useSameNodeIp(NAT_ADDRESS))
 .mentions("node-a, node-b and node-c", "the same InternalIP " + NAT_ADDRESS).suggests("--node-ip").detectedWithin(30)
 .fix(c -> { c.lab.nodes().forEach(node -> c.setNodeIp(node.name(), node.addresses().v4())); c.restartAllSpeakers(); })

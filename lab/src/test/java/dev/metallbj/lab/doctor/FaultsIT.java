@@ -55,6 +55,7 @@ class FaultsIT {
                 "exhausted-pool",
                 "no-endpoints",
                 "dead-node",
+                "not-ready-node-with-speaker",
                 "bgp-wrong-asn",
                 "oom-killed-speakers",
                 "client-network-without-carrier",

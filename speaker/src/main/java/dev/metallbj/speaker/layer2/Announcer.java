@@ -11,7 +11,9 @@ import dev.metallbj.speaker.layer2.members.GroupChange;
 import dev.metallbj.speaker.layer2.members.LiveSpeakers;
 import dev.metallbj.speaker.layer2.members.OwnMetadataPublisher;
 import dev.metallbj.speaker.layer2.members.SpeakerMacs;
+import dev.metallbj.speaker.layer2.members.UnreadyMemberTracker;
 import dev.metallbj.speaker.layer2.ownership.AnnouncementPlanner;
+import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.layer2.probe.OpenInterfaces;
 import dev.metallbj.speaker.layer2.table.AddressTable;
 import dev.metallbj.speaker.layer2.table.Announcements;
@@ -76,6 +78,7 @@ public final class Announcer {
     private final GossipCarrier carrier;
     private final GossipAddress gossipAddress;
     private final LiveSpeakers speakers;
+    private final UnreadyMemberTracker unreadyMembers;
     private final FailoverTime failoverTime;
     private final OwnMetadataPublisher ownMetadata;
     private final SpeakerMacs macs;
@@ -133,6 +136,7 @@ public final class Announcer {
         this.gossipAddress = new GossipAddress(settings.gossipAddress(), log);
         this.speakers = new LiveSpeakers(
                 settings.node(), settings.ignoreExcludeLabel(), settings.newestRules(), around.cluster(), log);
+        this.unreadyMembers = new UnreadyMemberTracker(settings.node());
 
         AnnouncerComponents components = AnnouncerComponents.of(
                 settings,
@@ -356,6 +360,9 @@ public final class Announcer {
             NodeSnapshot nodes = speakers.snapshot(inputs.group(), ownMetadata.visible(), leaving, inputs.now());
             planner.follow(
                     nodes, speakers.withoutFailures(nodes, inputs.group(), ownMetadata.visible()), inputs.group());
+            unreadyMembers
+                    .follow(inputs.group(), dependencies.cluster()::isReady)
+                    .ifPresent(names -> log.report(new Notice.UnreadyMembers(names)));
             planner.forEachInvolving(speakers.takeGone(), due::addUrgent, due::add);
             boolean isFailover = !leaving && new GroupChange(before.group(), inputs.group()).hasDeath();
             due.requestFullSync(inputs.now() + (isFailover ? TAKEOVER_PERIOD : 0));

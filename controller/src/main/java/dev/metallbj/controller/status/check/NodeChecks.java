@@ -10,6 +10,7 @@ import dev.metallbj.controller.status.problem.ProblemCode;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.status.snapshot.EventInfo;
+import dev.metallbj.controller.status.snapshot.OnDemandState.Announcement;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
 import dev.metallbj.election.Endpoints;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +90,9 @@ final class NodeChecks {
         boolean hasReported = !context.snapshot.report(node.name()).version().isEmpty();
         String pod = "Speaker Pod " + speaker.pod() + " on node " + node.name();
         String logs = context.kubectl("logs " + speaker.pod());
-        if (state == State.DOWN || !node.isReady()) {
+        if (state == State.RUNNING && !node.isReady()) {
+            checkUnreadyAnnouncer(context, node);
+        } else if (state == State.DOWN || !node.isReady()) {
             // A node that was drained first is down for planned maintenance.
             List<String> withEndpoints =
                     state == State.DOWN ? servicesWithEndpointsOn(context, node.name()) : List.of();
@@ -103,6 +107,39 @@ final class NodeChecks {
             context.add(Cause.warning(ProblemCode.NO_REPORT, ObjectName.node(node.name()), text)
                     .fix("upgrade the speaker and its RBAC roles, and check its log for API errors: " + logs));
         }
+    }
+
+    /** The node keeps its IPs, although it may no longer follow the changes of their endpoints. */
+    private static void checkUnreadyAnnouncer(CheckContext context, NodeInfo node) {
+        String name = node.name();
+        List<ServiceInfo> routed = context.snapshot.services().stream()
+                .filter(service -> context.bgp.sentRoutes(service).stream()
+                        .anyMatch(route -> route.node().equals(name)))
+                .toList();
+        if (node.view().unschedulable() && routed.isEmpty()) {
+            return;
+        }
+        Stream<ServiceInfo> announced = context.snapshot.services().stream()
+                .filter(service ->
+                        context.snapshot.onDemand().announcements().getOrDefault(service.key(), List.of()).stream()
+                                .max(Comparator.comparing(Announcement::since))
+                                .filter(newest -> newest.node().equals(name))
+                                .isPresent());
+        long ips = Stream.concat(announced, routed.stream())
+                .flatMap(service -> service.addresses().stream())
+                .distinct()
+                .count();
+        String text = "Node " + name + " is NotReady, but its speaker runs and "
+                + (ips == 0 ? "can still announce IPs" : "still announces " + Phrases.count(ips, "IP"))
+                + ". If its kube-proxy has stopped or lost the API server, requests fail once a Service's Pods are replaced";
+        String fix =
+                "repair the node, or cordon it, which moves its layer 2 IPs and breaks their connections: `kubectl cordon "
+                        + name + "`"
+                        + (routed.isEmpty()
+                                ? ""
+                                : ". A speaker without the API server keeps its BGP routes, so shut down its sessions on the router");
+        context.add(Cause.warning(ProblemCode.NODE_DOWN, ObjectName.node(name), text)
+                .fix(fix));
     }
 
     /** Adds one problem for all speakers that have failed in the same way. */

@@ -127,6 +127,8 @@ final class ReportChecks {
                         .filter(ip -> !ip.isV4()
                                 && context.networks.reservingSubnet(ip).isPresent())
                         .isPresent();
+            // NodeChecks reports such a node.
+            case NODE_PROBLEM -> problem.kind().equals(ProblemFormats.UNREADY_MEMBER_KIND);
             default -> false;
         };
     }

@@ -5,6 +5,7 @@ import dev.metallbj.controller.status.problem.Phrases;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.status.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.status.snapshot.SpeakerReport;
+import dev.metallbj.text.ProblemFormats;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -48,6 +49,9 @@ public final class NodeHealth {
     /** For each node, the speakers that report it dead, and since when. */
     private final Map<String, Map<String, Instant>> deadReports = new HashMap<>();
 
+    /** The NotReady nodes whose speaker another one reports as a live gossip member. */
+    private final Set<String> unreadyMembers = new HashSet<>();
+
     private final Map<String, State> states = new HashMap<>();
     private final Map<String, SpeakerReport> runningReports = new TreeMap<>();
     private final boolean isAnyRestarting;
@@ -66,6 +70,9 @@ public final class NodeHealth {
                 report.problems().stream()
                         .filter(problem -> problem.kind().equals("GossipBlocked"))
                         .forEach(problem -> replying.add(problem.subject()));
+                report.problems().stream()
+                        .filter(problem -> problem.kind().equals(ProblemFormats.UNREADY_MEMBER_KIND))
+                        .forEach(problem -> unreadyMembers.add(problem.subject()));
             }
         });
         snapshot.nodes().forEach((name, node) -> states.put(name, classify(node, replying.contains(name))));
@@ -99,7 +106,11 @@ public final class NodeHealth {
                     : State.RUNNING;
         }
         if (!node.isReady()) {
-            return State.DOWN;
+            // Kubernetes marks every Pod of such a node as unready, whether or not it runs.
+            return unreadyMembers.contains(node.name())
+                            && deadSince(node.name()).isEmpty()
+                    ? State.RUNNING
+                    : State.DOWN;
         }
         return NORMAL_WAITING_REASONS.contains(speaker.waitingReason())
                         && speaker.crashReason().isEmpty()

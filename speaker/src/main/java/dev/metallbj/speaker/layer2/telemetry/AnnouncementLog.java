@@ -257,6 +257,9 @@ public final class AnnouncementLog {
             return;
         }
         problems.apply(notice);
+        if (notice instanceof Notice.UnreadyMembers) {
+            return; // It is not logged, and a queued entry would end the postponement of other output.
+        }
         if (!(notice instanceof ConflictEnded over) || over.isSolved()) {
             pending.add(() -> notices.write(notice));
         }

@@ -55,6 +55,15 @@ final class AnnouncerProblemTracker {
                                         ? "Set ipvs.strictARP: true in kube-proxy's configuration, and remove"
                                         : "Remove")
                                 + " the IP from the interfaces of that node");
+            case Notice.UnreadyMembers(Set<String> nodes) -> {
+                changed |= present.keySet().removeIf(key -> key.kind.equals(ProblemFormats.UNREADY_MEMBER_KIND));
+                nodes.forEach(node -> begin(
+                        Severity.WARNING,
+                        ProblemFormats.UNREADY_MEMBER_KIND,
+                        node,
+                        "this node is NotReady, but its speaker still runs",
+                        "Repair or cordon the node"));
+            }
             case Notice.DuplicateEnded over -> end(DUPLICATE, over.ip().toString());
             case Notice.SpoofCheckResult(String interfaceName, boolean isOpen)
             when isOpen -> end(BLOCKED, interfaceName);
