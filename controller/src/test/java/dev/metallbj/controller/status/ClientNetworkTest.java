@@ -164,4 +164,16 @@ class ClientNetworkTest {
         cluster.report("b").standInFor = Optional.of(Set.of("a"));
         assertReachable("warning interface-down/eth1");
     }
+
+    @Test
+    void aFailedAntiSpoofingCheckNamesTheVlanUnlessOrdinaryFramesPass() {
+        cluster.reportProblem("a", false, "FramesBlocked", "eth1", "the switch drops frames");
+        assertFalse(cluster.run("/doctor").text().contains("VLAN"));
+
+        cluster.report("a").subnets.put("eth1", Set.of());
+        cluster.run("/doctor").assertHas(1, "Either the interface's VLAN passes nothing", "Check the VLAN first");
+
+        cluster.reportProblem("b", false, "InterfaceSilent", "eth1", "no other host has replied");
+        assertEquals(List.of("warning interface-unreachable/eth1/silent"), cluster.problems());
+    }
 }

@@ -80,6 +80,12 @@ public final class ClientNetwork {
         segment.dropAllFrames();
     }
 
+    /** Attaches the nodes to a network that drops all frames from the start, as if their switch ports lacked the VLAN. */
+    public void attachWithoutVlan() {
+        segment.dropAllFrames();
+        attach();
+    }
+
     /** Ends all faults. */
     public void heal() {
         segment.heal();

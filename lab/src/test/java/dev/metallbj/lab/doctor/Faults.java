@@ -147,29 +147,72 @@ final class Faults {
     /** Returns the faults that change the addresses or Services on which other rows rely, and so are not combined. */
     static List<List<Fault>> standalone() {
         return Stream.of(
-warning("not-ready-node-with-speaker", "node-down").cause(c -> {
-c.advertiseFrom("node-c");
-c.setKubeletReporting("node-c", false);
-}).mentions("Node node-c is NotReady, but its speaker runs and still announces").suggests("kubectl cordon node-c")
-.fix(c -> c.setKubeletReporting("node-c", true)).cleanup(FaultCluster::restoreConfiguration),
-error("same-internal-ip", "gossip-blocked").cause(c -> c.useSameNodeIp(NAT_ADDRESS))
-.mentions("node-a, node-b and node-c", "the same InternalIP " + NAT_ADDRESS).suggests("--node-ip").detectedWithin(30)
-.fix(c -> { c.lab.nodes().forEach(node -> c.setNodeIp(node.name(), node.addresses().v4())); c.restartAllSpeakers(); })
-.clearedWithin(30)
-.cleanup(c -> c.lab.nodes().forEach(node -> c.network(node.name()).ip("addr", "del", NAT_ADDRESS + "/32", "dev", "lo"))),
-error("dhcp-changes-address", "gossip-address-gone").cause(c -> {
-c.network("node-c").ip("addr", "add", LEASED_ADDRESS + "/32", "dev", "eth0");
-c.restartSpeaker("node-c", Map.of("METALLB_ML_BIND_ADDR", LEASED_ADDRESS));
-c.network("node-c").ip("addr", "del", LEASED_ADDRESS + "/32", "dev", "eth0");
-Await.pause(Fault.DEFAULT_TIMEOUT); // By now, the other speakers report what looks like a firewall.
-})
-.mentions("node-c", LEASED_ADDRESS).fix(c -> c.restartSpeaker("node-c", Map.of())).clearedWithin(30),
-error("k3s-servicelb", "another-controller").cause(FaultCluster::startServiceLb).impact(OUTAGE).mentions("ServiceLB").suggests("--disable servicelb").notInMetric()
-.fix(FaultCluster::stopServiceLb).clearedWithin(45) /* The controller retries every 30 s. */,
-error("local-cilium-ingress", "no-local-endpoint")
-.cause(c -> { c.usePlaceholderEndpoints(); c.setTrafficPolicy("Local"); })
-.impact(OUTAGE).mentions("no ready endpoint is on a known node").suggests("externalTrafficPolicy: Cluster").notInMetric()
-.fix(c -> c.setTrafficPolicy("Cluster")).cleanup(Faults::runPodsEverywhere),
+                        warning("vlan-never-worked", "interface-unreachable")
+                                .cause(c -> {
+                                    c.clientNetwork().attachWithoutVlan();
+                                    c.moveServicesToClientNetwork();
+                                    c.restartSpeaker("node-b", Map.of());
+                                })
+                                .mentions("eth1 of node-a, node-b and node-c", "since the speaker started")
+                                .suggests("VLAN")
+                                .detectedWithin(30)
+                                .fix(c -> c.clientNetwork().heal())
+                                .cleanup(FaultCluster::removeClientNetwork),
+                        warning("not-ready-node-with-speaker", "node-down")
+                                .cause(c -> {
+                                    c.advertiseFrom("node-c");
+                                    c.setKubeletReporting("node-c", false);
+                                })
+                                .mentions("Node node-c is NotReady, but its speaker runs and still announces")
+                                .suggests("kubectl cordon node-c")
+                                .fix(c -> c.setKubeletReporting("node-c", true))
+                                .cleanup(FaultCluster::restoreConfiguration),
+                        error("same-internal-ip", "gossip-blocked")
+                                .cause(c -> c.useSameNodeIp(NAT_ADDRESS))
+                                .mentions("node-a, node-b and node-c", "the same InternalIP " + NAT_ADDRESS)
+                                .suggests("--node-ip")
+                                .detectedWithin(30)
+                                .fix(c -> {
+                                    c.lab.nodes()
+                                            .forEach(node -> c.setNodeIp(
+                                                    node.name(),
+                                                    node.addresses().v4()));
+                                    c.restartAllSpeakers();
+                                })
+                                .clearedWithin(30)
+                                .cleanup(c -> c.lab.nodes()
+                                        .forEach(node -> c.network(node.name())
+                                                .ip("addr", "del", NAT_ADDRESS + "/32", "dev", "lo"))),
+                        error("dhcp-changes-address", "gossip-address-gone")
+                                .cause(c -> {
+                                    c.network("node-c").ip("addr", "add", LEASED_ADDRESS + "/32", "dev", "eth0");
+                                    c.restartSpeaker("node-c", Map.of("METALLB_ML_BIND_ADDR", LEASED_ADDRESS));
+                                    c.network("node-c").ip("addr", "del", LEASED_ADDRESS + "/32", "dev", "eth0");
+                                    Await.pause(Fault.DEFAULT_TIMEOUT); // By now, the other speakers report what looks
+                                    // like a firewall.
+                                })
+                                .mentions("node-c", LEASED_ADDRESS)
+                                .fix(c -> c.restartSpeaker("node-c", Map.of()))
+                                .clearedWithin(30),
+                        error("k3s-servicelb", "another-controller")
+                                .cause(FaultCluster::startServiceLb)
+                                .impact(OUTAGE)
+                                .mentions("ServiceLB")
+                                .suggests("--disable servicelb")
+                                .notInMetric()
+                                .fix(FaultCluster::stopServiceLb)
+                                .clearedWithin(45) /* The controller retries every 30 s. */,
+                        error("local-cilium-ingress", "no-local-endpoint")
+                                .cause(c -> {
+                                    c.usePlaceholderEndpoints();
+                                    c.setTrafficPolicy("Local");
+                                })
+                                .impact(OUTAGE)
+                                .mentions("no ready endpoint is on a known node")
+                                .suggests("externalTrafficPolicy: Cluster")
+                                .notInMetric()
+                                .fix(c -> c.setTrafficPolicy("Cluster"))
+                                .cleanup(Faults::runPodsEverywhere),
                         warning("external-ip", "external-ip")
                                 .cause(c -> c.apply(EXTERNAL_IP_SERVICE.replace("ADDRESS", "192.0.2.210")))
                                 .mentions(

@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -107,6 +108,7 @@ public final class Announcer {
     private volatile boolean isThrottled;
 
     private String unreadyReason = "not started";
+    private Set<String> silentInterfaces = Set.of();
     private Gateways gateways = Gateways.NONE;
     private List<Pool> poolsAtGatewayCheck = List.of();
     private long nextGatewayCheck = Long.MIN_VALUE;
@@ -399,6 +401,7 @@ public final class Announcer {
             metrics.reconciled(dependencies.nanoTime().getAsLong() - result.startedAt());
         }
 
+        reportSilentInterfaces();
         boolean isEvaluated = started && due.isEmpty();
         if (!initialSyncDone && isEvaluated && inputs.mayTakeOver() && planner.isSettled()) {
             initialSyncDone = true;
@@ -434,6 +437,22 @@ public final class Announcer {
             log.idle(table.addresses());
         }
         unreadyReason = findUnreadyReason();
+    }
+
+    private void reportSilentInterfaces() {
+        Set<String> silent = planner.neverAnsweredInterfaces().stream()
+                .filter(name -> inputs.links()
+                        .byName(name)
+                        .filter(link -> !dependencies.open().hasReceivedRequest(link.index()))
+                        .isPresent())
+                .collect(Collectors.toSet());
+        if (!silent.equals(silentInterfaces)) {
+            silentInterfaces.stream()
+                    .filter(name -> !silent.contains(name))
+                    .forEach(name -> planner.interfaceRepaired(name, inputs.now()));
+            silentInterfaces = silent;
+            log.report(new Notice.SilentInterfaces(silent));
+        }
     }
 
     private String findUnreadyReason() {

@@ -14,12 +14,15 @@ import dev.metallbj.controller.status.snapshot.OnDemandState.Announcement;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
 import dev.metallbj.controller.status.snapshot.SpeakerReport;
 import dev.metallbj.controller.status.snapshot.SpeakerReport.NodeProblem;
+import dev.metallbj.text.ProblemFormats;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Turns the faults of the nodes' interfaces into causes. Interfaces with the same name and fault are one problem, which
@@ -40,6 +43,27 @@ final class InterfaceChecks {
         context.nodes.runningReports().values().stream()
                 .flatMap(report -> report.problems().stream().filter(problem -> isUnreachable(report, problem)))
                 .forEach(problem -> addFailure(new Fault(Kind.UNREACHABLE, problem.subject())));
+        Map<String, List<String>> silent = new TreeMap<>();
+        context.nodes
+                .runningReports()
+                .forEach((node, report) -> report.problems().stream()
+                        .filter(problem -> problem.kind().equals(ProblemFormats.SILENT_INTERFACE_KIND))
+                        .forEach(problem -> silent.computeIfAbsent(problem.subject(), _ -> new ArrayList<>())
+                                .add(node)));
+        silent.forEach(this::addSilent);
+    }
+
+    /** This stays a warning, because isolated switch ports look the same until a client sends a request. */
+    private void addSilent(String name, List<String> nodes) {
+        String text = "Interface " + name + " of " + Phrases.and(nodes)
+                + " has carrier, but no other host has replied on it since the speaker started, so IPs that are announced there may be unreachable";
+        context.addOn(
+                nodes,
+                Cause.warning(ProblemCode.INTERFACE_UNREACHABLE, ObjectName.nodes(nodes), text)
+                        .fix(
+                                "check the VLAN, the switch port and the cable of that interface. If the switch isolates its ports on purpose, run `kubectl metallb test` on a client, whose request ends this warning")
+                        .withValue(name)
+                        .groupedBy(name + "/silent"));
     }
 
     private static boolean isUnreachable(SpeakerReport report, NodeProblem problem) {

@@ -1,5 +1,6 @@
 package dev.metallbj.controller.status.check;
 
+import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.ServiceKey;
@@ -61,7 +62,10 @@ final class ReportChecks {
             ProblemCode code = ProblemCode.ofReportedKind(kind);
             boolean isMerged = PER_SERVICE.contains(code) && subjects.size() > 1;
             subjects.forEach((subject, byNode) -> {
-                NodeProblem first = byNode.firstEntry().getValue();
+                NodeProblem reported = byNode.firstEntry().getValue();
+                NodeProblem first = code == ProblemCode.FRAMES_BLOCKED && lacksAddress(byNode.firstKey(), subject)
+                        ? withVlanAsCause(reported)
+                        : reported;
                 if (code == ProblemCode.GATEWAY_ADDRESS) {
                     context.addFor(subject, gateway(first, byNode.keySet()));
                     return;
@@ -116,7 +120,8 @@ final class ReportChecks {
         return switch (ProblemCode.ofReportedKind(problem.kind())) {
             // The anti-spoofing check is acknowledged over UDP.
             case FRAMES_BLOCKED ->
-                report.problems().stream().anyMatch(other -> other.kind().equals("GossipUdpBlocked"));
+                report.problems().stream().anyMatch(other -> other.kind().equals("GossipUdpBlocked"))
+                        || isSilentOnAnyNode(problem.subject());
             // InterfaceChecks knows which IPs need the interface.
             case INTERFACE_UNREACHABLE -> true;
             case ANNOUNCED_OUTSIDE_SUBNET ->
@@ -127,10 +132,38 @@ final class ReportChecks {
                         .filter(ip -> !ip.isV4()
                                 && context.networks.reservingSubnet(ip).isPresent())
                         .isPresent();
-            // NodeChecks reports such a node.
-            case NODE_PROBLEM -> problem.kind().equals(ProblemFormats.UNREADY_MEMBER_KIND);
+            // NodeChecks and InterfaceChecks report these.
+            case NODE_PROBLEM ->
+                problem.kind().equals(ProblemFormats.UNREADY_MEMBER_KIND)
+                        || problem.kind().equals(ProblemFormats.SILENT_INTERFACE_KIND);
             default -> false;
         };
+    }
+
+    /** An anti-spoofing check also fails if the interface of its receiver passes nothing. */
+    private boolean isSilentOnAnyNode(String interfaceName) {
+        return context.nodes.runningReports().values().stream()
+                .flatMap(report -> report.problems().stream())
+                .anyMatch(problem -> problem.kind().equals(ProblemFormats.SILENT_INTERFACE_KIND)
+                        && problem.subject().equals(interfaceName));
+    }
+
+    /** Without an address, a speaker cannot check whether ordinary frames pass. */
+    private boolean lacksAddress(String node, String interfaceName) {
+        Map<String, Set<Cidr>> subnets = context.snapshot.report(node).subnets();
+        return !subnets.isEmpty()
+                && subnets.getOrDefault(interfaceName, Set.of()).isEmpty();
+    }
+
+    private static NodeProblem withVlanAsCause(NodeProblem problem) {
+        return new NodeProblem(
+                problem.isError(),
+                problem.kind(),
+                problem.subject(),
+                "no other node has received a test frame. Either the interface's VLAN passes nothing, so that its IPs are unreachable, or "
+                        + problem.text(),
+                "Check the VLAN first: run `kubectl metallb test` on a client. If the IPs reply, only the switch's filter is at fault. "
+                        + problem.remedy());
     }
 
     private boolean isOutage(String service, String node) {

@@ -94,6 +94,10 @@ final class Capture {
         }
     }
 
+    boolean hasReceivedRequest() {
+        return handler.hasReceivedRequest();
+    }
+
     /** Returns whether the loop has ended unexpectedly, because the interface is gone. */
     boolean hasFailed() {
         return failed;

@@ -67,6 +67,11 @@ public final class Captures implements OpenLinks {
     }
 
     @Override
+    public boolean hasReceivedRequest(int interfaceIndex) {
+        return arp.hasReceivedRequest(interfaceIndex) || ndp.hasReceivedRequest(interfaceIndex);
+    }
+
+    @Override
     public void close() {
         arp.close();
         ndp.close();

@@ -45,6 +45,7 @@ public final class FrameHandler {
     private final byte[] reply;
     private final ReplyRateLimiter allowance = new ReplyRateLimiter();
     private volatile Responder responder;
+    private volatile boolean hasReceivedRequest;
 
     public FrameHandler(Responder responder, CaptureDependencies dependencies, Sender sender) {
         this.dependencies = dependencies;
@@ -56,6 +57,11 @@ public final class FrameHandler {
     /** Replaces the responder, with one for the same protocol, after the interface has changed. Thread-safe. */
     void setResponder(Responder changed) {
         responder = changed;
+    }
+
+    /** Returns whether a request from another host has ever arrived. Thread-safe. */
+    boolean hasReceivedRequest() {
+        return hasReceivedRequest;
     }
 
     /**
@@ -81,6 +87,12 @@ public final class FrameHandler {
         Responder current = responder;
         int length = EthernetFrame.stripPriorityTag(frame, frame.length);
         FrameVerdict verdict = current.respond(frame, length, announced, reply);
+        if (!hasReceivedRequest
+                && (verdict == FrameVerdict.REPLY
+                        || verdict == FrameVerdict.NOT_ANNOUNCED
+                        || verdict == FrameVerdict.OTHER_INTERFACE)) {
+            hasReceivedRequest = true;
+        }
         if (verdict == FrameVerdict.REPLY) {
             sendReply(frame, announced, capturedMillis, startedAt);
         } else {

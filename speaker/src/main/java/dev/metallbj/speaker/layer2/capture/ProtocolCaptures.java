@@ -112,6 +112,12 @@ final class ProtocolCaptures {
         return captures;
     }
 
+    /** As {@link OpenLinks#hasReceivedRequest}. */
+    boolean hasReceivedRequest(int interfaceIndex) {
+        Slot slot = slots.get(interfaceIndex);
+        return slot != null && slot.capture != null && slot.capture.hasReceivedRequest();
+    }
+
     /** As {@link OpenLinks#send}. */
     boolean send(int interfaceIndex, byte[] frame, int length) {
         Slot slot = slots.get(interfaceIndex);

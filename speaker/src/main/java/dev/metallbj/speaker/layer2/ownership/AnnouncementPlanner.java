@@ -251,6 +251,16 @@ public final class AnnouncementPlanner {
         return context.interfaces.failed();
     }
 
+    /** Returns this node's interfaces on which no host has ever replied, although other nodes share their subnet. */
+    public Set<String> neverAnsweredInterfaces() {
+        return context.interfaces.neverAnswered();
+    }
+
+    /** Records that another host has been heard on an interface that was silent until now. */
+    public void interfaceRepaired(String name, long now) {
+        context.standIns.interfaceRepaired(name, now);
+    }
+
     /** Returns the nodes for which this speaker stands in, as it gossips them. */
     public Set<Integer> standsInFor() {
         return context.standIns.gossiped();

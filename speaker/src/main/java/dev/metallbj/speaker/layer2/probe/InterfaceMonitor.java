@@ -8,6 +8,7 @@ import dev.metallbj.speaker.membership.meta.MemberMeta;
 import dev.metallbj.speaker.netlink.Links;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,6 +45,9 @@ public final class InterfaceMonitor {
     private static final long RECOVERY_PERIOD = Duration.ofSeconds(3).toNanos();
 
     private static final int UNICAST_PERIOD = 3;
+    /** About ten seconds of requests. By then, each node has got both a unicast and a broadcast. */
+    private static final int MAX_UNANSWERED_BY_NODES = 12;
+
     private static final int MAX_NODES = 3;
     private static final String GATEWAY = "the gateway";
 
@@ -59,6 +63,9 @@ public final class InterfaceMonitor {
         int position;
         /** The requests to known hosts since the last reply. */
         int unanswered;
+
+        /** The requests to other nodes while no host has ever replied. */
+        int unansweredByNodes;
 
         boolean hasOnePeer;
         boolean isMonitoredByGossip;
@@ -284,6 +291,20 @@ public final class InterfaceMonitor {
     }
 
     /**
+     * Returns the interfaces on which other nodes should reply, but no host ever has. This is no failure, because
+     * isolated switch ports look the same and do reach the clients.
+     */
+    public Set<String> neverAnswered() {
+        Set<String> names = new HashSet<>();
+        checks.forEach((name, check) -> {
+            if (check.known.isEmpty() && check.unansweredByNodes == MAX_UNANSWERED_BY_NODES) {
+                names.add(name);
+            }
+        });
+        return names;
+    }
+
+    /**
      * Returns whether the interface has worked since another node reported a failure, and was not affected itself. A
      * takeover would otherwise help no client.
      */
@@ -304,6 +325,11 @@ public final class InterfaceMonitor {
             List<Host> hosts = isRetry && !known.isEmpty() ? known : check.hosts;
             int pass = check.position / hosts.size();
             Host host = hosts.get(Math.floorMod(check.position++, hosts.size()));
+            if (check.known.isEmpty()
+                    && !host.name.equals(GATEWAY)
+                    && check.unansweredByNodes < MAX_UNANSWERED_BY_NODES) {
+                check.unansweredByNodes++;
+            }
             // The network may drop either form. Unicast comes first, because a proxy's reply to a broadcast can replace
             // the kernel's entry for the host. A host that has never replied gets broadcasts ever more rarely.
             boolean isBroadcast =

@@ -47,6 +47,11 @@ public interface OpenLinks {
      */
     boolean send(int interfaceIndex, byte[] frame, int length);
 
+    /** Returns whether another host's request is known to have arrived on the interface since it was opened. */
+    default boolean hasReceivedRequest(int interfaceIndex) {
+        return false;
+    }
+
     /** Closes all interfaces. */
     void close();
 }

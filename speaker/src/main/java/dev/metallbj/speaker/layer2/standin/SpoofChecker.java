@@ -182,6 +182,13 @@ final class SpoofChecker {
         }
     }
 
+    /** Checks a blocked interface again at once. */
+    void recheck(String interfaceName, long now) {
+        Optional.ofNullable(segments.get(interfaceName))
+                .filter(segment -> segment.isReportedClosed)
+                .ifPresent(segment -> segment.nextCheck = now);
+    }
+
     /** Postpones a check for which there is no witness. */
     void postpone(String interfaceName, long now) {
         Segment segment = segments.get(interfaceName);

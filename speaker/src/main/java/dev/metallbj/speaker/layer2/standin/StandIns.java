@@ -306,6 +306,11 @@ public final class StandIns {
         spoofChecker.moved(ip, now);
     }
 
+    /** Records that a silent interface has begun to pass frames, so that a failed anti-spoofing check is outdated. */
+    public void interfaceRepaired(String interfaceName, long now) {
+        spoofChecker.recheck(interfaceName, now);
+    }
+
     /** Withdraws the Service's {@link #request}. */
     public void release(String service) {
         absent.values().forEach(node -> node.services.remove(service));

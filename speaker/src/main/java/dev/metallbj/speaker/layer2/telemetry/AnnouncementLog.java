@@ -257,7 +257,7 @@ public final class AnnouncementLog {
             return;
         }
         problems.apply(notice);
-        if (notice instanceof Notice.UnreadyMembers) {
+        if (notice instanceof Notice.UnreadyMembers || notice instanceof Notice.SilentInterfaces) {
             return; // It is not logged, and a queued entry would end the postponement of other output.
         }
         if (!(notice instanceof ConflictEnded over) || over.isSolved()) {

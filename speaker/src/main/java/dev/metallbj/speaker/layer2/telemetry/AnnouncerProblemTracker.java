@@ -64,6 +64,15 @@ final class AnnouncerProblemTracker {
                         "this node is NotReady, but its speaker still runs",
                         "Repair or cordon the node"));
             }
+            case Notice.SilentInterfaces(Set<String> names) -> {
+                changed |= present.keySet().removeIf(key -> key.kind.equals(ProblemFormats.SILENT_INTERFACE_KIND));
+                names.forEach(name -> begin(
+                        Severity.WARNING,
+                        ProblemFormats.SILENT_INTERFACE_KIND,
+                        name,
+                        "no other host has replied on this interface since the speaker started",
+                        UNREACHABLE_FIX));
+            }
             case Notice.DuplicateEnded over -> end(DUPLICATE, over.ip().toString());
             case Notice.SpoofCheckResult(String interfaceName, boolean isOpen)
             when isOpen -> end(BLOCKED, interfaceName);

@@ -100,6 +100,7 @@ public final class OwnershipMetrics {
                     Notice.Unannounced _,
                     Notice.DuplicateEnded _,
                     Notice.GatewaysInPools _,
+                    Notice.SilentInterfaces _,
                     Notice.UnreadyMembers _,
                     Notice.SpoofCheckResult _,
                     Notice.Transition _,
