@@ -57,7 +57,7 @@ public interface ClusterView extends KubeletView {
      */
     Members members();
 
-    /** Returns the last valid configuration. */
+    /** Returns the usable pools and advertisements. */
     Config config();
 
     /** Returns whether the pool is advertised by BGP, in which case it needs no L2Advertisement. */
