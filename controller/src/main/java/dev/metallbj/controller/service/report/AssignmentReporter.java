@@ -187,7 +187,8 @@ public final class AssignmentReporter {
                 + change.write().pool().map(pool -> " of pool \"" + pool + "\"").orElse("")
                 + ". Two installations manage the same loadBalancerClass: give one of them a different"
                 + " class (--lb-class, or the chart value loadBalancerClass), or remove one. To find them,"
-                + " run kubectl get deployments -A. Until then, this controller retries every "
+                + " run kubectl get deployments -A. If the IPs are node addresses, k3s's ServiceLB assigns them: start every"
+                + " k3s server with --disable servicelb. Until then, this controller retries every "
                 + RepeatedWriteLimiter.RETRY_INTERVAL.toSeconds()
                 + " s";
         recorder.record(
