@@ -2,43 +2,42 @@ package dev.metallbj.controller.allocator;
 
 import dev.metallbj.config.IpAddress;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** An IP that is in use, with the Services that use it and the rules for sharing it. */
+/**
+ * An IP that is in use, with the Services that use it and the rules for sharing it. The users can conflict, because a
+ * stored status is recorded unconditionally.
+ */
 final class AddressUse {
     private final IpAddress address;
     // An immutable list that is replaced on change, because nearly every IP has only one Service.
-    private List<Assignment> users = List.of();
-    // The Service on each port, only for a shared IP. With one Service, its short port list is as fast and needs no
-    // extra memory.
-    private @Nullable Map<ServicePort, Assignment> holders;
-    private SharingKey sharing = SharingKey.NONE;
-    private PoolRange range;
+    private List<AddressUser> users = List.of();
+    private @Nullable PoolRange range;
     private boolean occupied;
 
-    AddressUse(IpAddress address, PoolRange range) {
+    AddressUse(IpAddress address) {
         this.address = address;
-        this.range = range;
     }
 
     IpAddress address() {
         return address;
     }
 
+    /** Returns the range that contains the IP; null if it is in no pool. */
+    @Nullable
     PoolRange range() {
         return range;
     }
 
-    void moveTo(PoolRange newRange) {
+    void moveTo(@Nullable PoolRange newRange) {
         range = newRange;
     }
 
-    /** Returns the value of the annotation under which the IP is shared; empty if it is not. */
+    /** Returns the sharing key of the latest user, which a Service needs to join; empty if it has none. */
     String sharingKey() {
-        return sharing.key();
+        return users.getLast().sharing().key();
     }
 
     /**
@@ -50,161 +49,125 @@ final class AddressUse {
         return occupied;
     }
 
-    boolean hasUsers() {
-        return !users.isEmpty();
+    List<AddressUser> users() {
+        return users;
     }
 
-    /** Adds a Service. Its sharing key then determines which Services may join. */
-    void addUser(Assignment user) {
-        List<Assignment> more = new ArrayList<>(users);
+    void addUser(AddressUser user) {
+        List<AddressUser> more = new ArrayList<>(users);
         more.add(user);
         users = List.copyOf(more);
-        sharing = user.sharing();
         occupied = true;
-        indexPorts(user);
     }
 
-    /** Removes a Service. */
-    void removeUser(Assignment user) {
-        List<Assignment> fewer = new ArrayList<>(users);
+    void removeUser(AddressUser user) {
+        List<AddressUser> fewer = new ArrayList<>(users);
         fewer.remove(user);
         users = List.copyOf(fewer);
-        if (holders != null) {
-            for (ServicePort port : user.ports()) {
-                holders.remove(port);
-            }
-        }
-        if (users.size() <= 1) {
-            holders = null;
-        }
-        occupied = anyPortInUse();
+        occupied = users.stream().anyMatch(other -> !other.ports().isEmpty());
     }
 
-    /** Replaces an assignment with another one of the same Service. */
-    void replace(Assignment old, Assignment replacement) {
-        List<Assignment> others = new ArrayList<>(users);
+    /** Replaces a user with one that has the same Service, ports and sharing key. */
+    void replace(AddressUser old, AddressUser replacement) {
+        List<AddressUser> others = new ArrayList<>(users);
         others.set(others.indexOf(old), replacement);
         users = List.copyOf(others);
-        if (holders != null) {
-            addPorts(holders, replacement);
-        }
     }
 
-    /** Returns whether another Service may join, which needs compatible sharing keys and no common port. */
-    boolean admits(AllocationRequest request) {
-        for (ServicePort port : request.ports()) {
-            if (holder(port) != null) {
-                return false;
+    /**
+     * Returns the users with which the Service must be able to share the IP. If its status lists the IP, those are only
+     * the Services that hold the IP: reservations and the Services that caused a conflict give way.
+     */
+    private List<AddressUser> competitors(ServiceKey service) {
+        List<AddressUser> others = new ArrayList<>();
+        boolean isListed = false;
+        for (AddressUser user : users) {
+            if (!user.service().equals(service)) {
+                others.add(user);
+            } else if (user instanceof StoredAddresses own) {
+                isListed = own.listed().contains(address);
             }
         }
-        return conflictingKey(request) == null;
+        if (isListed) {
+            others.removeIf(user -> !(user instanceof StoredAddresses stored && stored.holds(address)));
+        }
+        return occupied ? others : List.of();
+    }
+
+    /** Returns whether the Service may use the IP, which needs compatible sharing keys and no common port. */
+    boolean admits(AllocationRequest request) {
+        return conflicting(competitors(request.service()), request).isEmpty();
+    }
+
+    /** Returns the other Services that cannot share the IP with this one, whichever of them would have to leave. */
+    List<ServiceKey> conflictingServices(AllocationRequest request) {
+        return services(conflicting(users, request));
     }
 
     /** Returns the sharing key that keeps the Service from joining, or null. */
     @Nullable
     SharingKey conflictingKey(AllocationRequest request) {
-        if (!sharing.hasSameKey(request.sharing())) {
-            return sharing;
-        }
-        // Mixed backends need the consent of every Service.
-        for (Assignment user : users) {
-            if (!user.service().equals(request.service())
-                    && user.sharing().hasSameKey(sharing)
-                    && !user.sharing().sharesWith(request.sharing())) {
+        for (AddressUser user : competitors(request.service())) {
+            if (!user.sharing().sharesWith(request.sharing())) {
                 return user.sharing();
             }
         }
         return null;
     }
 
-    /**
-     * Returns why the Service may not use the IP, or null if it may. The only user of an IP may change its sharing key.
-     */
+    /** Returns why the Service may not use the IP, or null if it may. */
     @Nullable
     AllocationError findConflict(AllocationRequest request) {
-        if (!occupied) {
-            return null;
-        }
         SharingKey theirs = conflictingKey(request);
-        if (theirs != null) {
-            List<ServiceKey> others = othersThan(request.service());
-            if (!others.isEmpty()) {
-                return new AllocationError.AddressInUse(request.service(), address, others, theirs, request.sharing());
-            }
+        if (theirs == null) {
+            return portConflict(request);
         }
-        return portConflict(request);
+        List<ServiceKey> others = services(competitors(request.service()));
+        return new AllocationError.AddressInUse(request.service(), address, others, theirs, request.sharing());
     }
 
     /** Returns whether the Service could join if it had the sharing key and traffic policy of the current users. */
     boolean couldShareWithSameKey(AllocationRequest request) {
-        return !sharing.key().isEmpty() && !request.sharing().key().isEmpty() && portConflict(request) == null;
+        return !request.sharing().key().isEmpty()
+                && competitors(request.service()).stream()
+                        .noneMatch(user -> user.sharing().key().isEmpty())
+                && portConflict(request) == null;
     }
 
     private @Nullable AllocationError portConflict(AllocationRequest request) {
-        ServicePort first = null;
-        ServiceKey user = request.service();
-        int taken = 0;
-        for (ServicePort port : request.ports()) {
-            Assignment holder = holder(port);
-            if (holder != null && !holder.service().equals(request.service())) {
-                if (first == null) {
-                    first = port;
-                    user = holder.service();
-                }
-                taken++;
-            }
-        }
-        return first == null ? null : new AllocationError.PortInUse(address, first, user, taken - 1);
+        List<AddressUser> others = conflicting(competitors(request.service()), request);
+        List<ServicePort> taken = request.ports().stream()
+                .filter(port -> others.stream().anyMatch(user -> user.ports().contains(port)))
+                .toList();
+        return others.stream()
+                .filter(user -> !taken.isEmpty() && user.ports().contains(taken.getFirst()))
+                .findFirst()
+                .map(user -> new AllocationError.PortInUse(address, taken.getFirst(), user.service(), taken.size() - 1))
+                .orElse(null);
     }
 
-    /** Returns the other Services that use the IP, in order. */
-    List<ServiceKey> othersThan(ServiceKey service) {
-        List<ServiceKey> others = new ArrayList<>();
-        for (Assignment user : users) {
-            if (!user.service().equals(service)) {
-                others.add(user.service());
+    private static List<AddressUser> conflicting(List<AddressUser> candidates, AllocationRequest request) {
+        Set<ServicePort> ports = Set.copyOf(request.ports());
+        List<AddressUser> found = new ArrayList<>();
+        for (AddressUser user : candidates) {
+            if (!user.service().equals(request.service())
+                    && (!user.sharing().sharesWith(request.sharing()) || hasAny(user, ports))) {
+                found.add(user);
             }
         }
-        others.sort(null);
-        return others;
+        return found;
     }
 
-    private @Nullable Assignment holder(ServicePort port) {
-        if (holders != null) {
-            return holders.get(port);
-        }
-        for (Assignment user : users) {
-            if (user.ports().contains(port)) {
-                return user;
-            }
-        }
-        return null;
-    }
-
-    private void indexPorts(Assignment user) {
-        if (holders != null) {
-            addPorts(holders, user);
-        } else if (users.size() > 1) {
-            Map<ServicePort, Assignment> all = new HashMap<>();
-            for (Assignment each : users) {
-                addPorts(all, each);
-            }
-            holders = all;
-        }
-    }
-
-    private static void addPorts(Map<ServicePort, Assignment> holders, Assignment user) {
+    private static boolean hasAny(AddressUser user, Set<ServicePort> ports) {
         for (ServicePort port : user.ports()) {
-            holders.put(port, user);
-        }
-    }
-
-    private boolean anyPortInUse() {
-        for (Assignment user : users) {
-            if (!user.ports().isEmpty()) {
+            if (ports.contains(port)) {
                 return true;
             }
         }
         return false;
+    }
+
+    private static List<ServiceKey> services(List<AddressUser> users) {
+        return users.stream().map(AddressUser::service).distinct().sorted().toList();
     }
 }

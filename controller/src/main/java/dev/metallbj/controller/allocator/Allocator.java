@@ -13,14 +13,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Assigns IPs to Services (behaviour 4).
+ *
+ * <p>A Service occupies the IPs of its stored status, which the caller passes to {@link #record}, until a later revision
+ * drops them. An {@link Assignment} only adds a reservation, which gives way to another Service's status.
  *
  * <p>Not thread-safe: it belongs to the reconciler thread. A rejected request changes nothing. An allocation or a
  * release costs O(log n) in the IPs in use and the pool's entries, regardless of the pool's size.
@@ -35,6 +38,7 @@ public final class Allocator {
     public record PoolChange(boolean changed, List<Assignment> lost) {}
 
     private final Map<ServiceKey, Assignment> assignments = new HashMap<>();
+    private final Map<ServiceKey, StoredAddresses> stored = new HashMap<>();
     private final Map<IpAddress, AddressUse> uses = new HashMap<>();
     private PoolTable pools = new PoolTable(List.of(), Map.of());
     private Map<IpAddress, String> nodeByIp = Map.of();
@@ -94,11 +98,69 @@ public final class Allocator {
     }
 
     private void setAside(IpAddress address) {
-        AddressUse use = uses.get(address);
         PoolRange range = pools.rangeOf(address);
-        if (range != null && (use == null || !use.occupied())) {
+        if (range != null && !useOf(address).occupied()) {
             range.markLastResort(address);
         }
+    }
+
+    /**
+     * Records a stored revision of a Service, even if its IPs are in no pool or conflict with other Services. If they
+     * conflict with a status that was recorded earlier, this Service is the one that may not keep them.
+     *
+     * @param listed the IPs in its status
+     * @param sent the IPs of a write that may have replaced this revision
+     */
+    public OccupancyChange record(AllocationRequest request, List<IpAddress> listed, List<IpAddress> sent) {
+        ServiceKey service = request.service();
+        StoredAddresses old = stored.get(service);
+        boolean isSameUser = old != null && old.matches(request);
+        if (old != null
+                && isSameUser
+                && old.listed().equals(listed)
+                && old.sent().equals(sent)) {
+            return new OccupancyChange(service, Map.of(), List.of());
+        }
+        List<IpAddress> left = new ArrayList<>(removeStored(service));
+        StoredAddresses now = new StoredAddresses(service, request.ports(), request.sharing(), listed, List.of(), sent);
+        List<IpAddress> addresses = now.addresses();
+        if (!addresses.isEmpty()) {
+            stored.put(service, now);
+            addresses.forEach(address -> changeUse(address, use -> use.addUser(now)));
+            setDisputed(
+                    now,
+                    listed.stream().filter(ip -> !useOf(ip).admits(request)).toList());
+        }
+        left.removeIf(address -> isSameUser && addresses.contains(address));
+        return new OccupancyChange(service, withPools(left), conflictingServices(request, listed));
+    }
+
+    /** Removes the status and the assignment of a Service that was deleted or is no longer managed. */
+    public OccupancyChange forget(ServiceKey service) {
+        List<IpAddress> left = new ArrayList<>(removeStored(service));
+        unassign(service).ifPresent(assignment -> left.addAll(assignment.addresses()));
+        return new OccupancyChange(service, withPools(left), List.of());
+    }
+
+    /** Returns the other Services on these IPs that cannot share them with this Service. */
+    public List<ServiceKey> conflictingServices(AllocationRequest request, List<IpAddress> addresses) {
+        List<ServiceKey> others = new ArrayList<>();
+        for (IpAddress address : addresses) {
+            others.addAll(useOf(address).conflictingServices(request));
+        }
+        return others;
+    }
+
+    /** Returns whether the sharing rules allow the Service to have these IPs, regardless of the pools. */
+    public boolean mayShare(AllocationRequest request, List<IpAddress> addresses) {
+        return addresses.stream().allMatch(address -> useOf(address).admits(request));
+    }
+
+    /** Returns the pool of these IPs if its {@code serviceAllocation} allows the Service to have them. */
+    public Optional<String> allowedPoolOf(AllocationRequest request, List<IpAddress> addresses) {
+        return Optional.ofNullable(pools.poolOf(addresses))
+                .filter(pool -> pool.obstacleToRequest(request) == null)
+                .map(AllocatorPool::name);
     }
 
     /** Assigns exactly these IPs, in this order, and releases the Service's previous ones. */
@@ -111,6 +173,14 @@ public final class Allocator {
         AllocationError failure = checkAssignment(request, addresses, pool);
         if (failure != null) {
             return failure;
+        }
+        StoredAddresses status = stored.get(request.service());
+        if (status != null) {
+            setDisputed(
+                    status,
+                    status.disputed().stream()
+                            .filter(ip -> !addresses.contains(ip))
+                            .toList());
         }
         Assignment old = assignments.get(request.service());
         Assignment wanted = new Assignment(
@@ -179,7 +249,7 @@ public final class Allocator {
         return assign(request, List.of(existing, chosen));
     }
 
-    /** Releases the Service's IPs and returns its previous assignment. */
+    /** Ends and returns the Service's assignment. The IPs in its status stay occupied. */
     public Optional<Assignment> unassign(ServiceKey service) {
         Assignment assignment = assignments.get(service);
         if (assignment != null) {
@@ -192,10 +262,13 @@ public final class Allocator {
         return Optional.ofNullable(assignments.get(service));
     }
 
-    /** Returns the other Services that use this IP, sorted by namespace and name. */
-    public List<ServiceKey> otherUsersOf(IpAddress address, ServiceKey service) {
-        AddressUse use = uses.get(address);
-        return use == null ? List.of() : use.othersThan(service);
+    /** Returns the Services to which this IP is assigned, sorted by namespace and name. */
+    public List<ServiceKey> assignedServices(IpAddress address) {
+        return useOf(address).users().stream()
+                .filter(Assignment.class::isInstance)
+                .map(AddressUser::service)
+                .sorted()
+                .toList();
     }
 
     /** Returns the pool that may assign all these IPs, if there is one. */
@@ -233,11 +306,6 @@ public final class Allocator {
         return !pools.byName().isEmpty();
     }
 
-    /** Returns a copy of the pool names. */
-    public Set<String> poolNames() {
-        return Set.copyOf(pools.names());
-    }
-
     public boolean hasPool(String name) {
         return pools.byName(name) != null;
     }
@@ -247,13 +315,7 @@ public final class Allocator {
      * sharing key, and no ports conflict.
      */
     public boolean couldShareWithSameKey(AllocationRequest request, List<IpAddress> addresses) {
-        for (IpAddress address : addresses) {
-            AddressUse use = uses.get(address);
-            if (use != null && !use.couldShareWithSameKey(request)) {
-                return false;
-            }
-        }
-        return true;
+        return addresses.stream().allMatch(address -> useOf(address).couldShareWithSameKey(request));
     }
 
     /** Returns the counters of every pool, by name. Takes O(n) time in the number of pools. */
@@ -283,8 +345,7 @@ public final class Allocator {
             return new AllocationError.SameFamily(addresses.get(0), addresses.get(1));
         }
         for (IpAddress address : addresses) {
-            AddressUse use = uses.get(address);
-            AllocationError failure = use == null ? null : use.findConflict(request);
+            AllocationError failure = useOf(address).findConflict(request);
             if (failure != null) {
                 return failure;
             }
@@ -386,60 +447,82 @@ public final class Allocator {
     }
 
     private boolean occupies(Assignment assignment) {
-        for (IpAddress address : assignment.addresses()) {
-            AddressUse use = uses.get(address);
-            if (use == null
-                    || !use.occupied()
-                    || !use.sharingKey().equals(assignment.sharing().key())) {
-                return false;
-            }
-        }
-        return true;
+        return assignment.addresses().stream().map(this::useOf).allMatch(AddressUse::occupied);
     }
 
     private void addAssignment(Assignment assignment) {
         assignments.put(assignment.service(), assignment);
-        for (IpAddress address : assignment.addresses()) {
-            AddressUse use = uses.get(address);
-            if (use == null) {
-                PoolRange range = pools.rangeOf(address);
-                if (range == null) {
-                    throw new IllegalStateException(address + " is in no pool");
-                }
-                use = new AddressUse(address, range);
-                uses.put(address, use);
-                range.owner().addressAssigned();
-            }
-            boolean wasOccupied = use.occupied();
-            use.addUser(assignment);
-            if (!wasOccupied) {
-                use.range().occupy(use);
-            }
-        }
+        assignment.addresses().forEach(address -> changeUse(address, use -> use.addUser(assignment)));
         poolOf(assignment).serviceAdded();
     }
 
     private void release(Assignment assignment) {
         assignments.remove(assignment.service());
-        for (IpAddress address : assignment.addresses()) {
-            AddressUse use = uses.get(address);
-            if (use == null) {
-                throw new IllegalStateException(address + " is not in use");
-            }
-            boolean wasOccupied = use.occupied();
-            use.removeUser(assignment);
-            if (wasOccupied && !use.occupied()) {
-                use.range().vacate(use);
-                if (nodeByIp.containsKey(address)) {
-                    use.range().markLastResort(address);
-                }
-            }
-            if (!use.hasUsers()) {
-                uses.remove(address);
-                use.range().owner().addressReleased();
+        assignment.addresses().forEach(address -> changeUse(address, use -> use.removeUser(assignment)));
+        poolOf(assignment).serviceRemoved();
+    }
+
+    private List<IpAddress> removeStored(ServiceKey service) {
+        StoredAddresses old = stored.remove(service);
+        if (old == null) {
+            return List.of();
+        }
+        old.addresses().forEach(address -> changeUse(address, use -> use.removeUser(old)));
+        return old.addresses();
+    }
+
+    private void setDisputed(StoredAddresses status, List<IpAddress> disputed) {
+        if (!disputed.equals(status.disputed())) {
+            StoredAddresses changed = status.withDisputed(disputed);
+            stored.put(status.service(), changed);
+            status.addresses().forEach(address -> useOf(address).replace(status, changed));
+        }
+    }
+
+    private Map<IpAddress, String> withPools(List<IpAddress> addresses) {
+        Map<IpAddress, String> poolByAddress = new HashMap<>();
+        addresses.forEach(ip -> poolByAddress.put(ip, poolOf(List.of(ip)).orElse("")));
+        return poolByAddress;
+    }
+
+    /** Returns the use of an IP, which has no users if the IP is free. */
+    private AddressUse useOf(IpAddress address) {
+        AddressUse use = uses.get(address);
+        return use == null ? new AddressUse(address) : use;
+    }
+
+    /** Changes the users of an IP, and updates its pool's free IPs, sharing groups and counters. */
+    private void changeUse(IpAddress address, Consumer<AddressUse> change) {
+        AddressUse use = useOf(address);
+        PoolRange range = use.range();
+        if (range != null) {
+            range.owner().addressReleased();
+            if (use.occupied()) {
+                range.vacate(use);
             }
         }
-        poolOf(assignment).serviceRemoved();
+        boolean wasOccupied = use.occupied();
+        change.accept(use);
+        if (use.users().isEmpty()) {
+            uses.remove(address);
+        } else {
+            uses.put(address, use);
+            enterInPool(use);
+        }
+        if (wasOccupied && nodeByIp.containsKey(address)) {
+            setAside(address);
+        }
+    }
+
+    private void enterInPool(AddressUse use) {
+        PoolRange range = pools.rangeOf(use.address());
+        use.moveTo(range);
+        if (range != null) {
+            range.owner().addressAssigned();
+            if (use.occupied()) {
+                range.occupy(use);
+            }
+        }
     }
 
     private AllocatorPool poolOf(Assignment assignment) {
@@ -454,27 +537,12 @@ public final class Allocator {
         Assignment renamed = new Assignment(
                 assignment.service(), pool, assignment.addresses(), assignment.ports(), assignment.sharing());
         assignments.put(assignment.service(), renamed);
-        for (IpAddress address : assignment.addresses()) {
-            AddressUse use = uses.get(address);
-            if (use != null) {
-                use.replace(assignment, renamed);
-            }
-        }
+        assignment.addresses().forEach(address -> useOf(address).replace(assignment, renamed));
     }
 
     private void switchTo(PoolTable next) {
         pools = next;
-        for (AddressUse use : uses.values()) {
-            PoolRange range = next.rangeOf(use.address());
-            if (range == null) {
-                throw new IllegalStateException(use.address() + " is in no pool");
-            }
-            use.moveTo(range);
-            range.owner().addressAssigned();
-            if (use.occupied()) {
-                range.occupy(use);
-            }
-        }
+        uses.values().forEach(this::enterInPool);
         nodeByIp.keySet().forEach(this::setAside);
         for (Assignment assignment : assignments.values()) {
             poolOf(assignment).serviceAdded();

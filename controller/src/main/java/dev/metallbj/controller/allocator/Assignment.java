@@ -13,4 +13,4 @@ import java.util.List;
  */
 public record Assignment(
         ServiceKey service, String pool, List<IpAddress> addresses, List<ServicePort> ports, SharingKey sharing)
-        implements Allocation {}
+        implements Allocation, AddressUser {}

@@ -2,6 +2,7 @@ package dev.metallbj.controller.allocator;
 
 import dev.metallbj.config.IpAddress;
 import java.util.Comparator;
+import java.util.Objects;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SharingGroup {
     private static final Comparator<AddressUse> ORDER = (a, b) -> {
-        int byEntry = Integer.compare(a.range().index(), b.range().index());
+        int byEntry = Integer.compare(entryOf(a), entryOf(b));
         return byEntry != 0 ? byEntry : a.address().compareTo(b.address());
     };
 
@@ -60,8 +61,12 @@ final class SharingGroup {
         return uses.isEmpty() ? null : uses.first().findConflict(request);
     }
 
+    private static int entryOf(AddressUse use) {
+        return Objects.requireNonNull(use.range()).index();
+    }
+
     private static boolean isBefore(AddressUse use, PoolRange range, IpAddress address) {
-        int index = use.range().index();
+        int index = entryOf(use);
         return index < range.index() || index == range.index() && use.address().compareTo(address) < 0;
     }
 }

@@ -1,19 +1,22 @@
 package dev.metallbj.controller.service;
 
-import dev.metallbj.config.Config;
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.Allocator;
 import dev.metallbj.controller.allocator.Allocator.PoolChange;
+import dev.metallbj.controller.allocator.OccupancyChange;
 import dev.metallbj.controller.allocator.PoolCounters;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.service.plan.Plan;
 import dev.metallbj.controller.service.plan.ServicePlanner;
 import dev.metallbj.controller.service.plan.Waiting;
 import dev.metallbj.controller.service.plan.WaitingServices;
+import dev.metallbj.controller.service.pool.PoolConfiguration;
 import dev.metallbj.controller.service.report.AssignmentReporter;
 import dev.metallbj.controller.service.report.PoolChoiceLog;
 import dev.metallbj.controller.service.request.AssignedCondition;
+import dev.metallbj.controller.service.request.ParsedAddresses;
 import dev.metallbj.controller.service.request.ServiceEvent;
 import dev.metallbj.controller.service.request.ServiceView;
 import dev.metallbj.controller.service.request.ServiceViews;
@@ -30,6 +33,7 @@ import dev.metallbj.controller.service.write.StatusWriter;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -46,8 +50,9 @@ import java.util.stream.Stream;
  * Reconciles Services during one leadership term, and owns that term's allocator. All methods are called on the
  * reconciler thread.
  *
- * <p>Nothing is decided before the first configuration. The loop then reads every status before it assigns any IP, so
- * no Service loses its IP in a restart.
+ * <p>Nothing is decided before the first configuration. The loop then records every status before it assigns any IP, so
+ * no Service loses its IP in a restart. An event only names a Service; the loop compares the cache with what it has
+ * recorded, so late and repeated events do no harm.
  */
 final class AssignmentLoop implements StatusWriteQueue.Owner {
 
@@ -66,6 +71,8 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     private final Runnable onChange;
     // The Services to reconcile, in order. Planning a Service can add more, which avoids recursion.
     private final SequencedSet<ServiceKey> workQueue = new LinkedHashSet<>();
+    // The hash of each recorded Service's UID, which takes a quarter of the memory of the UID.
+    private final Map<ServiceKey, Integer> uids = new HashMap<>();
     // The times for which a timer is already scheduled.
     private final Set<Long> gracePeriodEnds = new HashSet<>();
     private boolean refillScheduled;
@@ -121,33 +128,26 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     }
 
     /**
-     * Applies new pools and reconciles every Service. Those with an IP come first, so that they keep it, and the others
-     * follow in creation order. Returns at once if the change affects no pool, such as a namespace label that no pool
-     * selects.
-     *
-     * @param namespaces every namespace with its labels
+     * Applies new pools and reconciles every Service. Returns at once if the change affects no pool, such as a namespace
+     * label that no pool selects.
      */
-    void configure(Config config, Map<String, Map<String, String>> namespaces) {
+    void configure(PoolConfiguration configuration) {
         if (phase == Phase.ENDED) {
             return;
         }
-        PoolChange change = allocator.setPools(config.pools(), namespaces);
-        homes.configure(config.pools(), change.lost());
-        if (phase == Phase.RUNNING && !change.changed()) {
+        List<Pool> pools = configuration.config().pools();
+        PoolChange change = allocator.setPools(pools, configuration.namespaces());
+        homes.configure(pools, change.lost());
+        boolean problemChanged = planner.poolsChanged(pools, configuration.problem(), thread.nanoTime());
+        if (phase == Phase.RUNNING && !change.changed() && !problemChanged) {
             return;
         }
         if (!allocator.hasPools()) {
             legacyConfig.checkIfDue(); // It logs a warning even if no Service is pending.
         }
-        List<ServiceView> managed = managedServices();
-        planner.poolsChanged(thread.nanoTime());
-        planner.adopt(managed);
-        homes.adopt(managed);
         if (phase == Phase.WITHOUT_CONFIGURATION) {
             phase = Phase.FIRST_PASS;
         }
-        managed.sort(ServicePlanner.ASSIGNED_FIRST);
-        managed.forEach(service -> workQueue.add(service.key()));
         reconcileAll();
     }
 
@@ -167,18 +167,27 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         }
     }
 
+    /** Records all Services before it plans any. */
     private void reconcileAll() {
-        if (!suspended) {
-            drainWorkQueue();
-            phase = Phase.RUNNING;
+        if (suspended || phase == Phase.WITHOUT_CONFIGURATION || phase == Phase.ENDED) {
+            return;
         }
+        List<ServiceView> managed = managedServices();
+        Set<ServiceKey> gone = new HashSet<>(uids.keySet());
+        managed.forEach(service -> gone.remove(service.key()));
+        gone.forEach(this::release);
+        planner.adopt(managed, this::record);
+        homes.adopt(managed);
+        managed.sort(ServicePlanner.ASSIGNED_FIRST);
+        workQueue.clear();
+        managed.forEach(service -> workQueue.add(service.key()));
+        drainWorkQueue();
+        phase = Phase.RUNNING;
     }
 
-    /** Reconciles a Service that was created or changed. */
+    /** Reconciles a Service that was created, changed or deleted. */
     void changed(ServiceKey service) {
-        if (suspended && phase != Phase.WITHOUT_CONFIGURATION) {
-            workQueue.add(service);
-        } else if (phase == Phase.RUNNING) {
+        if (!suspended && phase == Phase.RUNNING) {
             process(service, true);
             drainWorkQueue();
         }
@@ -209,27 +218,16 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         return homes.rebalanceRequests(managedServices());
     }
 
-    /** Suspends decisions while the cache is incomplete. Changes are queued until {@link #resume}. */
+    /** Suspends decisions until {@link #resume}, because the cache is incomplete. */
     void suspend() {
         suspended = true;
         services.forgetResponses();
     }
 
-    /** Reconciles the changes that were queued since {@link #suspend}. */
+    /** Reconciles every Service after {@link #suspend}. */
     void resume() {
         suspended = false;
-        if (phase != Phase.WITHOUT_CONFIGURATION) {
-            reconcileAll();
-        }
-    }
-
-    /** Releases the IPs of a deleted Service immediately. */
-    void deleted(ServiceKey service) {
-        services.forget(service);
-        if (phase != Phase.WITHOUT_CONFIGURATION) {
-            release(service);
-            drainWorkQueue();
-        }
+        reconcileAll();
     }
 
     /** Ends the loop permanently. A write that is in flight is still reported if it succeeds. */
@@ -255,11 +253,6 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     @Override
     public void unconfirmed(StatusChange change) {
         reporter.unconfirmed(change);
-    }
-
-    @Override
-    public void outdated(Service latest) {
-        services.recordResponse(latest);
     }
 
     @Override
@@ -332,17 +325,50 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     /** Reconciles a Service, unless it is not ours or must wait for a write or for the hint about missing pools. */
     private void process(ServiceKey key, boolean urgent) {
         Optional<Service> latest = services.latest(key);
-        if (latest.isEmpty()) {
-            return; // A separate event reports the deletion.
-        }
-        ServiceView request = ServiceViews.of(latest.get());
-        if (writes.postponed(key)) {
-            reserve(latest.get(), request);
-        } else if (!planner.isManaged(request)) {
+        Optional<ServiceView> managed = latest.map(ServiceViews::of).filter(planner::isManaged);
+        if (managed.isEmpty()) {
             release(key);
-        } else if (allocator.hasPools() || !request.isLoadBalancer() || !legacyConfig.postponed(key)) {
+            return;
+        }
+        ServiceView request = managed.get();
+        // The cache can be ahead of the events, and a conflict with an older revision may never have been stored.
+        allocator
+                .conflictingServices(request.allocationRequest(), request.addresses())
+                .forEach(this::recordLatest);
+        record(request);
+        if (writes.postponed(key)) {
+            // A younger Service could otherwise take the IP of a pending Service whose condition is being written.
+            waiting.waiting(key).ifPresent(_ -> plan(request));
+        } else if (!repeatUnconfirmed(request)
+                && (allocator.hasPools() || !request.isLoadBalancer() || !legacyConfig.postponed(key))) {
             reconcile(latest.get(), request, urgent);
         }
+    }
+
+    private boolean repeatUnconfirmed(ServiceView service) {
+        return writes.repeatUnconfirmed(
+                service, ips -> allocator.mayShare(service.allocationRequest(), ParsedAddresses.skipMalformed(ips)));
+    }
+
+    private void recordLatest(ServiceKey key) {
+        services.latest(key)
+                .map(ServiceViews::of)
+                .filter(planner::isManaged)
+                .ifPresentOrElse(this::record, () -> release(key));
+    }
+
+    /** Records what this revision of the Service occupies, and queues the Services that its change affects. */
+    private void record(ServiceView service) {
+        ServiceKey key = service.key();
+        int uid = service.uid().hashCode();
+        if (uids.getOrDefault(key, uid) != uid) {
+            release(key);
+        }
+        uids.put(key, uid);
+        OccupancyChange change = planner.record(service, writes.sentIps(service));
+        homes.forgetUnassigned(change.released().keySet());
+        workQueue.addAll(change.conflicting());
+        workQueue.addAll(waiting.afterChange(change));
     }
 
     /**
@@ -376,7 +402,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
 
     private Plan plan(ServiceView view) {
         Plan plan = planner.plan(view, thread.nanoTime());
-        homes.forgetReleased(plan);
+        plan.before().ifPresent(before -> homes.forgetUnassigned(before.addresses()));
         workQueue.addAll(waiting.after(view, plan));
         if (plan.waiting().isPresent() && plan.waiting().get() instanceof Waiting.ForGracePeriod grace) {
             reconcileAgainAt(grace.until());
@@ -397,21 +423,11 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         }
     }
 
-    /**
-     * Reserves an IP for a pending Service whose write is in flight, because a younger Service could otherwise take it.
-     * Nothing is written until the Service is reconciled again.
-     */
-    private void reserve(Service service, ServiceView view) {
-        if (waiting.waiting(view.key()).isEmpty() || !planner.isManaged(view)) {
-            return;
-        }
-        submitter.reserve(service, plan(view));
-    }
-
     private void release(ServiceKey key) {
-        Plan plan = planner.forget(key);
-        workQueue.addAll(waiting.afterDeletion(plan));
-        homes.forgetReleased(plan);
+        uids.remove(key);
+        OccupancyChange change = planner.forget(key);
+        workQueue.addAll(waiting.afterDeletion(change));
+        homes.forgetUnassigned(change.released().keySet());
         homes.forget(key);
         writes.forget(key);
         submitter.forget(key);

@@ -11,21 +11,18 @@ import dev.metallbj.controller.service.write.StatusChange;
 import dev.metallbj.controller.service.write.StatusWriteQueue;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
 /**
  * Turns plans into status changes and submits them, within the limit for repeated writes. A change also carries the
- * Events of failed attempts, and of plans made while another write was in flight. Used on the reconciler thread.
+ * Events of failed attempts. Used on the reconciler thread.
  */
 final class PlanSubmitter {
     private final StatusWriteQueue writes;
     private final AssignmentReporter reporter;
-    private final Map<ServiceKey, StatusChange> reserved = new HashMap<>();
     private final RepeatedWriteLimiter limiter = new RepeatedWriteLimiter();
     private final Set<ServiceKey> scheduledRetries = new HashSet<>();
     private final Scheduler thread;
@@ -43,20 +40,8 @@ final class PlanSubmitter {
         this.reporter = reporter;
     }
 
-    /**
-     * Remembers the Events of a plan that assigns an IP while a write is in flight. The plan is made again afterwards.
-     */
-    void reserve(Service service, Plan plan) {
-        if (plan.write().isPresent() && plan.after().isPresent()) {
-            reserved.put(
-                    plan.service(),
-                    StatusChange.of(plan.service(), service, plan.write().get(), plan.events()));
-        }
-    }
-
     /** Forgets a Service that was deleted or is no longer managed by this controller. */
     void forget(ServiceKey service) {
-        reserved.remove(service);
         limiter.forget(service);
     }
 
@@ -77,8 +62,6 @@ final class PlanSubmitter {
      */
     boolean submit(Service service, ServiceView view, Plan plan, StoredState state, boolean urgent, boolean firstPass) {
         Optional<StatusChange> earlier = writes.withdraw(plan.service());
-        Optional<StatusChange> before =
-                Optional.ofNullable(reserved.remove(plan.service())).or(() -> earlier);
         boolean changesState = !state.equals(StoredState.of(service));
         if (plan.write().isPresent()) {
             if (!urgent
@@ -90,7 +73,7 @@ final class PlanSubmitter {
             StatusChange change = StatusChange.of(
                             plan.service(), service, plan.write().get(), plan.events())
                     .withState(state);
-            submitWithinLimit(before.map(change::after).orElse(change));
+            submitWithinLimit(earlier.map(change::after).orElse(change));
             return true;
         }
         // The write succeeded, but its response was lost.

@@ -1,6 +1,5 @@
 package dev.metallbj.controller.service;
 
-import dev.metallbj.config.Config;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.controller.allocator.PoolCounters;
 import dev.metallbj.controller.allocator.ServiceKey;
@@ -10,6 +9,7 @@ import dev.metallbj.controller.operator.Operators;
 import dev.metallbj.controller.placement.SpeakerWatch;
 import dev.metallbj.controller.service.pool.ConfigSource;
 import dev.metallbj.controller.service.pool.LegacyConfigMap;
+import dev.metallbj.controller.service.pool.PoolConfiguration;
 import dev.metallbj.controller.service.report.AllocatorMetrics;
 import dev.metallbj.controller.service.report.AssignmentReporter;
 import dev.metallbj.controller.service.report.PendingServiceReporter;
@@ -45,6 +45,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,14 +69,8 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
     /** The delay before the pools are counted, so that one count covers many changes. */
     private static final Duration POOL_COUNT_DELAY = Duration.ofMillis(100);
 
-    /**
-     * How long a new leader waits for the Node and speaker caches, and for its watch to show the previous leader's last
-     * write. After a released Lease, this takes milliseconds. After an expired Lease, that write ended at least a
-     * second earlier.
-     */
-    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(1);
-
-    private static final Duration CATCH_UP_POLL_INTERVAL = Duration.ofMillis(5);
+    /** How long a new leader waits for the Node and speaker caches. Without them, it only chooses no home nodes. */
+    private static final Duration PLACEMENT_TIMEOUT = Duration.ofSeconds(1);
 
     /** The buckets range from one Service in a small cluster to a first pass over 10,000 Services. */
     private static final List<Duration> RECONCILE_DURATION_BUCKETS = List.of(
@@ -86,9 +81,6 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
             Duration.ofMillis(500),
             Duration.ofSeconds(2),
             Duration.ofSeconds(10));
-
-    /** The configuration in effect. */
-    private record EffectiveConfig(Config config, Map<String, Map<String, String>> namespaces) {}
 
     private final String lbClass;
     private final Duration gracePeriod;
@@ -109,7 +101,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
     private volatile boolean leading;
     private volatile Map<ServiceKey, String> rejectedWrites = Map.of();
     // The remaining fields are used only on the reconciler thread.
-    private Optional<EffectiveConfig> effectiveConfig = Optional.empty();
+    private Optional<PoolConfiguration> pools = Optional.empty();
     private Optional<Map<IpAddress, String>> nodes = Optional.empty();
     private Optional<AssignmentLoop> loop = Optional.empty();
     private Optional<HomeMoveScheduler> homeMoves = Optional.empty();
@@ -204,13 +196,9 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         });
     }
 
-    private void configure(Config config, Map<String, Map<String, String>> namespaces) {
-        effectiveConfig = Optional.of(new EffectiveConfig(config, namespaces));
-        applyConfig();
-    }
-
-    private void applyConfig() {
-        effectiveConfig.ifPresent(now -> runInLoop(current -> current.configure(now.config(), now.namespaces())));
+    private void configure(PoolConfiguration next) {
+        pools = Optional.of(next);
+        runInLoop(current -> current.configure(next));
     }
 
     /** Applies a change to the loop and measures its duration. Does nothing unless this controller is the leader. */
@@ -222,24 +210,22 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         });
     }
 
-    /** Starts the term once the watch shows the previous leader's last write. Any thread; returns at once. */
+    /** Starts the term once the caches are current. Any thread; returns at once. */
     @Override
     public void onTermStarted(Term term, Optional<String> lastWrite) {
-        long deadline = System.nanoTime() + CATCH_UP_TIMEOUT.toNanos();
-        thread.execute(() -> beginWhenCaughtUp(term, lastWrite, deadline));
+        long started = System.nanoTime();
+        BooleanSupplier canPlace =
+                () -> nodes.isPresent() && speakers.announcers().isPresent()
+                        || System.nanoTime() - started > PLACEMENT_TIMEOUT.toNanos();
+        CacheCatchUp catchUp = new CacheCatchUp(thread, requests, () -> term.isOver() || requests.isShutdown(), () -> {
+            BooleanSupplier hasPools = configuration.listStored(term);
+            BooleanSupplier hasServices = serviceSource.listStored(term, lastWrite);
+            return () -> canPlace.getAsBoolean() && hasPools.getAsBoolean() && hasServices.getAsBoolean();
+        });
+        thread.execute(() -> catchUp.start(() -> beginTerm(term)));
     }
 
-    private void beginWhenCaughtUp(Term term, Optional<String> lastWrite, long deadline) {
-        if (term.isOver() || requests.isShutdown()) {
-            return;
-        }
-        boolean caughtUp = nodes.isPresent()
-                && speakers.announcers().isPresent()
-                && (lastWrite.isEmpty() || serviceSource.hasSeen(lastWrite.get()));
-        if (!caughtUp && System.nanoTime() - deadline < 0) {
-            thread.after(CATCH_UP_POLL_INTERVAL, () -> beginWhenCaughtUp(term, lastWrite, deadline));
-            return;
-        }
+    private void beginTerm(Term term) {
         reporter = reporter.forNextTerm();
         rejectedWrites = reporter.rejectedWrites();
         // Each term gets a new loop, because the state of an earlier term is outdated.
@@ -263,7 +249,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
             begun.suspend();
         }
         listener.begun(term);
-        applyConfig();
+        pools.ifPresent(this::configure);
         homeMoves = Optional.of(new HomeMoveScheduler(thread, requests, speakers, begun, homeCorrectionDelay));
         leading = true;
     }
@@ -358,7 +344,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         thread.execute(() -> {
             clientMetrics.updated();
             relist.serviceDeleted(hadAddress);
-            runInLoop(current -> current.deleted(service));
+            runInLoop(current -> current.changed(service));
         });
     }
 

@@ -10,6 +10,7 @@ import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.service.plan.DesiredStatus;
 import dev.metallbj.controller.service.plan.ServicePlanner;
+import dev.metallbj.controller.service.pool.PoolConfiguration;
 import dev.metallbj.controller.service.report.AssignmentReporter;
 import dev.metallbj.controller.service.report.PendingServiceReporter;
 import dev.metallbj.controller.service.request.AssignedCondition;
@@ -174,7 +175,7 @@ class AssignmentLoopTest {
 
         ServiceKey holder = new ServiceKey("shop", "holder");
         services.delete(holder);
-        on(() -> loop.deleted(holder));
+        on(() -> loop.changed(holder));
         settle(1);
 
         assertEquals(Map.of(waiting.getFirst(), 1), services.takeWrites());
@@ -198,7 +199,7 @@ class AssignmentLoopTest {
         settle(0);
         assertEquals(Map.of(), services.takeWrites(), "nothing is decided yet");
         services.delete(holder);
-        on(() -> loop.deleted(holder));
+        on(() -> loop.changed(holder));
         on(() -> loop.resume());
         settle(2);
 
@@ -221,7 +222,7 @@ class AssignmentLoopTest {
         ServiceKey successor = services.create("heir", 5, Map.of("metallb.io/loadBalancerIPs", "192.0.2.1"));
         configure(pool("green", "192.0.2.1/32"));
         services.delete(old);
-        on(() -> loop.deleted(old));
+        on(() -> loop.changed(old));
         settle(0);
         assertEquals(Map.of(), services.takeWrites());
         on(() -> loop.resume());
@@ -257,7 +258,7 @@ class AssignmentLoopTest {
         assertEquals(SOME, services.takeWrites().size());
         ServiceKey first = keys.getFirst();
         services.delete(first);
-        on(() -> loop.deleted(first));
+        on(() -> loop.changed(first));
 
         configure();
         on(() -> loop.writes().close());
@@ -414,7 +415,7 @@ class AssignmentLoopTest {
     }
 
     private void configure(Pool... pools) throws Exception {
-        on(() -> loop.configure(new Config(List.of(pools), List.of()), Map.of()));
+        on(() -> loop.configure(PoolConfiguration.of(new Config(List.of(pools), List.of()))));
     }
 
     /** Waits until at least that many writes were made and no more follow, and then delivers their watch events. */

@@ -30,6 +30,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** An in-memory API server and watch cache that counts writes. The lab's tests use a real API server. */
 final class FakeServiceStore implements LatestServiceCache.Cache, StatusWriter {
@@ -38,6 +40,35 @@ final class FakeServiceStore implements LatestServiceCache.Cache, StatusWriter {
     private final Map<ServiceKey, Integer> writes = new ConcurrentHashMap<>();
     private volatile CountDownLatch stalled = new CountDownLatch(0);
     private final AtomicLong versions = new AtomicLong();
+    // The model drops the ports of a Service that is not a LoadBalancer.
+    private final Map<ServiceKey, Spec> specs = new ConcurrentHashMap<>();
+    private Consumer<ServiceKey> watcher = _ -> {};
+
+    /** The fields of a Service's spec that tests edit. */
+    record Spec(String type, String familyPolicy, String trafficPolicy, List<Integer> ports) {
+        static final Spec DEFAULT = new Spec("LoadBalancer", "SingleStack", "Cluster", List.of(80));
+
+        Spec withType(String next) {
+            return new Spec(next, familyPolicy, trafficPolicy, ports);
+        }
+
+        Spec withFamilyPolicy(String next) {
+            return new Spec(type, next, trafficPolicy, ports);
+        }
+
+        Spec withTrafficPolicy(String next) {
+            return new Spec(type, familyPolicy, next, ports);
+        }
+
+        Spec withPorts(List<Integer> next) {
+            return new Spec(type, familyPolicy, trafficPolicy, next);
+        }
+    }
+
+    /** Sets the listener that is called after each stored revision and each deletion. */
+    void watch(Consumer<ServiceKey> listener) {
+        watcher = listener;
+    }
 
     /** Creates a LoadBalancer Service with port 80 and this creation time. */
     ServiceKey create(String name, int second, Map<String, String> annotations) {
@@ -45,6 +76,10 @@ final class FakeServiceStore implements LatestServiceCache.Cache, StatusWriter {
     }
 
     ServiceKey create(String name, int second, Map<String, String> annotations, int port) {
+        return create(name, second, annotations, Spec.DEFAULT.withPorts(List.of(port)));
+    }
+
+    ServiceKey create(String name, int second, Map<String, String> annotations, Spec spec) {
         ServiceKey key = new ServiceKey("shop", name);
         ObjectMeta metadata = new ObjectMetaBuilder()
                 .withNamespace(key.namespace())
@@ -54,11 +89,8 @@ final class FakeServiceStore implements LatestServiceCache.Cache, StatusWriter {
                         .plusSeconds(second)
                         .toString())
                 .build();
-        store(
-                metadata,
-                annotations,
-                spec("LoadBalancer", "SingleStack", List.of(new ServicePort("", "TCP", port))),
-                ServiceStatus.EMPTY);
+        specs.put(key, spec);
+        store(metadata, annotations, spec(spec), ServiceStatus.EMPTY);
         return key;
     }
 
@@ -75,17 +107,23 @@ final class FakeServiceStore implements LatestServiceCache.Cache, StatusWriter {
         store(old.getMetadata(), annotations, old.getSpec(), with(old.getStatus(), home, history));
     }
 
-    /** Sets the type and the IP family policy. Like the API server, it removes the IPs of another Service type. */
     void setSpec(ServiceKey key, String type, String policy) {
+        editSpec(key, spec -> spec.withType(type).withFamilyPolicy(policy));
+    }
+
+    /** Like the API server, it removes the IPs of a Service whose type is not LoadBalancer. */
+    void editSpec(ServiceKey key, UnaryOperator<Spec> edit) {
         Service old = get(key).orElseThrow();
-        store(
-                old.getMetadata(),
-                annotations(key),
-                spec(type, policy, old.getSpec().ports()),
-                status(key));
-        if (!type.equals("LoadBalancer")) {
-            removeIps(key);
-        }
+        Spec spec = edit.apply(specOf(key));
+        specs.put(key, spec);
+        ServiceStatus status = spec.type().equals("LoadBalancer")
+                ? status(key)
+                : new ServiceStatus(LoadBalancerStatus.EMPTY, status(key).conditions());
+        store(old.getMetadata(), annotations(key), spec(spec), status);
+    }
+
+    Spec specOf(ServiceKey key) {
+        return Objects.requireNonNull(specs.get(key));
     }
 
     void setIp(ServiceKey key, String ip) {
@@ -149,6 +187,8 @@ final class FakeServiceStore implements LatestServiceCache.Cache, StatusWriter {
 
     void delete(ServiceKey key) {
         stored.remove(key);
+        versions.incrementAndGet();
+        watcher.accept(key);
     }
 
     /** Returns the number of writes to each Service since the last call. */
@@ -202,11 +242,8 @@ final class FakeServiceStore implements LatestServiceCache.Cache, StatusWriter {
             Thread.currentThread().interrupt();
         }
         Service old = stored.get(change.service());
-        if (old == null) {
-            return new Outcome.Outdated(Optional.empty());
-        }
-        if (!old.getMetadata().getResourceVersion().equals(change.resourceVersion())) {
-            return new Outcome.Outdated(Optional.of(old));
+        if (old == null || !old.resourceVersion().equals(change.resourceVersion())) {
+            return new Outcome.Outdated();
         }
         DesiredStatus write = change.write();
         Map<String, String> annotations =
@@ -248,6 +285,7 @@ final class FakeServiceStore implements LatestServiceCache.Cache, StatusWriter {
         ServiceKey key = ServiceViews.key(service);
         get(key).ifPresent(service::adopt);
         stored.put(key, service);
+        watcher.accept(key);
         return service;
     }
 
@@ -266,18 +304,20 @@ final class FakeServiceStore implements LatestServiceCache.Cache, StatusWriter {
         return service;
     }
 
-    private static ServiceSpec spec(String type, String policy, List<ServicePort> ports) {
-        int families = policy.equals("SingleStack") ? 1 : 2;
+    private static ServiceSpec spec(Spec spec) {
+        int families = spec.familyPolicy().equals("SingleStack") ? 1 : 2;
         return new ServiceSpec(
-                type,
+                spec.type(),
                 "198.18.0.1",
                 List.of("198.18.0.1", "2001:db8:ffff::1").subList(0, families),
                 List.of("IPv4", "IPv6").subList(0, families),
-                policy,
-                "Cluster",
+                spec.familyPolicy(),
+                spec.trafficPolicy(),
                 "",
                 "",
-                ports,
-                Map.of());
+                spec.ports().stream()
+                        .map(port -> new ServicePort("", "TCP", port))
+                        .toList(),
+                Map.of("app", "web"));
     }
 }

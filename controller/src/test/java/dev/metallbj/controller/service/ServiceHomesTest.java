@@ -13,6 +13,7 @@ import dev.metallbj.controller.placement.choice.Announcers;
 import dev.metallbj.controller.placement.choice.NodeFacts;
 import dev.metallbj.controller.service.plan.PlanFixtures;
 import dev.metallbj.controller.service.plan.ServicePlanner;
+import dev.metallbj.controller.service.pool.PoolConfiguration;
 import dev.metallbj.controller.service.report.AssignmentReporter;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.controller.service.request.StoredState;
@@ -96,7 +97,7 @@ class ServiceHomesTest {
         ServiceKey web = create(1).getFirst();
         configure();
         assertTrue(HomeNode.parse(home(web), 0).isPresent());
-        on(() -> loop.configure(new Config(List.of(), List.of()), Map.of()));
+        on(() -> loop.configure(PoolConfiguration.of(new Config(List.of(), List.of()))));
         on(() -> loop.writes().close());
         loop = loop();
         annotate(web, Map.of("metallb.io/loadBalancerIPs", "203.0.113.1"));
@@ -124,7 +125,7 @@ class ServiceHomesTest {
         assertEquals(other, node(first), "the other Service on the IP follows");
 
         services.delete(second);
-        on(() -> loop.deleted(second));
+        on(() -> loop.changed(second));
         reconcile(first);
         assertEquals(other, node(first));
     }
@@ -369,7 +370,7 @@ class ServiceHomesTest {
         Map<String, String> exported = services.annotations(web);
         assertEquals("192.0.2.0,for=shop/s0", exported.get("metallb.io/address-history"));
         services.delete(web);
-        on(() -> loop.deleted(web));
+        on(() -> loop.changed(web));
 
         ServiceKey copy = services.create("copy", 20, exported);
         reconcile(copy);
@@ -424,7 +425,7 @@ class ServiceHomesTest {
     }
 
     private void configure(Pool... pools) {
-        on(() -> loop.configure(new Config(List.of(pools), List.of()), Map.of()));
+        on(() -> loop.configure(PoolConfiguration.of(new Config(List.of(pools), List.of()))));
         on(() -> {}); // Wait for the result handlers of the finished writes.
     }
 

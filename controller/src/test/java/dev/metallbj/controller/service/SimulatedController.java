@@ -7,6 +7,7 @@ import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.placement.choice.Announcers;
 import dev.metallbj.controller.placement.choice.NodeFacts;
 import dev.metallbj.controller.service.plan.ServicePlanner;
+import dev.metallbj.controller.service.pool.PoolConfiguration;
 import dev.metallbj.controller.service.report.AssignmentReporter;
 import dev.metallbj.controller.service.state.HomePlanner;
 import dev.metallbj.controller.service.write.StatusChange;
@@ -23,7 +24,7 @@ final class SimulatedController {
     private static final Map<String, NodeFacts> NODES =
             Map.of("a", new NodeFacts("a", Map.of(), true), "b", new NodeFacts("b", Map.of(), true));
 
-    private static final Announcers ANNOUNCERS = new Announcers(
+    static final Announcers ANNOUNCERS = new Announcers(
             NODES,
             NODES.keySet(),
             List.of(new Layer2Advertisement("all", List.of(), List.of(), List.of(), List.of(), List.of(), List.of())));
@@ -90,7 +91,7 @@ final class SimulatedController {
 
     void setPools(List<Pool> next) {
         pools = List.copyOf(next);
-        loop.configure(new Config(pools, List.of()), Map.of());
+        loop.configure(PoolConfiguration.of(new Config(pools, List.of())));
         pass(Duration.ZERO);
     }
 
@@ -102,7 +103,7 @@ final class SimulatedController {
 
     void delete(ServiceKey service) {
         services.delete(service);
-        loop.deleted(service);
+        loop.changed(service);
         pass(Duration.ZERO);
     }
 

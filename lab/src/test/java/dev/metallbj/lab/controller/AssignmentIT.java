@@ -328,6 +328,37 @@ class AssignmentIT {
     }
 
     @Test
+    void aControllerThatStartsWithAnInvalidPoolReleasesNothingAndNamesThePool() {
+        cluster.create(shop, "web");
+        cluster.awaitIps(shop, "web", "192.0.2.8");
+        cluster.stopController();
+        cluster.applyPool("blue", "192.0.2.9/32");
+        String before = cluster.resourceVersions().get(shop + "/web");
+
+        cluster.runController();
+        cluster.create(shop, "next");
+
+        cluster.awaitEvent(shop, "next", "AllocationFailed", "invalid configuration", "blue");
+        assertTrue(cluster.conditionMessage(shop, "next", "metallb.io/Assigned").contains("blue"));
+        assertEquals(Optional.of(1L), cluster.metric("metallb_k8s_client_config_stale_bool"));
+        cluster.deletePool("blue");
+        cluster.awaitIps(shop, "next", "192.0.2.9");
+        assertEquals(before, cluster.resourceVersions().get(shop + "/web"));
+    }
+
+    @Test
+    void aServiceThatRequestsAnIpGoesAheadOfAnOlderOne() {
+        cluster.stopController();
+        cluster.create(shop, "ingress");
+        cluster.create(shop, "resolver", ControllerCluster.annotated("loadBalancerIPs", "192.0.2.8"));
+
+        cluster.runController();
+
+        cluster.awaitIps(shop, "resolver", "192.0.2.8");
+        cluster.awaitIps(shop, "ingress", "192.0.2.9");
+    }
+
+    @Test
     void aPoolChangeThatMovesNothingWritesNothing() {
         for (int i = 0; i < 4; i++) {
             cluster.create(shop, "s" + i);

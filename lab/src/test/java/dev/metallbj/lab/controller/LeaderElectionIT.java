@@ -84,6 +84,49 @@ class LeaderElectionIT {
         stopping.join();
     }
 
+    /** The standby's Service watch stalls on a large Service, so it misses the leader's assignment. */
+    @Test
+    void aNewLeaderWaitsForItsStaleCache() throws Exception {
+        try (FaultInjectingRelay relay =
+                new FaultInjectingRelay(cluster.server().url())) {
+            Controller first = leader("first");
+            Controller second = start("second", relay.url());
+            awaitReady(second);
+            relay.stallOnceAfter(100_000);
+            cluster.create(
+                    shop,
+                    "web",
+                    service -> service.editMetadata()
+                            .addToAnnotations("example.com/padding", "x".repeat(200_000))
+                            .endMetadata());
+            cluster.awaitIps(shop, "web", "192.0.2.8");
+            await("the watch has stalled", () -> relay.stalls() == 1);
+
+            first.close();
+            cluster.awaitLeader("second");
+            Thread.sleep(2000);
+            assertEquals(Optional.empty(), metric(second, IN_USE), "the term has begun with a stale cache");
+
+            relay.cut();
+            relay.restore();
+            await("the new leader counts the IP", () -> metric(second, IN_USE).equals(Optional.of(1L)));
+            assertEquals(List.of("192.0.2.8"), cluster.ips(shop, "web"));
+        }
+    }
+
+    @Test
+    void aNewLeaderDoesNotWaitForAWriteToADeletedService() {
+        Controller first = leader("first");
+        cluster.create(shop, "gone");
+        cluster.awaitIps(shop, "gone", "192.0.2.8");
+        first.close();
+        cluster.delete(shop, "gone");
+
+        Controller second = leader("second");
+
+        await("the term has begun", () -> metric(second, IN_USE).equals(Optional.of(0L)));
+    }
+
     @Test
     void concurrentStartsElectOneLeader() {
         Controller first = start("first", cluster.server().url());

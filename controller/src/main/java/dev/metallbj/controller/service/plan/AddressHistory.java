@@ -3,6 +3,7 @@ package dev.metallbj.controller.service.plan;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.controller.allocator.Allocator;
+import dev.metallbj.controller.service.request.ParsedAddresses;
 import dev.metallbj.controller.service.request.RequestedAddresses;
 import dev.metallbj.controller.service.request.ServiceView;
 import dev.metallbj.controller.service.request.StoredState;
@@ -66,7 +67,7 @@ public final class AddressHistory {
 
     /** Returns the history to store when the status lists the IPs {@code now}; empty if there never was an IP. */
     public static String after(List<String> now, ServiceView service, Allocator allocator) {
-        Set<IpAddress> all = new LinkedHashSet<>(parseAll(now));
+        Set<IpAddress> all = new LinkedHashSet<>(ParsedAddresses.skipMalformed(now));
         all.addAll(recorded(service, allocator));
         return newest(all).stream().map(IpAddress::toString).collect(Collectors.joining(","));
     }
@@ -87,7 +88,7 @@ public final class AddressHistory {
      * otherwise not give back, for example after {@code autoAssign} was turned off for their pool.
      */
     public static String annotation(String history, ServiceView service, Plan plan, Allocator allocator) {
-        // During a grace period, the status has IPs that the allocator does not.
+        // During a grace period, the status has IPs without an assignment.
         boolean needsOwner = plan.after()
                 .map(assignment -> !assignment.addresses().stream()
                         .allMatch(address -> isAvailableAnyway(service, address, allocator)))
@@ -123,7 +124,7 @@ public final class AddressHistory {
         List<IpAddress> stored = parse(state.history().orElse(""));
         List<IpAddress> annotated = parse(state.historyAnnotation().orElse(""));
         annotated.removeIf(acceptsFromAnnotation.negate());
-        Set<IpAddress> all = new LinkedHashSet<>(parseAll(service.ingress()));
+        Set<IpAddress> all = new LinkedHashSet<>(service.addresses());
         if (!annotated.isEmpty() && !stored.contains(annotated.getFirst())) {
             all.addAll(annotated); // It is newer: after a rollback, the earlier release updates only the annotation.
         }
@@ -146,10 +147,6 @@ public final class AddressHistory {
             start = end + 1;
         }
         return addresses;
-    }
-
-    private static List<IpAddress> parseAll(List<String> texts) {
-        return texts.stream().flatMap(text -> IpAddress.tryParse(text).stream()).toList();
     }
 
     private static List<IpAddress> newest(Collection<IpAddress> all) {

@@ -24,7 +24,7 @@ public record DesiredStatus(List<String> ingress, Optional<String> pool, Optiona
 
     /**
      * Returns whether the write can be deferred, because it only rewords the condition or reports that there are no
-     * pools. A pool change can cause thousands of these.
+     * usable pools. A pool change can cause thousands of these.
      */
     public boolean canWait(ServiceView service) {
         if (condition.isEmpty() || !leavesAddresses(service)) {
@@ -32,6 +32,9 @@ public record DesiredStatus(List<String> ingress, Optional<String> pool, Optiona
         }
         boolean onlyReworded =
                 service.condition().isPresent() && service.condition().get().agreesWith(condition.get());
-        return onlyReworded || condition.get().reason().equals(PendingReason.NO_POOLS.condition());
+        String reason = condition.get().reason();
+        return onlyReworded
+                || reason.equals(PendingReason.NO_POOLS.condition())
+                || reason.equals(PendingReason.INVALID_CONFIGURATION.condition());
     }
 }

@@ -11,6 +11,7 @@ import dev.metallbj.controller.service.request.PendingReason;
 import dev.metallbj.controller.service.request.ServiceEvent;
 import dev.metallbj.controller.service.request.ServiceView;
 import dev.metallbj.text.EventReason;
+import dev.metallbj.text.Truncation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,11 +24,17 @@ final class PlanBuilder {
     private final Allocator allocator;
     private final ServiceView service;
     private final ServiceKey key;
+    private final Optional<String> poolProblem;
     private final Optional<Assignment> before;
     private final List<ServiceEvent> events = new ArrayList<>();
 
-    /** Creates the builder. Call this before the pass changes the allocator. */
-    PlanBuilder(Allocator allocator, ServiceView service) {
+    /**
+     * Creates the builder. Call this before the pass changes the allocator.
+     *
+     * @param poolProblem why the stored pools are invalid; empty if they are valid
+     */
+    PlanBuilder(Allocator allocator, ServiceView service, Optional<String> poolProblem) {
+        this.poolProblem = poolProblem;
         this.allocator = allocator;
         this.service = service;
         this.key = service.key();
@@ -43,9 +50,47 @@ final class PlanBuilder {
     }
 
     Plan rejected(Waiting waiting, String problem) {
+        if (poolProblem.isPresent()
+                && (waiting instanceof Waiting.ForConfiguration || waiting instanceof Waiting.ForPools)) {
+            return waitForValidPools(
+                    waiting, PlanMessages.invalidPools(poolProblem.get(), allocator.hasPools() ? problem : ""));
+        }
         String message = withOverriddenAnnotations(problem);
-        events.add(warning(EventReason.ALLOCATION_FAILED, "Failed to allocate IP for \"" + key + "\": " + message));
+        events.add(allocationFailed(message));
         return pending(waiting, message);
+    }
+
+    /** The corrected pools may satisfy the request, so the Service keeps its IPs unless another Service holds them. */
+    private Plan waitForValidPools(Waiting waiting, String message) {
+        boolean keeps =
+                !service.ingress().isEmpty() && allocator.mayShare(service.allocationRequest(), service.addresses());
+        if (keeps) {
+            allocator.unassign(key);
+            events.clear();
+        }
+        events.add(allocationFailed(message));
+        AssignedCondition condition =
+                new AssignedCondition(keeps, PendingReason.INVALID_CONFIGURATION.condition(), message);
+        Waiting awaited = waiting instanceof Waiting.ForPools
+                ? waiting
+                : new Waiting.ForConfiguration(PendingReason.INVALID_CONFIGURATION);
+        return keeps ? onlyCondition(condition, Optional.of(awaited)) : pending(awaited, condition);
+    }
+
+    private ServiceEvent allocationFailed(String message) {
+        return warning(EventReason.ALLOCATION_FAILED, "Failed to allocate IP for \"" + key + "\": " + message);
+    }
+
+    /** Returns the plan for a Service whose IPs cannot be checked while a pool is invalid. */
+    Plan kept() {
+        boolean waited = service.condition()
+                .filter(stored -> stored.reason().equals(PendingReason.INVALID_CONFIGURATION.condition()))
+                .isPresent();
+        return waited
+                ? onlyCondition(
+                        AssignedCondition.complete("Assigned IP " + Truncation.quoteAll(service.ingress())),
+                        Optional.empty())
+                : plan(Optional.empty(), Optional.empty());
     }
 
     String withOverriddenAnnotations(String text) {
@@ -58,17 +103,24 @@ final class PlanBuilder {
         Waiting waiting = new Waiting.ForCorrection();
         AssignedCondition condition = new AssignedCondition(
                 !service.ingress().isEmpty(), waiting.reason().condition(), event.message());
+        return onlyCondition(condition, Optional.of(waiting));
+    }
+
+    private Plan onlyCondition(AssignedCondition condition, Optional<Waiting> waiting) {
         return plan(
                 condition.isStoredIn(service)
                         ? Optional.empty()
                         : Optional.of(new DesiredStatus(
                                 service.ingress(), service.annotations().allocatedFrom(), Optional.of(condition))),
-                Optional.of(waiting));
+                waiting);
     }
 
     Plan pending(Waiting waiting, String problem) {
+        return pending(waiting, AssignedCondition.pending(waiting.reason(), problem));
+    }
+
+    private Plan pending(Waiting waiting, AssignedCondition condition) {
         allocator.unassign(key);
-        AssignedCondition condition = AssignedCondition.pending(waiting.reason(), problem);
         // The annotation of a restored Service shows which pool it waits for, and that it had an IP in the backup.
         Optional<String> pool =
                 service.annotations().allocatedFrom().filter(name -> service.isRestored() && !allocator.hasPool(name));

@@ -29,6 +29,16 @@ public final class PlanMessages {
                         .orElse(SuggestedFix.CREATE_POOL.sentence());
     }
 
+    /**
+     * Names the invalid pools first, because the message may be truncated.
+     *
+     * @param failure why the last valid pools have no IP for the Service; empty if there are no such pools
+     */
+    static String invalidPools(String problem, String failure) {
+        return "no available IPs until this invalid configuration is corrected: " + problem
+                + (failure.isEmpty() ? "" : ". With the last valid pools: " + failure);
+    }
+
     static String assigned(Assignment assignment) {
         return "Assigned IP " + Truncation.quoteAll(assignment.addresses()) + " from the pool \"" + assignment.pool()
                 + "\"";

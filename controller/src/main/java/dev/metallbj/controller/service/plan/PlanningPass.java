@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Plans one Service once: which IPs it keeps and gets, what to write, and which Events to emit. */
 final class PlanningPass {
@@ -41,6 +42,7 @@ final class PlanningPass {
     private final ServiceKey key;
     private final AllocationRequest request;
     private final Optional<String> oldConfigMap;
+    private final Optional<String> poolProblem;
     private final Optional<GraceContext> moment;
     private final PlanBuilder builder;
 
@@ -55,28 +57,37 @@ final class PlanningPass {
      * Prepares the pass.
      *
      * @param oldConfigMap the legacy ConfigMap to mention if there is no pool
+     * @param poolProblem why the stored pools are invalid; empty if they are valid
      * @param moment empty to plan without grace periods
      */
     PlanningPass(
-            Allocator allocator, ServiceView service, Optional<String> oldConfigMap, Optional<GraceContext> moment) {
+            Allocator allocator,
+            ServiceView service,
+            Optional<String> oldConfigMap,
+            Optional<String> poolProblem,
+            Optional<GraceContext> moment) {
         this.allocator = allocator;
         this.service = service;
         this.key = service.key();
         this.request = service.allocationRequest();
         this.oldConfigMap = oldConfigMap;
+        this.poolProblem = poolProblem;
         this.moment = moment;
-        this.builder = new PlanBuilder(allocator, service);
+        this.builder = new PlanBuilder(allocator, service, poolProblem);
     }
 
-    /** @param present the Service's current IPs, normally from its status */
-    Plan run(List<String> present) {
+    Plan run() {
+        List<String> present = service.ingress();
         if (!service.isLoadBalancer()) {
             return builder.cleaned();
         }
         if (service.clusterIps().isEmpty()) {
             return builder.pending(new Waiting.ForCorrection(), "the service has no cluster IP yet");
         }
-        Optional<Waiting> poolGrace = gracePeriodForMissingPool(present);
+        if (dependsOnInvalidPools()) {
+            return builder.kept();
+        }
+        Optional<Waiting> poolGrace = gracePeriodForMissingPool();
         if (poolGrace.isPresent()) {
             return builder.plan(Optional.empty(), poolGrace);
         }
@@ -126,19 +137,18 @@ final class PlanningPass {
 
     private Plan converge(ClusterFamilies.Known known, List<IpAddress> current) {
         Families families = known.families();
+        Optional<Waiting> sharingGrace = gracePeriodForSharedIp(current.stream()
+                .filter(address -> families.wants(address.family()))
+                .toList());
+        if (sharingGrace.isPresent()) {
+            allocator.unassign(key);
+            return builder.plan(Optional.empty(), sharingGrace);
+        }
         RequestedAddresses requested = RequestedAddresses.of(service);
         Optional<Allocation> keptAll = current.isEmpty() || !known.allow(current)
                 ? Optional.empty()
                 : Optional.of(allocator.assign(request, current));
         if (keptAll.isPresent() && keptAll.get() instanceof AllocationError failure) {
-            Optional<Waiting> sharingGrace = gracePeriodForSharedIp(failure, current);
-            if (sharingGrace.isPresent()) {
-                allocator.unassign(key);
-                keepOne(
-                        current,
-                        families); // Reserve the IPs that it does not share, so that no other Service gets them.
-                return builder.plan(Optional.empty(), sharingGrace);
-            }
             builder.addEvent(normal(
                     EventReason.CLEAR_ASSIGNMENT,
                     "current IP for \"" + key + "\" not allowed by config, will attempt for new IP assignment: "
@@ -162,6 +172,7 @@ final class PlanningPass {
     /** Starts a grace period if the requested pool is unknown, because a pool may be in the middle of a rename. */
     private Optional<Plan> keepDespiteUnknownPool(Assignment kept, RequestedAddresses requested) {
         if (moment.isEmpty()
+                || poolProblem.isPresent()
                 || !requestsUnknownPool()
                 || requested instanceof Invalid
                 || !requestsNothingElse(kept.addresses(), kept.pool())) {
@@ -214,28 +225,36 @@ final class PlanningPass {
         return history;
     }
 
+    /**
+     * Returns whether the Service has the IPs that it requests, and only the last valid pools would take them. The stored
+     * pools may allow them once they are corrected.
+     */
+    private boolean dependsOnInvalidPools() {
+        if (poolProblem.isEmpty() || service.ingress().isEmpty()) {
+            return false;
+        }
+        List<IpAddress> current = service.addresses();
+        String requested = service.annotations().addressPool();
+        Predicate<String> isRequested = pool -> requested.isEmpty() || requested.equals(pool);
+        return isRequested.test(service.annotations().allocatedFrom().orElse(requested))
+                && requestsNothingElse(current, requested)
+                && allocator.allowedPoolOf(request, current).filter(isRequested).isEmpty();
+    }
+
     /** Starts a grace period if the Service's pool was deleted, because the pool may only be being replaced. */
-    private Optional<Waiting> gracePeriodForMissingPool(List<String> present) {
+    private Optional<Waiting> gracePeriodForMissingPool() {
+        List<IpAddress> current = service.addresses();
+        Optional<IpAddress> outside =
+                current.stream().filter(address -> !isInPool(address)).findFirst();
         String pool = service.annotations().allocatedFrom().orElse("");
-        if (moment.isEmpty()
-                || present.isEmpty()
-                || pool.isEmpty()
-                || !(ParsedAddresses.of(present) instanceof ParsedAddresses.Parsed(List<IpAddress> current))
-                || !requestsNothingElse(current, pool)
-                || current.stream().allMatch(address -> isInPool(address))) {
+        if (moment.isEmpty() || outside.isEmpty() || poolProblem.isPresent() || !requestsNothingElse(current, pool)) {
             return Optional.empty();
         }
         ReassignmentGracePeriod period = moment.get().gracePeriod();
-        long now = moment.get().now();
-        OptionalLong end =
-                allocator.hasPool(pool) ? period.endForRecreatedPool(pool, now) : period.endForMissingPool(pool, now);
-        return end.isPresent() && reserveIpsInPools(current) ? waitUntil(List.of(), end) : Optional.empty();
-    }
-
-    /** Keeps other Services from getting an IP that stays in the status. Returns false if this one may not have it. */
-    private boolean reserveIpsInPools(List<IpAddress> current) {
-        List<IpAddress> inPools = current.stream().filter(this::isInPool).toList();
-        return inPools.isEmpty() || allocator.assign(request, inPools) instanceof Assignment;
+        return waitUntil(
+                List.of(),
+                period.endForMissingPool(
+                        outside.get(), !allocator.hasPool(pool), moment.get().now()));
     }
 
     /** Starts a grace period for a Service without an IP if the pool of its last IP may be about to be restored. */
@@ -260,11 +279,14 @@ final class PlanningPass {
     }
 
     /** Starts a grace period if the Services that share the IP may just be edited one after another. */
-    private Optional<Waiting> gracePeriodForSharedIp(AllocationError failure, List<IpAddress> current) {
+    private Optional<Waiting> gracePeriodForSharedIp(List<IpAddress> current) {
         if (moment.isEmpty()
-                || !(failure instanceof AllocationError.AddressInUse)
+                || allocator.mayShare(request, current)
                 || !allocator.couldShareWithSameKey(request, current)
-                || !requestsNothingElse(current, allocator.poolOf(current).orElse(""))) {
+                || allocator
+                        .allowedPoolOf(request, current)
+                        .filter(pool -> requestsNothingElse(current, pool))
+                        .isEmpty()) {
             return Optional.empty();
         }
         return waitUntil(
@@ -324,6 +346,7 @@ final class PlanningPass {
         Optional<String> found = allocator.poolOf(addresses);
         if (!pool.isEmpty() && found.isPresent() && !found.get().equals(pool)) {
             return builder.rejected(
+                    new Waiting.ForConfiguration(PendingReason.INVALID),
                     "requested loadBalancer IP(s) " + list + " is not compatible with requested address pool " + pool
                             + ": it is from the pool \"" + found.get() + "\"");
         }

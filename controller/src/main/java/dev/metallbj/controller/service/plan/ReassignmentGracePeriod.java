@@ -1,12 +1,18 @@
 package dev.metallbj.controller.service.plan;
 
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.ServiceKey;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Tracks how long Services keep IPs that they could not be assigned now. Replacing or renaming a pool, or editing
@@ -25,31 +31,35 @@ final class ReassignmentGracePeriod {
     /** Restored Services that start to wait within this time share one timer. */
     private static final long RESOLUTION_NANOS = Duration.ofSeconds(1).toNanos();
 
+    /** A deleted pool, whose IPs stay with their Services until {@code end}. */
+    private record Deletion(Pool pool, long end) {}
+
+    private final List<Deletion> deletions = new ArrayList<>();
     // The start times. An expired entry stays, because a failed write would otherwise restart the period.
-    private final Map<String, Long> missingPools = new HashMap<>();
-    private final Map<String, Long> recreatedPools = new HashMap<>();
     private final Map<ServiceKey, Long> edits = new HashMap<>();
     private final Map<ServiceKey, Long> restores = new HashMap<>();
     private final Duration limit;
-    private Optional<Set<String>> pools = Optional.empty();
+    private Optional<List<Pool>> pools = Optional.empty();
+    private long started;
     private OptionalLong firstPoolCreated = OptionalLong.empty();
 
     ReassignmentGracePeriod(Duration limit) {
         this.limit = limit;
     }
 
-    /** Returns until when the Services of a missing pool keep their IPs; empty if the period is over. */
-    OptionalLong endForMissingPool(String pool, long now) {
-        return until(missingPools.computeIfAbsent(pool, _ -> now), now);
-    }
-
     /**
-     * Returns until when the Services of a pool that was just created again keep the IPs that it no longer contains,
-     * because the other parts of a split may follow; empty if there is no such period.
+     * Returns until when a Service keeps an IP that is in no pool; empty if the period is over, or if the range was
+     * removed from a pool that still exists.
+     *
+     * @param mayBeDeleted whether the Service's pool may have been deleted before this controller saw it
      */
-    OptionalLong endForRecreatedPool(String pool, long now) {
-        Long since = recreatedPools.get(pool);
-        return since == null ? OptionalLong.empty() : until(since, OTHER_POOLS_TIMEOUT, now);
+    OptionalLong endForMissingPool(IpAddress address, boolean mayBeDeleted, long now) {
+        for (Deletion deletion : deletions.reversed()) {
+            if (deletion.pool().contains(address)) {
+                return ifAhead(deletion.end(), now);
+            }
+        }
+        return mayBeDeleted ? until(started, now) : OptionalLong.empty();
     }
 
     /**
@@ -73,24 +83,43 @@ final class ReassignmentGracePeriod {
     }
 
     /**
-     * Ends the periods of the pools that exist again, so that their next deletion starts a new one. A new pool shows
-     * that a restore is still in progress, so the restored Services start to wait again.
+     * Starts a period for each deleted pool. If the pool returns, the period lasts only until the other parts of a split
+     * can have followed. A new pool shows that a restore is still in progress, so the restored Services start to wait
+     * again.
      */
-    void poolsChanged(Set<String> names, long now) {
-        recreatedPools.keySet().retainAll(names);
-        for (String name : names) {
-            Long since = missingPools.remove(name);
-            if (since != null && until(since, now).isPresent()) {
-                recreatedPools.put(name, now);
-            }
+    void poolsChanged(List<Pool> next, long now) {
+        if (pools.isEmpty()) {
+            started = now;
         }
-        if (pools.isPresent() && !pools.get().containsAll(names)) {
+        List<Pool> before = pools.orElse(next);
+        Set<String> created = namesOnlyIn(next, before);
+        Set<String> deleted = namesOnlyIn(before, next);
+        deletions.removeIf(deletion -> ifAhead(deletion.end(), now).isEmpty());
+        deletions.replaceAll(deletion -> created.contains(deletion.pool().name())
+                ? new Deletion(deletion.pool(), now + OTHER_POOLS_TIMEOUT.toNanos())
+                : deletion);
+        before.stream()
+                .filter(pool -> deleted.contains(pool.name()))
+                .forEach(pool -> deletions.add(new Deletion(pool, now + limit.toNanos())));
+        if (!created.isEmpty()) {
             restores.clear();
-            if (pools.get().isEmpty()) {
+            if (before.isEmpty()) {
                 firstPoolCreated = OptionalLong.of(now);
             }
         }
-        pools = Optional.of(names);
+        pools = Optional.of(next);
+    }
+
+    private static Set<String> namesOnlyIn(List<Pool> pools, List<Pool> others) {
+        Set<String> names = pools.stream().map(Pool::name).collect(Collectors.toCollection(HashSet::new));
+        others.forEach(other -> names.remove(other.name()));
+        return names;
+    }
+
+    /** Starts the periods for missing pools again. */
+    void restart(long now) {
+        started = now;
+        deletions.replaceAll(deletion -> new Deletion(deletion.pool(), now + limit.toNanos()));
     }
 
     /** Ends the period of a Service that has a valid assignment or was deleted. */
@@ -109,7 +138,10 @@ final class ReassignmentGracePeriod {
     }
 
     private static OptionalLong until(long since, Duration duration, long now) {
-        long end = since + duration.toNanos();
+        return ifAhead(since + duration.toNanos(), now);
+    }
+
+    private static OptionalLong ifAhead(long end, long now) {
         return end - now > 0 ? OptionalLong.of(end) : OptionalLong.empty();
     }
 }

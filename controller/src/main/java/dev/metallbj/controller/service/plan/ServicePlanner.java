@@ -1,10 +1,10 @@
 package dev.metallbj.controller.service.plan;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.controller.allocator.AllocationError;
+import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.Allocator;
-import dev.metallbj.controller.allocator.Assignment;
 import dev.metallbj.controller.allocator.Families;
+import dev.metallbj.controller.allocator.OccupancyChange;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.service.request.ClusterFamilies;
 import dev.metallbj.controller.service.request.ParsedAddresses;
@@ -14,26 +14,36 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Plans one Service at a time (behaviour 2 to 4). Pure, except that it changes the allocator at once; used on the
  * reconciler thread.
  *
- * <p>After every pool change, {@link #adopt} must see all Services before the next {@link #plan}.
+ * <p>A Service must be passed to {@link #record} before {@link #plan}. After every pool change, {@link #adopt} must see
+ * all Services before the next plan.
  */
 public final class ServicePlanner {
     /** The order in which pending Services are served: the oldest first, then by namespace and name. */
     public static final Comparator<ServiceView> OLDEST_FIRST =
             Comparator.comparing(ServiceView::created).thenComparing(ServiceView::key);
 
-    /** The order in which all Services are planned: those with an IP first, so that pending Services cannot take it. */
+    /** A Service that requests an IP can use no other, so it goes ahead of those that can. */
+    private static final Comparator<ServiceView> REQUESTS_FIRST = Comparator.comparing(
+                    (ServiceView service) -> service.loadBalancerIp().isEmpty()
+                            && service.annotations().loadBalancerIps().isEmpty())
+            .thenComparing(OLDEST_FIRST);
+
+    /** In a conflict between statuses, the Service that was modified last is the likely cause. */
+    private static final Comparator<ServiceView> MODIFIED_LAST =
+            Comparator.comparingLong(ServiceView::revision).thenComparing(OLDEST_FIRST);
+
+    /** The order in which all Services are planned: those with an IP first, so that they do not become pending. */
     public static final Comparator<ServiceView> ASSIGNED_FIRST = Comparator.comparing(
                     (ServiceView service) -> service.ingress().isEmpty())
-            .thenComparing(OLDEST_FIRST);
+            .thenComparing(REQUESTS_FIRST);
 
     /** Only a Service that had an IP when it was exported has the pool annotation. */
     private static final Comparator<ServiceView> HELD_IN_BACKUP_FIRST = Comparator.comparing(
@@ -44,11 +54,9 @@ public final class ServicePlanner {
 
     private final Allocator allocator;
     private final String lbClass;
-    // The IPs in the status when a write was planned. While the status still lists them, the cache does not show the
-    // write yet, and the allocator is authoritative.
-    private final Map<ServiceKey, List<String>> unseenWrites = new HashMap<>();
     private final ReassignmentGracePeriod gracePeriod;
     private Optional<String> oldConfigMap = Optional.empty();
+    private Optional<String> poolProblem = Optional.empty();
 
     /** @param lbClass the value of {@code --lb-class}; empty to manage the Services without a class */
     public ServicePlanner(Allocator allocator, String lbClass) {
@@ -79,31 +87,47 @@ public final class ServicePlanner {
     /**
      * Updates the grace periods after the allocator's pools were set.
      *
+     * @param problem why the stored pools are invalid; empty if they are these pools
      * @param now monotonic nanoseconds
+     * @return whether the problem has changed
      */
-    public void poolsChanged(long now) {
-        gracePeriod.poolsChanged(allocator.poolNames(), now);
+    public boolean poolsChanged(List<Pool> pools, Optional<String> problem, long now) {
+        if (poolProblem.isPresent()) {
+            gracePeriod.restart(now); // The periods do not run out while a pool is invalid.
+        }
+        gracePeriod.poolsChanged(pools, now);
+        boolean changed = !problem.equals(poolProblem);
+        poolProblem = problem;
+        return changed;
     }
 
     /**
-     * Enters the IPs from the statuses into the allocator, so that none is assigned twice. If two Services claim an IP
-     * that they cannot share, the older one keeps it, and the other loses it when it is planned.
+     * Records what a stored revision of a Service occupies (behaviour 4.7).
      *
-     * <p>Pending Services then reserve their previous IPs, ahead of Services that never had one (behaviour 4.8).
+     * @param sent the IPs of a write that may have replaced this revision
      */
+    public OccupancyChange record(ServiceView service, List<String> sent) {
+        return allocator.record(service.allocationRequest(), service.addresses(), ParsedAddresses.skipMalformed(sent));
+    }
+
+    /** Like {@link #adopt(Collection, Consumer)}, when no write has been sent. */
     public void adopt(Collection<ServiceView> services) {
-        List<ServiceView> oldestFirst = new ArrayList<>();
-        for (ServiceView service : services) {
-            if (isManaged(service) && service.isLoadBalancer() && needsAdoption(service)) {
-                oldestFirst.add(service);
-            }
-        }
-        oldestFirst.sort(OLDEST_FIRST);
-        oldestFirst.forEach(service -> adopt(service, service.ingress()));
-        // A Service whose IP is in no pool may get a grace period, and needs no other IP during it.
-        List<ServiceView> pending = oldestFirst.stream()
-                .filter(service -> service.ingress().isEmpty())
-                .sorted(HELD_IN_BACKUP_FIRST)
+        adopt(services, service -> record(service, List.of()));
+    }
+
+    /**
+     * Records all Services. Pending Services then reserve the IPs that they had last, those that they request, and those
+     * that they had earlier, in this order and ahead of all other Services (behaviour 4.8).
+     *
+     * @param record passes one Service to {@link #record}
+     */
+    public void adopt(Collection<ServiceView> services, Consumer<ServiceView> record) {
+        List<ServiceView> managed = services.stream().filter(this::isManaged).toList();
+        managed.stream().sorted(MODIFIED_LAST).forEach(record);
+        List<ServiceView> pending = managed.stream()
+                .filter(service -> service.isLoadBalancer() && service.ingress().isEmpty())
+                .filter(service -> allocator.assignment(service.key()).isEmpty())
+                .sorted(HELD_IN_BACKUP_FIRST.thenComparing(REQUESTS_FIRST))
                 .toList();
         // An IP can be in several histories, and goes to the Service that had it last.
         for (ServiceView service : pending) {
@@ -111,19 +135,8 @@ public final class ServicePlanner {
             latest.retainAll(AddressHistory.latest(service, allocator));
             reserve(service, latest);
         }
+        pending.stream().sorted(OLDEST_FIRST).forEach(service -> reserve(service, requestedIps(service)));
         pending.forEach(service -> reserve(service, AddressHistory.of(service, allocator)));
-    }
-
-    private boolean needsAdoption(ServiceView service) {
-        Optional<Assignment> assignment = allocator.assignment(service.key());
-        if (assignment.isPresent()) {
-            // If one of two pools has returned, the Service may be able to keep another IP.
-            return !unseenWrites.containsKey(service.key())
-                    && assignment.get().addresses().size() < service.ingress().size();
-        }
-        return !service.ingress().isEmpty()
-                || service.state().history().isPresent()
-                || service.state().historyAnnotation().isPresent();
     }
 
     /**
@@ -145,20 +158,11 @@ public final class ServicePlanner {
     }
 
     private Plan plan(ServiceView service, Optional<PlanningPass.GraceContext> moment) {
-        ServiceKey key = service.key();
-        Plan plan = new PlanningPass(allocator, service, oldConfigMap, moment).run(currentIps(service));
+        Plan plan = new PlanningPass(allocator, service, oldConfigMap, poolProblem, moment).run();
         boolean inGracePeriod =
                 plan.waiting().filter(Waiting.ForGracePeriod.class::isInstance).isPresent();
         if (plan.after().isPresent() && !inGracePeriod) {
-            gracePeriod.settled(key);
-        }
-        boolean assignsIps = plan.after().isPresent()
-                && plan.write().isPresent()
-                && !plan.write().get().leavesAddresses(service);
-        if (assignsIps) {
-            unseenWrites.put(key, service.ingress());
-        } else {
-            unseenWrites.remove(key);
+            gracePeriod.settled(service.key());
         }
         return plan;
     }
@@ -174,37 +178,21 @@ public final class ServicePlanner {
         return changed;
     }
 
-    /** Releases the IPs of a Service that was deleted or is no longer ours. The plan has no write and no Events. */
-    public Plan forget(ServiceKey service) {
-        unseenWrites.remove(service);
+    /** Releases the IPs of a Service that was deleted or is no longer ours. */
+    public OccupancyChange forget(ServiceKey service) {
         gracePeriod.settled(service);
-        Optional<Assignment> freed = allocator.unassign(service);
-        return new Plan(service, Optional.empty(), List.of(), Optional.empty(), freed, Optional.empty());
-    }
-
-    private void adopt(ServiceView service, List<String> ingress) {
-        if (ingress.isEmpty()
-                || service.clusterIps().isEmpty()
-                || !(ClusterFamilies.of(service) instanceof ClusterFamilies.Known families)
-                || !(ParsedAddresses.of(ingress) instanceof ParsedAddresses.Parsed(List<IpAddress> addresses))) {
-            return; // plan() handles such a Service and reports the reason.
-        }
-        if (!families.allow(addresses)
-                || allocator.assign(service.allocationRequest(), addresses) instanceof AllocationError) {
-            reserve(service, addresses);
-        }
+        return allocator.forget(service);
     }
 
     private void reserve(ServiceView service, List<IpAddress> known) {
-        if (service.clusterIps().isEmpty()
+        if (known.isEmpty()
+                || service.clusterIps().isEmpty()
                 || !(ClusterFamilies.of(service) instanceof ClusterFamilies.Known(Families families))
                 || families == Families.DUAL_BUT_SINGLE_STACK) {
             return;
         }
         List<IpAddress> wanted = new ArrayList<>(known);
-        if (service.ingress().isEmpty()) {
-            wanted.removeIf(address -> allocator.nodeOf(address).isPresent());
-        }
+        wanted.removeIf(address -> allocator.nodeOf(address).isPresent());
         if (RequestedAddresses.of(service) instanceof RequestedAddresses.Specific(List<IpAddress> requested)) {
             wanted.retainAll(requested);
         }
@@ -216,12 +204,9 @@ public final class ServicePlanner {
                 .reserve(families);
     }
 
-    // Without this, a write that the cache does not show yet would be planned again, possibly with another IP.
-    private List<String> currentIps(ServiceView service) {
-        Optional<Assignment> assignment = allocator.assignment(service.key());
-        if (assignment.isEmpty() || !service.ingress().equals(unseenWrites.get(service.key()))) {
-            return service.ingress();
-        }
-        return assignment.get().addresses().stream().map(IpAddress::toString).toList();
+    private static List<IpAddress> requestedIps(ServiceView service) {
+        return RequestedAddresses.of(service) instanceof RequestedAddresses.Specific(List<IpAddress> addresses)
+                ? addresses
+                : List.of();
     }
 }

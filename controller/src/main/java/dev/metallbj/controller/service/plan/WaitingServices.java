@@ -1,8 +1,8 @@
 package dev.metallbj.controller.service.plan;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.controller.allocator.Assignment;
 import dev.metallbj.controller.allocator.Families;
+import dev.metallbj.controller.allocator.OccupancyChange;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.service.request.PendingReason;
 import dev.metallbj.controller.service.request.ServiceView;
@@ -26,18 +26,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * Indexes pending Services by what they wait for. Pure; used on the reconciler thread.
  *
- * <p>A change wakes only the Services that it may help, oldest first. Services without a sharing key that need the same
- * families are interchangeable: a free IP wakes only the oldest, and the next one if that leaves the queue without
- * taking the IP. So 1,000 deletions with 10,000 pending Services cost 1,000 plans. Services that wait for the same
+ * <p>A change wakes only the Services that it may help. Services without a sharing key that need the same families are
+ * interchangeable: a free IP wakes only the oldest, and the next one when that leaves the queue. So 1,000 deletions with
+ * 10,000 pending Services cost 2,000 plans. Services that wait for the same
  * pools share one queue, so 10,000 Services and 1,000 full pools need 11,000 entries instead of ten million.
  */
 public final class WaitingServices {
     private static final Comparator<Waiter> OLDEST_FIRST =
             Comparator.comparing(Waiter::created).thenComparing(Waiter::service);
 
-    /** A Service that still has the IP is woken before the Services that want it. */
+    /** A Service that still has the IP goes first, then those that request it, and then those that can use any IP. */
     private static final Comparator<Waiter> WAKE_ORDER = Comparator.comparing(
                     (Waiter waiter) -> !(waiter.waiting() instanceof Waiting.ForGracePeriod))
+            .thenComparing(waiter -> !(waiter.waiting() instanceof Waiting.ForAddresses))
             .thenComparing(OLDEST_FIRST);
 
     private record Waiter(ServiceKey service, Instant created, Waiting waiting) {}
@@ -60,17 +61,26 @@ public final class WaitingServices {
     /**
      * Records whether the Service is pending after this plan.
      *
-     * @return the pending Services that may benefit from what the plan released, oldest first
+     * @return the pending Services that may benefit from what the plan released, in the order in which to plan them
      */
     public List<ServiceKey> after(ServiceView service, Plan plan) {
         Waiter before = remove(service.key());
         plan.waiting().ifPresent(waiting -> add(service.key(), service.created(), waiting));
-        return woken(before, plan);
+        Map<IpAddress, String> released = new HashMap<>();
+        plan.before()
+                .filter(_ -> plan.released())
+                .ifPresent(old -> old.addresses().forEach(address -> released.put(address, old.pool())));
+        return woken(service.key(), released, before, plan.waiting());
     }
 
-    /** Like {@link #after}, but for a deleted Service. */
-    public List<ServiceKey> afterDeletion(Plan plan) {
-        return woken(remove(plan.service()), plan);
+    /** Returns the pending Services that may benefit from a stored change, in the order in which to plan them. */
+    public List<ServiceKey> afterChange(OccupancyChange change) {
+        return woken(change.service(), change.released(), null, Optional.empty());
+    }
+
+    /** Like {@link #afterChange}, but for a deleted Service. */
+    public List<ServiceKey> afterDeletion(OccupancyChange change) {
+        return woken(change.service(), change.released(), remove(change.service()), Optional.empty());
     }
 
     /** Returns what the Service waits for; empty if it is not pending. */
@@ -109,44 +119,27 @@ public final class WaitingServices {
         return counts;
     }
 
-    private List<ServiceKey> woken(@Nullable Waiter before, Plan plan) {
+    private List<ServiceKey> woken(
+            ServiceKey service, Map<IpAddress, String> released, @Nullable Waiter before, Optional<Waiting> now) {
         NavigableSet<Waiter> woken = new TreeSet<>(WAKE_ORDER);
-        if (plan.released()) {
-            plan.before().ifPresent(released -> wake(released, woken));
-        }
-        if (!plan.before().equals(plan.after())) {
-            plan.after().ifPresent(taken -> wakeGracePeriodsOn(taken, woken));
-        }
+        released.forEach((address, pool) -> wake(address, pool, woken));
         if (before != null && before.waiting() instanceof Waiting.ForPools awaited && !awaited.shares()) {
             for (String pool : awaited.pools()) {
-                if (!took(plan, pool) && !isStillQueued(plan, awaited, pool)) {
+                if (!isStillQueued(now, awaited, pool)) {
                     wakeFirst(pool, EnumSet.of(awaited.families()), woken);
                 }
             }
         }
-        woken.removeIf(waiter -> waiter.service().equals(plan.service()));
+        woken.removeIf(waiter -> waiter.service().equals(service));
         return keys(woken);
     }
 
-    private void wake(Assignment released, Set<Waiter> woken) {
-        for (IpAddress address : released.addresses()) {
-            woken.addAll(byAddress.getOrDefault(address, Collections.emptyNavigableSet()));
-        }
-        wakeFirst(released.pool(), EnumSet.allOf(Families.class), woken);
-        for (PoolQueue queue : byPool.getOrDefault(released.pool(), Set.of())) {
+    private void wake(IpAddress address, String pool, Set<Waiter> woken) {
+        woken.addAll(byAddress.getOrDefault(address, Collections.emptyNavigableSet()));
+        wakeFirst(pool, EnumSet.allOf(Families.class), woken);
+        for (PoolQueue queue : byPool.getOrDefault(pool, Set.of())) {
             if (queue.awaited.shares()) {
                 woken.addAll(queue.waiters);
-            }
-        }
-    }
-
-    /** Wakes the Services in a grace period whose IP has been assigned to another Service. */
-    private void wakeGracePeriodsOn(Assignment taken, Set<Waiter> woken) {
-        for (IpAddress address : taken.addresses()) {
-            for (Waiter waiter : byAddress.getOrDefault(address, Collections.emptyNavigableSet())) {
-                if (waiter.waiting() instanceof Waiting.ForGracePeriod) {
-                    woken.add(waiter);
-                }
             }
         }
     }
@@ -165,13 +158,10 @@ public final class WaitingServices {
         woken.addAll(oldest.values());
     }
 
-    private static boolean took(Plan plan, String pool) {
-        return plan.after().isPresent() && plan.after().get().pool().equals(pool);
-    }
-
-    private static boolean isStillQueued(Plan plan, Waiting.ForPools before, String pool) {
-        return plan.waiting().isPresent()
-                && plan.waiting().get() instanceof Waiting.ForPools now
+    private static boolean isStillQueued(Optional<Waiting> waiting, Waiting.ForPools before, String pool) {
+        return waiting.isPresent()
+                && waiting.get() instanceof Waiting.ForPools now
+                && !now.shares()
                 && now.pools().contains(pool)
                 && now.families() == before.families();
     }

@@ -1,6 +1,7 @@
 package dev.metallbj.controller.service.pool;
 
 import dev.metallbj.config.Config;
+import dev.metallbj.controller.leader.Term;
 import dev.metallbj.crd.ConfigParser;
 import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.crd.ParsedConfig;
@@ -18,30 +19,21 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Watches pools and Namespaces, and provides the configuration in effect. While the pools are invalid, the last valid
- * configuration stays in effect, an error is logged once, and {@code metallb_k8s_client_config_stale_bool} is 1.
+ * ones stay in effect, an error is logged once, and {@code metallb_k8s_client_config_stale_bool} is 1.
  *
  * @param <P> the primary resource of the operator that this source belongs to
  */
 public final class ConfigSource<P extends HasMetadata> {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConfigSource.class);
-
-    /** Receives each new configuration on the reconciler thread. */
-    @FunctionalInterface
-    public interface Listener {
-        /**
-         * Applies these pools.
-         *
-         * @param namespaces every namespace with its labels; empty if no pool selects namespaces
-         */
-        void configure(Config config, Map<String, Map<String, String>> namespaces);
-    }
 
     /** Receives the stored pools and their validation result on the reconciler thread. */
     public interface Observer {
@@ -66,8 +58,8 @@ public final class ConfigSource<P extends HasMetadata> {
     private volatile String error = "";
 
     // The remaining fields are used only on the reconciler thread.
-    private Optional<Listener> listener = Optional.empty();
-    private Map<String, Map<String, String>> appliedLabels = Map.of();
+    private Optional<Consumer<PoolConfiguration>> listener = Optional.empty();
+    private Optional<PoolConfiguration> published = Optional.empty();
 
     /**
      * Creates the source. Its caches are created by {@link #eventSources}.
@@ -94,9 +86,22 @@ public final class ConfigSource<P extends HasMetadata> {
     }
 
     /** Starts to notify the listener. Call this on the reconciler thread once all caches are synced. */
-    public void begin(Listener listener) {
+    public void begin(Consumer<PoolConfiguration> listener) {
         this.listener = Optional.of(listener);
         read();
+    }
+
+    /**
+     * Lists the stored objects on the calling thread, and returns a test of whether the caches have reached them.
+     *
+     * @throws io.fabric8.kubernetes.client.KubernetesClientException if a request fails
+     */
+    public BooleanSupplier listStored(Term term) {
+        BooleanSupplier hasPools = created(pools).listStored(term);
+        boolean selectsNamespaces =
+                appliedConfig.filter(ConfigSource::needsNamespaces).isPresent();
+        BooleanSupplier hasNamespaces = selectsNamespaces ? created(namespaces).listStored(term) : () -> true;
+        return () -> hasPools.getAsBoolean() && hasNamespaces.getAsBoolean() && !readScheduled.get();
     }
 
     /** Schedules one read for all changes that arrive together. Runs on the client's thread. */
@@ -134,28 +139,33 @@ public final class ConfigSource<P extends HasMetadata> {
         ParsedConfig parsed = ConfigParser.parse(objects, List.of());
         observer.configParsed(parsed);
         switch (parsed) {
-            case ParsedConfig.Valid valid -> accept(valid, listener.get());
+            case ParsedConfig.Valid valid -> accept(valid);
             case ParsedConfig.Invalid invalid -> reject(invalid);
         }
         changes.incrementAndGet();
     }
 
-    private void accept(ParsedConfig.Valid valid, Listener target) {
+    private void accept(ParsedConfig.Valid valid) {
         metrics.configLoaded();
         if (!error.isEmpty()) {
             error = "";
             LOG.atInfo().addKeyValue("event", LogEvent.CONFIG_LOADED).log("the pool configuration is valid again");
         }
         Map<String, Map<String, String>> labels = needsNamespaces(valid.config()) ? labels() : Map.of();
-        if (appliedConfig.filter(valid.config()::equals).isPresent() && labels.equals(appliedLabels)) {
+        PoolConfiguration next = new PoolConfiguration(valid.config(), labels, Optional.empty());
+        if (published.filter(next::equals).isPresent()) {
             return; // The change has no effect, for example another spelling of the same address.
         }
         for (String warning : valid.warnings()) {
             LOG.atWarn().addKeyValue("event", LogEvent.CONFIG_WARNING).log(warning);
         }
         appliedConfig = Optional.of(valid.config());
-        appliedLabels = labels;
-        target.configure(valid.config(), labels);
+        publish(next);
+    }
+
+    private void publish(PoolConfiguration next) {
+        published = Optional.of(next);
+        listener.ifPresent(target -> target.accept(next));
     }
 
     private void reject(ParsedConfig.Invalid invalid) {
@@ -170,8 +180,11 @@ public final class ConfigSource<P extends HasMetadata> {
                 .addKeyValue("problems", summary)
                 .log(
                         appliedConfig.isPresent()
-                                ? "the pool configuration is invalid; the last valid configuration" + " stays in effect"
-                                : "the pool configuration is invalid; no Service is updated until" + " it is fixed");
+                                ? "the pool configuration is invalid; Services keep their IPs, and new IPs come from the"
+                                        + " last valid pools"
+                                : "the pool configuration is invalid; Services keep their IPs, but no IP is assigned"
+                                        + " until it is corrected");
+        publish(published.orElse(PoolConfiguration.of(Config.EMPTY)).withProblem(summary));
     }
 
     /** Returns the last valid configuration, which has pools but no advertisements. Any thread. */
@@ -200,14 +213,16 @@ public final class ConfigSource<P extends HasMetadata> {
     }
 
     private List<IPAddressPool> pools() {
-        return Objects.requireNonNull(pools, "the event sources have not been created")
-                .all();
+        return created(pools).all();
+    }
+
+    private static <T> T created(@Nullable T source) {
+        return Objects.requireNonNull(source, "the event sources have not been created");
     }
 
     private Map<String, Map<String, String>> labels() {
         Map<String, Map<String, String>> labels = new HashMap<>();
-        for (Namespace namespace : Objects.requireNonNull(namespaces, "the event sources have not been created")
-                .all()) {
+        for (Namespace namespace : created(namespaces).all()) {
             Map<String, String> own = namespace.getMetadata().getLabels();
             labels.put(namespace.getMetadata().getName(), own == null ? Map.of() : own);
         }

@@ -1,6 +1,8 @@
 package dev.metallbj.controller.service.pool;
 
+import dev.metallbj.controller.leader.Term;
 import dev.metallbj.controller.operator.Operators;
+import dev.metallbj.controller.service.watch.ListedObjects;
 import dev.metallbj.runtime.kubernetes.Listings;
 import dev.metallbj.runtime.kubernetes.Specs;
 import dev.metallbj.runtime.kubernetes.informer.TrimmedStore;
@@ -10,6 +12,8 @@ import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /**
  * A cache of objects that affect all primary resources. JOSDK would reconcile each primary resource for every change,
@@ -22,6 +26,9 @@ final class SharedEventSource<R extends HasMetadata, P extends HasMetadata> exte
 
     private final Runnable changed;
     private final Runnable touched;
+    private final Class<R> type;
+    private final String namespace;
+    private final AtomicLong newest = new AtomicLong();
 
     /**
      * Creates the source. Both callbacks run on the client's thread, also before the first sync, and must not block.
@@ -41,6 +48,8 @@ final class SharedEventSource<R extends HasMetadata, P extends HasMetadata> exte
         super(configuration(name, type, namespace, context.getPrimaryResourceClass()), context);
         this.changed = changed;
         this.touched = touched;
+        this.type = type;
+        this.namespace = namespace;
     }
 
     private static <R extends HasMetadata> InformerEventSourceConfiguration<R> configuration(
@@ -63,21 +72,34 @@ final class SharedEventSource<R extends HasMetadata, P extends HasMetadata> exte
         return list(resource -> true).toList();
     }
 
+    /** Lists the stored objects on the calling thread, and returns a test of whether the cache has reached them. */
+    BooleanSupplier listStored(Term term) {
+        ListedObjects listed = ListedObjects.read(term, type, namespace);
+        return () -> listed.isReachedBy(newest.get(), this::all);
+    }
+
+    private void recordEvent(R resource) {
+        newest.accumulateAndGet(ListedObjects.revisionOf(resource), Math::max);
+    }
+
     @Override
     public void onAdd(R resource) {
         super.onAdd(resource);
         changed.run();
+        recordEvent(resource);
     }
 
     @Override
     public void onUpdate(R before, R after) {
         super.onUpdate(before, after);
         (Specs.areSame(before.getMetadata(), after.getMetadata()) ? touched : changed).run();
+        recordEvent(after);
     }
 
     @Override
     public synchronized void onDelete(R resource, boolean finalStateUnknown) {
         super.onDelete(resource, finalStateUnknown);
         changed.run();
+        recordEvent(resource);
     }
 }

@@ -18,6 +18,13 @@ public sealed interface ParsedAddresses {
     /** The input is invalid. */
     record Malformed(String problem) implements ParsedAddresses {}
 
+    /** Returns the strings that are IPs, in any number. */
+    static List<IpAddress> skipMalformed(List<String> texts) {
+        List<IpAddress> addresses = new ArrayList<>(texts.size());
+        texts.forEach(text -> IpAddress.tryParse(text).ifPresent(addresses::add));
+        return List.copyOf(addresses);
+    }
+
     /**
      * Parses the IPs.
      *

@@ -15,7 +15,9 @@ public enum PendingReason {
     /** The request is invalid, regardless of the pools. */
     INVALID("Invalid"),
     /** There is no pool at all. */
-    NO_POOLS("NoPools");
+    NO_POOLS("NoPools"),
+    /** An IPAddressPool is invalid, and the last valid pools cannot satisfy the request. */
+    INVALID_CONFIGURATION("InvalidConfiguration");
 
     private final String condition;
 

@@ -1,5 +1,6 @@
 package dev.metallbj.controller.service.request;
 
+import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.controller.allocator.AllocationRequest;
 import dev.metallbj.controller.allocator.ServiceKey;
@@ -75,6 +76,11 @@ public record ServiceView(
                 && ingress.isEmpty()
                 && state.history().isEmpty()
                 && state.historyAnnotation().isPresent();
+    }
+
+    /** Returns the IPs in the status, without entries that cannot be parsed. */
+    public List<IpAddress> addresses() {
+        return ParsedAddresses.skipMalformed(ingress);
     }
 
     /** Returns the properties that the allocator needs. */

@@ -17,6 +17,7 @@ import dev.metallbj.controller.service.plan.Plan;
 import dev.metallbj.controller.service.request.ServiceView;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -57,7 +58,7 @@ public final class HomePlanner {
     public void configure(List<Pool> newPools, Collection<Assignment> lost) {
         pools = newPools;
         candidates = Optional.empty();
-        lost.forEach(one -> forgetReleasedIps(one, List.of()));
+        lost.forEach(one -> forgetUnassigned(one.addresses()));
     }
 
     /**
@@ -69,9 +70,11 @@ public final class HomePlanner {
         List<Written> all = new ArrayList<>();
         for (ServiceView service : services) {
             Optional<HomeNode> home = HomeInput.lastWritten(service.state(), service.revision());
-            Optional<Assignment> assignment = home.flatMap(_ -> allocator.assignment(service.key()));
-            if (assignment.isPresent() && table.of(assignment.get().addresses()).isEmpty()) {
-                all.add(new Written(home.get(), assignment.get().addresses()));
+            List<IpAddress> addresses = service.addresses().stream()
+                    .filter(address -> allocator.poolOf(List.of(address)).isPresent())
+                    .toList();
+            if (home.isPresent() && table.of(addresses).isEmpty()) {
+                all.add(new Written(home.get(), addresses));
             }
         }
         all.sort(Comparator.comparingLong(one -> one.home().revision()));
@@ -108,11 +111,13 @@ public final class HomePlanner {
         announcedBy.remove(service);
     }
 
-    /** Must be called for every plan, so that released IPs lose their home node. */
-    public void forgetReleased(Plan plan) {
-        plan.before()
-                .ifPresent(before -> forgetReleasedIps(
-                        before, plan.after().map(Assignment::addresses).orElse(List.of())));
+    /** Must be called for the IPs that a plan or a stored change releases, so that they lose their home node. */
+    public void forgetUnassigned(Collection<IpAddress> addresses) {
+        for (IpAddress address : addresses) {
+            if (allocator.assignedServices(address).isEmpty()) {
+                table.remove(address);
+            }
+        }
     }
 
     /** Decides the home node for this plan. The decision counts at once, before it is written. */
@@ -132,8 +137,12 @@ public final class HomePlanner {
         }
         boolean isEdited = input.annotation() == HomeInput.Annotation.EDITED;
         Optional<String> written = input.home().map(HomeNode::name);
-        Facts facts =
-                new Facts(!keepsAnyIp(service, addresses), written, input.request(), table.of(addresses), announcer);
+        Facts facts = new Facts(
+                Collections.disjoint(service.addresses(), addresses),
+                written,
+                input.request(),
+                table.of(addresses),
+                announcer);
         if (input.annotation() == HomeInput.Annotation.NEWER && !facts.isNew()) {
             return moveTo(input.home().orElseThrow(), service, addresses, facts, input);
         }
@@ -186,27 +195,10 @@ public final class HomePlanner {
         }
         List<ServiceKey> others = new ArrayList<>();
         for (IpAddress address : addresses) {
-            others.addAll(allocator.otherUsersOf(address, service));
+            others.addAll(allocator.assignedServices(address));
         }
+        others.removeIf(service::equals);
         return others;
-    }
-
-    private void forgetReleasedIps(Assignment before, List<IpAddress> kept) {
-        for (IpAddress address : before.addresses()) {
-            if (!kept.contains(address)
-                    && allocator.otherUsersOf(address, before.service()).isEmpty()) {
-                table.remove(address);
-            }
-        }
-    }
-
-    private static boolean keepsAnyIp(ServiceView service, List<IpAddress> addresses) {
-        for (String text : service.ingress()) {
-            if (IpAddress.tryParse(text).filter(addresses::contains).isPresent()) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private boolean mayExist(String node) {

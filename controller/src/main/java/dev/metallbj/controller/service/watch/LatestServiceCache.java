@@ -72,11 +72,6 @@ public final class LatestServiceCache {
         responses.clear();
     }
 
-    /** Forgets a deleted Service. */
-    public void forget(ServiceKey key) {
-        responses.remove(key);
-    }
-
     /** Returns whether the response is a later state of the same object. If that is unknown, the watch wins. */
     private static boolean isNewer(Service response, Service watched) {
         return response.isSameAs(watched)

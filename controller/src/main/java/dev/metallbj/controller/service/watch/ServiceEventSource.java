@@ -3,6 +3,7 @@ package dev.metallbj.controller.service.watch;
 import static java.util.Objects.requireNonNull;
 
 import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.leader.Term;
 import dev.metallbj.controller.service.request.ServiceViews;
 import dev.metallbj.runtime.kubernetes.ResourceVersions;
 import dev.metallbj.runtime.kubernetes.model.Service;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -70,12 +72,19 @@ public final class ServiceEventSource extends AbstractEventSource<Service, Servi
     }
 
     /**
-     * Returns whether the watch has reached this resourceVersion. Any thread.
+     * Returns a test of whether the cache shows the previous leader's writes. If the watch has not reached the last one,
+     * this lists the Services on the calling thread, because the cache may be current without ever showing that version:
+     * the Service may have been deleted, or etcd restored.
      *
-     * @return also true for a version that is not a number and cannot be compared
+     * @param lastWrite a resourceVersion that is at least that of the last write, if there was one
+     * @throws io.fabric8.kubernetes.client.KubernetesClientException if a request fails
      */
-    public boolean hasSeen(String resourceVersion) {
-        return newest.get() >= ResourceVersions.number(resourceVersion);
+    public BooleanSupplier listStored(Term term, Optional<String> lastWrite) {
+        if (newest.get() >= lastWrite.map(ResourceVersions::number).orElse(0L)) {
+            return () -> true;
+        }
+        ListedObjects listed = ListedObjects.read(term, Service.class, "");
+        return () -> listed.isReachedBy(newest.get(), this::all);
     }
 
     /** Returns the highest resourceVersion that the watch has seen; 0 if they are not numeric. Any thread. */

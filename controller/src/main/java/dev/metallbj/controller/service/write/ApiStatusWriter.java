@@ -1,7 +1,6 @@
 package dev.metallbj.controller.service.write;
 
 import dev.metallbj.config.HomeNode;
-import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.leader.Term;
 import dev.metallbj.controller.service.plan.DesiredStatus;
 import dev.metallbj.controller.service.request.AssignedCondition;
@@ -24,8 +23,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Writes IPs, annotations and conditions in one request, which fails if the Service has changed. After such a conflict
- * it reads the Service, so that the next attempt need not wait for the watch. Nothing is sent without the term's write
+ * Writes IPs, annotations and conditions in one request, which fails if the Service has changed. Nothing is sent without the term's write
  * permit.
  */
 public final class ApiStatusWriter implements StatusWriter {
@@ -75,21 +73,9 @@ public final class ApiStatusWriter implements StatusWriter {
             return written.<Outcome>map(Outcome.Written::new).orElseGet(Outcome.NotLeading::new);
         } catch (KubernetesClientException e) {
             return switch (Failure.of(e)) {
-                case GONE -> new Outcome.Outdated(Optional.empty());
-                case CONFLICT -> read(change.service());
+                case GONE, CONFLICT -> new Outcome.Outdated();
                 case FORBIDDEN, BAD_REQUEST, SERVER -> classify(e);
             };
-        }
-    }
-
-    private Outcome read(ServiceKey key) {
-        try {
-            return new Outcome.Outdated(term.read(client -> Optional.ofNullable(client.resources(Service.class)
-                    .inNamespace(key.namespace())
-                    .withName(key.name())
-                    .get())));
-        } catch (KubernetesClientException e) {
-            return classify(e);
         }
     }
 

@@ -6,8 +6,10 @@ import dev.metallbj.controller.service.plan.DesiredStatus;
 import dev.metallbj.controller.service.request.AssignedCondition;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.controller.service.request.ServiceEvent;
+import dev.metallbj.controller.service.request.ServiceView;
 import dev.metallbj.controller.service.request.ServiceViews;
 import dev.metallbj.controller.service.request.StoredState;
+import dev.metallbj.runtime.kubernetes.ResourceVersions;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import dev.metallbj.runtime.kubernetes.model.ServiceStatus;
 import java.util.ArrayList;
@@ -121,6 +123,11 @@ public record StatusChange(
     /** Returns whether the IPs or the pool annotation change. */
     public boolean movesAddresses() {
         return !before.equals(write.ingress()) || !poolBefore.equals(write.pool());
+    }
+
+    /** Returns whether this change was planned for exactly this revision of the Service. */
+    boolean isBasedOn(ServiceView latest) {
+        return uid.equals(latest.uid()) && ResourceVersions.number(resourceVersion) == latest.revision();
     }
 
     /** Returns the conditions and annotations that change, for messages. */

@@ -1,21 +1,27 @@
 package dev.metallbj.controller.service.write;
 
 import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.service.request.ServiceView;
 import dev.metallbj.controller.service.thread.Scheduler;
 import dev.metallbj.runtime.kubernetes.Backoff;
-import dev.metallbj.runtime.kubernetes.model.Service;
 import dev.metallbj.runtime.log.LogEvent;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.DoubleSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,8 +39,6 @@ public final class StatusWriteQueue {
 
     /** The limit for writes of only the stored state. It is lower, so that IP assignments never wait for them. */
     static final int MAX_STATE_WRITES_IN_FLIGHT = 2;
-
-    private static final int MAX_IMMEDIATE_RETRIES = 3;
 
     /** At the longest backoff this is at most 30 minutes, so a new Event is emitted before the last one expires. */
     private static final int REJECTIONS_PER_EVENT = 60;
@@ -60,9 +64,6 @@ public final class StatusWriteQueue {
         /** The request got no response, so the change may have been written. */
         void unconfirmed(StatusChange change);
 
-        /** The Service changed after it was planned; {@code latest} is its current state. */
-        void outdated(Service latest);
-
         /** The Service must be reconciled again, because it changed during a write or a retry is due. */
         void reconcileAgain(ServiceKey service);
     }
@@ -81,6 +82,8 @@ public final class StatusWriteQueue {
     private final Set<ServiceKey> forgotten = new HashSet<>();
     // The changes whose requests failed. They may have been applied anyway.
     private final Map<ServiceKey, StatusChange> failed = new HashMap<>();
+    // The changes that add IPs and got no response. Only a successful write or a later revision ends the doubt.
+    private final Map<ServiceKey, SequencedSet<StatusChange>> unconfirmed = new HashMap<>();
     private final Map<ServiceKey, Integer> failures = new HashMap<>();
     private final Map<ServiceKey, Integer> rejections = new HashMap<>();
     private int unreachableCount;
@@ -113,6 +116,37 @@ public final class StatusWriteQueue {
         return true;
     }
 
+    /** Returns the IPs of the writes that may have replaced this revision of the Service. */
+    public List<String> sentIps(ServiceView service) {
+        return Stream.concat(Stream.ofNullable(inFlight.get(service.key())), unconfirmed(service).stream())
+                .filter(change -> change.isBasedOn(service))
+                .flatMap(change -> change.write().ingress().stream())
+                .toList();
+    }
+
+    /**
+     * Sends the latest change again that may have added IPs to this revision of the Service. The response settles whether
+     * the Service has them, which a new plan without a write would leave open.
+     *
+     * @param isAllowed whether the Service may still get these IPs
+     * @return whether there is such a change
+     */
+    public boolean repeatUnconfirmed(ServiceView service, Predicate<List<String>> isAllowed) {
+        Optional<StatusChange> change = unconfirmed(service).reversed().stream()
+                .filter(sent -> isAllowed.test(sent.write().ingress()))
+                .findFirst();
+        change.ifPresent(this::submit);
+        return change.isPresent();
+    }
+
+    private SequencedSet<StatusChange> unconfirmed(ServiceView service) {
+        SequencedSet<StatusChange> changes = unconfirmed.computeIfPresent(service.key(), (_, sent) -> {
+            sent.removeIf(change -> !change.isBasedOn(service));
+            return sent.isEmpty() ? null : sent;
+        });
+        return changes == null ? Collections.emptyNavigableSet() : changes;
+    }
+
     /** Withdraws a change that has not been sent, or whose outcome is unknown. */
     public Optional<StatusChange> withdraw(ServiceKey service) {
         StatusChange waiting = queued.remove(service);
@@ -132,6 +166,7 @@ public final class StatusWriteQueue {
         queued.remove(service);
         queuedState.remove(service);
         failed.remove(service);
+        unconfirmed.remove(service);
         failures.remove(service);
         rejections.remove(service);
         toReconcile.remove(service);
@@ -196,32 +231,28 @@ public final class StatusWriteQueue {
         switch (outcome) {
             case StatusWriter.Outcome.Written written -> {
                 unreachableCount = 0;
+                failed.remove(change.service());
+                unconfirmed.remove(change.service());
                 failures.remove(change.service());
                 rejections.remove(change.service());
                 owner.written(change, written);
             }
-            case StatusWriter.Outcome.Outdated outdated -> onConflict(change, outdated.latest());
+            case StatusWriter.Outcome.Outdated _ -> onConflict(change);
             case StatusWriter.Outcome.Rejected refused -> onRejected(change, refused.cause());
             case StatusWriter.Outcome.NotLeading _ -> close();
             case StatusWriter.Outcome.Unreachable failure -> onUnreachable(change, failure.cause());
         }
     }
 
-    /** Reconciles the Service again immediately, or with backoff if other clients keep changing it. */
-    private void onConflict(StatusChange change, Optional<Service> latest) {
+    /**
+     * Waits for the watch event, which normally comes before the retry. Reading the Service instead would compare it with
+     * older revisions of the Services that share its IPs.
+     */
+    private void onConflict(StatusChange change) {
         ServiceKey service = change.service();
         unreachableCount = 0;
         failed.put(service, change);
-        if (latest.isEmpty()) {
-            return; // The watch reports the deletion.
-        }
-        owner.outdated(latest.get());
-        int count = failures.merge(service, 1, Integer::sum);
-        if (count <= MAX_IMMEDIATE_RETRIES) {
-            toReconcile.add(service);
-        } else {
-            retryAfter(BACKOFF.delay(count - MAX_IMMEDIATE_RETRIES, random.getAsDouble()), service);
-        }
+        retryAfter(BACKOFF.delay(failures.merge(service, 1, Integer::sum), random.getAsDouble()), service);
     }
 
     private void onRejected(StatusChange change, String cause) {
@@ -253,6 +284,11 @@ public final class StatusWriteQueue {
     /** Pauses all writes, because they would fail in the same way. */
     private void onUnreachable(StatusChange change, String cause) {
         owner.unconfirmed(change);
+        if (!change.before().containsAll(change.write().ingress())) {
+            unconfirmed
+                    .computeIfAbsent(change.service(), _ -> new LinkedHashSet<>())
+                    .add(change);
+        }
         failed.put(change.service(), change);
         toReconcile.add(change.service());
         if (paused) {

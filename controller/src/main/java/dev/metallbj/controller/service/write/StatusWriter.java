@@ -25,10 +25,8 @@ public interface StatusWriter {
             }
         }
 
-        /**
-         * The Service changed after it was planned. {@code latest} is its current state, or empty if it was deleted.
-         */
-        record Outdated(Optional<Service> latest) implements Outcome {}
+        /** The Service was changed or deleted after it was planned. */
+        record Outdated() implements Outcome {}
 
         /** The API server rejected the write, for example with 403 or 422. */
         record Rejected(String cause) implements Outcome {}

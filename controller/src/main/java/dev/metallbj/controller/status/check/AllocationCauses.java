@@ -44,6 +44,7 @@ final class AllocationCauses {
             case "UnknownPool" -> ProblemCode.REQUESTED_POOL_MISSING;
             case "NotAllowed" -> ProblemCode.REQUEST_NOT_ALLOWED;
             case AllocationFailure.WRITE_REJECTED -> ProblemCode.WRITE_REJECTED;
+            case "InvalidConfiguration" -> ProblemCode.CONFIGURATION;
             case "NoPools" -> ProblemCode.NO_POOLS;
             default -> ProblemCode.INVALID_REQUEST;
         };
@@ -88,6 +89,7 @@ final class AllocationCauses {
             case REQUEST_NOT_ALLOWED -> "request an IP from a pool that this Service may use";
             case WRITE_REJECTED ->
                 "change the admission policy or RBAC so that the controller can patch services/status";
+            case CONFIGURATION -> "correct or delete the invalid IPAddressPool";
             case NO_POOLS -> "create an IPAddressPool";
             case INVALID_REQUEST -> "correct the Service";
             default -> "add addresses to a pool, or release an assigned IP";

@@ -34,7 +34,7 @@ final class PlannedCluster {
         allocator.setPools(pools, Map.of());
         Collection<ServiceView> all =
                 services.values().stream().map(PlanFixtures.TestService::view).toList();
-        planner.poolsChanged(now);
+        planner.poolsChanged(pools, Optional.empty(), now);
         planner.adopt(all);
         settle(all.stream()
                 .sorted(ServicePlanner.ASSIGNED_FIRST)
@@ -67,20 +67,6 @@ final class PlannedCluster {
         settle(waiting.overdue(now));
     }
 
-    Collection<PlanFixtures.TestService> services() {
-        return services.values();
-    }
-
-    List<Pool> currentPools() {
-        return pools;
-    }
-
-    boolean isInGracePeriod(ServiceKey service) {
-        return waiting.waiting(service)
-                .filter(Waiting.ForGracePeriod.class::isInstance)
-                .isPresent();
-    }
-
     /** Returns the number of writes since the last call. */
     int takeWrites() {
         int taken = writes;
@@ -110,8 +96,9 @@ final class PlannedCluster {
 
     private List<ServiceKey> plan(PlanFixtures.TestService service) {
         ServiceView view = service.view();
+        List<ServiceKey> next = new ArrayList<>(waiting.afterChange(planner.record(view, List.of())));
         Plan plan = planner.plan(view, now);
-        List<ServiceKey> next = new ArrayList<>(waiting.after(view, plan));
+        next.addAll(waiting.after(view, plan));
         if (plan.write().isPresent()) {
             writes++;
             events.addAll(plan.events());

@@ -58,30 +58,6 @@ class ServicePlannerTest {
     }
 
     @Test
-    void aWriteThatTheCacheDoesNotShowYetIsPlannedAgainAsItWas() {
-        pools(pool("p", "192.0.2.0/28"));
-        Plan older = planner.plan(svc("older").view());
-        Plan web = planner.plan(svc("web").view());
-        planner.forget(older.service());
-        // 192.0.2.0 is free now, but web has already been promised the next one.
-        assertEquals(web.write(), planner.plan(svc("web").view()).write());
-    }
-
-    @Test
-    void anUnseenMoveIsNotUndoneByAnOldStatus() {
-        pools(pool("p", "192.0.2.0/28"));
-        PlanFixtures.TestService web = svc("web");
-        web.carryOut(planner.plan(web.view()));
-        planner.plan(web.view());
-        pools(pool("q", "198.51.100.0/28"));
-        Plan move = planner.plan(web.view());
-        assertEquals(write("q", "198.51.100.0"), given(move));
-        Plan again = planner.plan(web.view());
-        assertEquals(move.write(), again.write());
-        assertEquals(List.of(), again.events(), "nothing is cleared a second time");
-    }
-
-    @Test
     void aStatusClearedByHandIsFilledAgainAsItWas() {
         pools(pool("p", "192.0.2.0/28"));
         PlanFixtures.TestService first = svc("first");
@@ -112,12 +88,13 @@ class ServicePlannerTest {
     }
 
     @Test
-    void adoptionLeavesServicesOfOthersAndWrongTypesAlone() {
+    void adoptionLeavesServicesOfOtherControllersAlone() {
         pools(pool("p", "192.0.2.0/28"));
         planner.adopt(List.of(
                 svc("other").lbClass("other").has("192.0.2.0").view(),
                 svc("cluster").type("ClusterIP").has("192.0.2.1").view()));
-        assertTrue(allocator.assignments().isEmpty());
+        assertEquals(write("p", "192.0.2.0"), given(planner.plan(svc("web").view())));
+        assertEquals(write("p", "192.0.2.2"), given(planner.plan(svc("mail").view())), "until its status is cleaned");
     }
 
     @Test

@@ -54,6 +54,11 @@ final class VectorCluster {
             return ingress;
         }
 
+        boolean isHeadlessWithIp() {
+            return !ingress.isEmpty()
+                    && VectorFile.texts(spec.path("clusterIPs")).equals(List.of("None"));
+        }
+
         boolean prefersDualWithOneClusterIp() {
             return spec.path("ipFamilyPolicy").asText().equals("PreferDualStack")
                     && spec.path("clusterIPs").size() == 1;
@@ -240,10 +245,11 @@ final class VectorCluster {
             }
             ServiceView view = view(key, stored);
             if (planner.isManaged(view)) {
+                List<ServiceKey> woken = new ArrayList<>(waiting.afterChange(planner.record(view, List.of())));
                 Plan plan = planner.plan(view);
                 carryOut(plan, view, stored);
-                List<ServiceKey> woken = waiting.after(view, plan);
-                if (onlyPortsChanged(plan) && !woken.isEmpty()) {
+                woken.addAll(waiting.after(view, plan));
+                if (onlyPortsChanged(plan) && !plan.before().equals(plan.after()) && !woken.isEmpty()) {
                     skipped.count(PORT_FREED);
                 } else {
                     queue.addAll(woken);

@@ -51,7 +51,8 @@ class WaitingServicesTest {
         plan(old);
         assertEquals(Map.of("exhausted", 2), waiting.countByReason());
         assertEquals(List.of(old.key()), delete(holder));
-        assertEquals(List.of(), plan(old), "it took the IP, so no other Service is woken");
+        assertEquals(List.of(young.key()), plan(old), "another IP may have been released together with this one");
+        assertEquals(List.of(), plan(young), "it stays in the queue");
         assertEquals(List.of("192.0.2.0"), old.view().ingress());
         assertEquals(List.of(young.key()), delete(old));
     }

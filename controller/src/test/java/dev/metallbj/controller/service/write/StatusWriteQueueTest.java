@@ -11,7 +11,6 @@ import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.service.plan.DesiredStatus;
 import dev.metallbj.controller.service.thread.ReconcilerThread;
 import dev.metallbj.controller.service.write.StatusWriter.Outcome;
-import dev.metallbj.runtime.kubernetes.model.Service;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -59,11 +58,6 @@ class StatusWriteQueueTest {
         @Override
         public void rejected(StatusChange change, String cause) {
             rejections.add(cause);
-        }
-
-        @Override
-        public void outdated(Service latest) {
-            callbacks.add("outdated " + latest.getMetadata().getResourceVersion());
         }
 
         @Override
@@ -119,29 +113,29 @@ class StatusWriteQueueTest {
     }
 
     @Test
-    void aConflictIsReconciledImmediately() throws Exception {
+    void aConflictWithoutAWatchEventIsRetriedAfterABackoff() throws Exception {
         submit("web");
         Request request = next();
 
-        request.response().add(new Outcome.Outdated(Optional.of(service("web", "u1", 7))));
+        long begin = System.nanoTime();
+        request.response().add(new Outcome.Outdated());
 
-        assertEquals("outdated 7", nextCallback());
         assertEquals("again shop/web", nextCallback());
+        long elapsed = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin);
+        assertTrue(elapsed >= 150, "the retry waits 150 ms (200 ms less a quarter): " + elapsed);
         assertEquals(Optional.of(request.change()), on(() -> writes.withdraw(key("web"))));
     }
 
     @Test
-    void repeatedConflictsBackOff() throws Exception {
-        long begin = System.nanoTime();
-        for (int attempt = 1; attempt <= 4; attempt++) {
-            submit("web");
-            next().response().add(new Outcome.Outdated(Optional.of(service("web", "u1", attempt))));
-            assertEquals("outdated " + attempt, nextCallback());
-            assertEquals("again shop/web", nextCallback());
-            on(() -> writes.withdraw(key("web")));
-        }
-        long elapsed = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin);
-        assertTrue(elapsed >= 150, "the fourth conflict waits 150 ms (200 ms less a quarter): " + elapsed);
+    void aConflictAfterAWatchEventIsReconciledImmediately() throws Exception {
+        submit("web");
+        Request request = next();
+        assertTrue(on(() -> writes.postponed(key("web"))));
+
+        request.response().add(new Outcome.Outdated());
+        awaitCompletedRequests(1);
+
+        assertEquals("again shop/web", on(() -> String.valueOf(callbacks.poll())));
     }
 
     @Test
