@@ -42,7 +42,7 @@ cluster: cluster-parts $(if $(IS_NATIVE),native,image) ## Install the image and 
 	@$(LAB_JAVA) dev.metallbj.lab.cluster.product.ClusterDemo $(if $(KEEP),--keep)
 
 ##@ Test
-.PHONY: lint check test test-remaining test-native test-all coverage e2e e2e-cluster e2e-k3s test-release test-kubernetes fuzz simulation soak bench bench-quick lint-workflows
+.PHONY: lint check test test-remaining test-native test-all coverage e2e e2e-cluster e2e-k3s test-release test-kubernetes fuzz histories simulation soak bench bench-quick lint-workflows
 
 lint: toolchain ## Run Error Prone, NullAway and the format check. Can run at the same time as the tests.
 	@$(MVN) -Plint test-compile
@@ -96,6 +96,10 @@ test-kubernetes: toolchain apiserver helm ## Run the tests that depend on the AP
 
 fuzz: toolchain ## Run each seeded fuzz test with two million inputs.
 	@$(MVN) -q -pl controller,speaker -am test -Dtest='*Fuzz*' -Dfuzz.inputs=2000000 -Dtest.jit.level=4
+
+histories: toolchain ## Check IP allocation in 20,000 random histories with new seeds. HISTORIES=n sets the number; SEED=n sets the first seed.
+	@$(MVN) -q -pl controller -am test -Dtest=AllocationHistoryTest -Dtest.jit.level=4 \
+		-Dhistories=$(or $(HISTORIES),20000) -Dhistories.seed=$(or $(SEED),$$(date +%s))
 
 simulation: toolchain ## Simulate gossip in virtual time. ONLY=name,name selects tables; DOCS=1 updates the manual. ONLY=layer2 checks the layer 2 property, or random histories for MINUTES=n; SEED=n or PLAN='...' replays a history.
 ifeq ($(ONLY),layer2)

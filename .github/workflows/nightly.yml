@@ -14,6 +14,11 @@ jobs:
     with:
       command: make test-all
 
+  histories:
+    uses: ./.github/workflows/test.yml
+    with:
+      command: make histories
+
   test-with-graalvm:
     uses: ./.github/workflows/test.yml
     with:

@@ -1,0 +1,101 @@
+package dev.metallbj.controller.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the real assignment loop through seeded random histories of edits, mistakes and faults, and checks {@link
+ * AllocationInvariants} after every write. A failing history is reduced to the steps that matter.
+ *
+ * <p>{@code -Dhistories=N} sets the number of seeds, {@code -Dhistories.seed=N} the first one, and {@code
+ * -Dhistories.failures=N} the number of failures after which the test stops.
+ */
+class AllocationHistoryTest {
+    private static final int DEFAULT_HISTORIES = 200;
+    private static final int HISTORIES = Integer.getInteger("histories", DEFAULT_HISTORIES);
+    private static final long FIRST_SEED = Long.getLong("histories.seed", 1);
+    private static final int STEPS = 100;
+    private static final int MAX_FAILURES = Integer.getInteger("histories.failures", 3);
+    private static final Logger CONTROLLER_LOG = (Logger) LoggerFactory.getLogger("dev.metallbj.controller");
+
+    @BeforeAll
+    static void silenceLog() {
+        CONTROLLER_LOG.setLevel(Level.ERROR);
+    }
+
+    @AfterAll
+    static void restoreLog() {
+        CONTROLLER_LOG.setLevel(null);
+    }
+
+    @Test
+    void noHistoryBreaksAPromise() {
+        List<String> failures = new ArrayList<>();
+        int lost = 0;
+        int pending = 0;
+        int restored = 0;
+        int limited = 0;
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + HISTORIES && failures.size() < MAX_FAILURES; seed++) {
+            boolean annotationCopies = seed % 4 != 0;
+            List<Step> steps = RandomHistory.of(seed, STEPS);
+            SimulatedCluster cluster = new SimulatedCluster(annotationCopies);
+            if (run(steps, cluster).isPresent()) {
+                failures.add("seed " + seed + ":\n" + describe(reduce(steps, annotationCopies), annotationCopies));
+            }
+            lost += cluster.invariants.lostIps;
+            pending += cluster.invariants.pendingServices;
+            restored += cluster.invariants.restoredFromReservedPools;
+            limited += cluster.limitedConflicts;
+        }
+        assertEquals("", String.join("\n", failures));
+        if (HISTORIES >= DEFAULT_HISTORIES) {
+            assertTrue(lost > HISTORIES, "too few IPs had to move: " + lost);
+            assertTrue(pending > HISTORIES, "the pools were rarely full: " + pending);
+            assertTrue(restored > 0, "no Service was restored from a reserved pool");
+            assertTrue(limited > 0, "no history reached the write limit");
+        }
+    }
+
+    /** Returns the first violation. */
+    private static Optional<String> run(List<Step> steps, SimulatedCluster cluster) {
+        try {
+            steps.forEach(step -> step.applyTo(cluster));
+            cluster.settle();
+            return Optional.empty();
+        } catch (AssertionError | RuntimeException e) {
+            return Optional.of(
+                    e instanceof AssertionError ? String.valueOf(e.getMessage()) : e + " at " + e.getStackTrace()[0]);
+        }
+    }
+
+    /** Removes ever smaller runs of steps for as long as the history still fails. */
+    private static List<Step> reduce(List<Step> failing, boolean annotationCopies) {
+        List<Step> steps = failing;
+        for (int size : List.of(32, 16, 8, 4, 2, 1, 1, 1)) {
+            for (int end = steps.size(); end >= size; end -= size) {
+                List<Step> fewer = new ArrayList<>(steps);
+                fewer.subList(end - size, end).clear();
+                if (run(fewer, new SimulatedCluster(annotationCopies)).isPresent()) {
+                    steps = fewer;
+                }
+            }
+        }
+        return steps;
+    }
+
+    private static String describe(List<Step> steps, boolean annotationCopies) {
+        return steps.stream().map(step -> "  " + step.text() + "\n").collect(Collectors.joining()) + "  => "
+                + run(steps, new SimulatedCluster(annotationCopies)).orElseThrow();
+    }
+}

@@ -1,0 +1,357 @@
+package dev.metallbj.controller.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.Pool;
+import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.service.plan.ServicePlanner;
+import dev.metallbj.controller.service.request.RequestedAddresses;
+import dev.metallbj.controller.service.request.ServiceView;
+import dev.metallbj.controller.service.request.ServiceViews;
+import dev.metallbj.controller.service.request.StoredState;
+import dev.metallbj.controller.service.write.StatusChange;
+import dev.metallbj.crd.ParsedConfig;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Checks the promises of IP allocation against the stored objects of a {@link SimulatedCluster}, without using the
+ * controller's state.
+ *
+ * <p>A controller that lags may act on any state since the cluster last settled, so the checks consider all of them.
+ */
+final class AllocationInvariants {
+    private static final long GRACE_PERIOD = ServicePlanner.GRACE_PERIOD.toNanos();
+
+    /** A pool that was deleted at this time. */
+    private record Deletion(Pool pool, long time) {}
+
+    private record HeldIp(String uid, String ip) {}
+
+    private final SimulatedCluster cluster;
+    private final SortedMap<ServiceKey, ServiceView> services = new TreeMap<>();
+    private final List<Deletion> deletions = new ArrayList<>();
+    private final Set<String> withLostConditions = new HashSet<>();
+    private List<Pool> validPools = List.of();
+
+    // These fields cover the time since the cluster last settled.
+    private final List<List<Pool>> configurations = new ArrayList<>(List.of(List.of()));
+    private final List<ServiceView> versions = new ArrayList<>();
+    private final Set<String> modified = new HashSet<>();
+    private final Map<String, Long> firstConflict = new HashMap<>();
+    private final Map<HeldIp, Long> earliestLoss = new HashMap<>();
+    private final Map<String, ServiceView> undisturbed = new HashMap<>();
+
+    /** The IPs that a Service may get back from a pool that it could not use otherwise. */
+    private final Map<ServiceKey, List<String>> restorable = new HashMap<>();
+
+    int lostIps;
+    int pendingServices;
+    int restoredFromReservedPools;
+
+    AllocationInvariants(SimulatedCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    void serviceStored(ServiceKey key) {
+        services.remove(key);
+        cluster.services.get(key).map(ServiceViews::of).ifPresent(service -> {
+            services.put(key, service);
+            versions.add(service);
+            modified.add(service.uid());
+            undisturbed.computeIfPresent(
+                    service.uid(), (_, before) -> before.ingress().equals(service.ingress()) ? before : null);
+            if (service.isRestored()) {
+                String history = service.state().historyAnnotation().orElseThrow();
+                restorable.put(key, history.endsWith(",for=" + key) ? List.of(history.split(",")) : List.of());
+            }
+        });
+        recordCauses();
+    }
+
+    void poolsStored() {
+        if (cluster.parsedPools() instanceof ParsedConfig.Valid valid) {
+            for (Pool pool : validPools) {
+                if (!exists(pool.name(), valid.config().pools())) {
+                    deletions.add(new Deletion(pool, cluster.nanoTime()));
+                }
+            }
+            validPools = valid.config().pools();
+            deletions.removeIf(deletion -> exists(deletion.pool().name(), validPools));
+            configurations.add(validPools);
+        }
+        recordCauses();
+    }
+
+    /** Conditions that another client has removed are lost together with the process that remembers them. */
+    void termEnded() {
+        for (ServiceView service : services.values()) {
+            if (cluster.services.state(service.key()).home().isEmpty()
+                    && !service.ingress().isEmpty()) {
+                withLostConditions.add(service.uid());
+            }
+        }
+    }
+
+    /** Checks a write that was sent when the controller had processed all events up to this revision. */
+    void written(StatusChange change, long knownRevision) {
+        ServiceView service = Objects.requireNonNull(services.get(change.service()));
+        for (String ip : change.before()) {
+            if (!service.ingress().contains(ip)) {
+                lostIps++;
+                long earliest = earliestLoss.getOrDefault(new HeldIp(service.uid(), ip), Long.MAX_VALUE);
+                assertTrue(
+                        earliest <= cluster.nanoTime(), () -> describe(service) + " lost " + ip + " without a cause");
+            }
+        }
+        for (String ip : service.ingress()) {
+            if (!change.before().contains(ip)) {
+                assertAllowed(service, ip);
+                for (ServiceView other : otherHolders(service, ip)) {
+                    assertTrue(
+                            couldShare(service, other, knownRevision),
+                            () -> describe(service) + " got " + ip + ", which " + describe(other) + " still has");
+                }
+            }
+        }
+        if (!service.ingress().isEmpty()) {
+            restorable.remove(service.key());
+        }
+    }
+
+    /** An edit that has not reached the controller yet can make the sharing invalid. */
+    private boolean couldShare(ServiceView service, ServiceView other, long knownRevision) {
+        for (ServiceView version : versions.reversed()) {
+            if (version.uid().equals(other.uid())) {
+                if (canShare(service, version)) {
+                    return true;
+                }
+                if (version.revision() <= knownRevision) {
+                    break;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** No Service may get an IP that MetalLB's rules forbid it, except by a restore. */
+    private void assertAllowed(ServiceView service, String ip) {
+        List<Pool> pools = configurations.stream()
+                .flatMap(configuration -> poolOf(ip, configuration).stream())
+                .toList();
+        String requestedPool = service.annotations().addressPool();
+        boolean isAllowed = RequestedAddresses.of(service) instanceof RequestedAddresses.Specific specific
+                ? specific.addresses().contains(IpAddress.parse(ip))
+                : pools.stream()
+                        .anyMatch(pool ->
+                                requestedPool.isEmpty() ? pool.autoAssign() : requestedPool.equals(pool.name()));
+        // MetalLB adds the second IP of a PreferDualStack Service from the pool of the first.
+        boolean isSecondFamily = service.ipFamilyPolicy().equals("PreferDualStack")
+                && service.ingress().size() == 2
+                && pools.stream().anyMatch(pool -> containsAll(pool, service.ingress()));
+        boolean isRestored = restorable.getOrDefault(service.key(), List.of()).contains(ip);
+        restoredFromReservedPools += isRestored && !isAllowed ? 1 : 0;
+        assertTrue(
+                !pools.isEmpty() && (isAllowed || isSecondFamily || isRestored),
+                () -> describe(service) + " may not get " + ip);
+    }
+
+    /** Records the earliest time at which the stored objects allow each Service to lose each of its IPs. */
+    private void recordCauses() {
+        for (ServiceView service : services.values()) {
+            for (String ip : service.ingress()) {
+                long earliest = Long.MAX_VALUE;
+                // A Service that requires both families moves to another pool if it cannot replace one IP in its own.
+                for (String other : service.ingress()) {
+                    if (other.equals(ip) || service.ipFamilyPolicy().equals("RequireDualStack")) {
+                        earliest = Math.min(earliest, lossBySharing(service, other));
+                    }
+                }
+                for (List<Pool> pools : configurations) {
+                    earliest = Math.min(earliest, lossByRequestOrPools(service, ip, pools));
+                }
+                earliestLoss.merge(new HeldIp(service.uid(), ip), earliest, Math::min);
+            }
+        }
+    }
+
+    /** Of the Services in a conflict, only one that was modified may lose the IP. */
+    private long lossBySharing(ServiceView service, String ip) {
+        long earliest = Long.MAX_VALUE;
+        for (ServiceView other : otherHolders(service, ip)) {
+            undisturbed.remove(service.uid());
+            if (modified.contains(service.uid()) && !canShare(service, other)) {
+                boolean onlyKeysDiffer = Collections.disjoint(service.ports(), other.ports())
+                        && !service.annotations().allowSharedIp().isEmpty()
+                        && !other.annotations().allowSharedIp().isEmpty();
+                // A Service has one grace period for all its IPs.
+                long since = firstConflict.computeIfAbsent(service.uid(), _ -> cluster.nanoTime());
+                earliest = Math.min(earliest, onlyKeysDiffer ? since + GRACE_PERIOD : cluster.nanoTime());
+            }
+        }
+        return earliest;
+    }
+
+    private long lossByRequestOrPools(ServiceView service, String ip, List<Pool> pools) {
+        long now = cluster.nanoTime();
+        boolean isSingleStack = service.ipFamilyPolicy().equals("SingleStack");
+        if (isSingleStack && !IpAddress.parse(ip).isV4()) {
+            return now;
+        }
+        if (RequestedAddresses.of(service) instanceof RequestedAddresses.Specific specific
+                && !specific.addresses().equals(List.of(IpAddress.parse(ip)))) {
+            return now;
+        }
+        Optional<Pool> pool = poolOf(ip, pools);
+        String requestedPool = service.annotations().addressPool();
+        long earliest = Long.MAX_VALUE;
+        if (!requestedPool.isEmpty() && !pool.map(Pool::name).equals(Optional.of(requestedPool))) {
+            // A Service whose IPs no longer match its families or its requested IP is reassigned at once.
+            boolean isOtherwiseSatisfied = service.ingress().size() == (isSingleStack ? 1 : 2)
+                    || service.ipFamilyPolicy().equals("PreferDualStack");
+            earliest = exists(requestedPool, pools) || !isOtherwiseSatisfied ? now : now + GRACE_PERIOD;
+        }
+        if (pool.isEmpty()) {
+            return Math.min(earliest, lossOutsidePools(ip, pools));
+        }
+        // Both IPs must come from one pool, and a Service moves to another pool to get or keep both families.
+        if (service.ingress().size() == 1 && service.ipFamilyPolicy().equals("RequireDualStack")) {
+            return now;
+        }
+        for (String other : service.ingress()) {
+            if (!containsAll(pool.get(), List.of(other))) {
+                earliest = Math.min(earliest, poolOf(other, pools).isPresent() ? now : lossOutsidePools(other, pools));
+            }
+        }
+        return earliest;
+    }
+
+    /** The deletion of a pool starts a grace period, but the removal of a range does not. */
+    private long lossOutsidePools(String ip, List<Pool> pools) {
+        boolean rangeWasRemoved = configurations.stream()
+                .flatMap(configuration -> poolOf(ip, configuration).stream())
+                .anyMatch(before -> exists(before.name(), pools));
+        return rangeWasRemoved
+                ? cluster.nanoTime()
+                : deletions.stream()
+                        .filter(deletion -> containsAll(deletion.pool(), List.of(ip)))
+                        .mapToLong(deletion -> deletion.time() + GRACE_PERIOD)
+                        .min()
+                        .orElse(Long.MAX_VALUE);
+    }
+
+    /** Checks the state after all faults and grace periods have ended. */
+    void settled() {
+        boolean isValid = cluster.parsedPools() instanceof ParsedConfig.Valid;
+        Map<ServiceKey, List<String>> before = ips();
+        cluster.reconcileAll();
+        assertEquals(before, ips(), "a Service was left waiting");
+        // The first pass may have reworded conditions, because Services are not woken for that.
+        cluster.services.takeWrites();
+        cluster.reconcileAll();
+        assertEquals(Map.of(), cluster.services.takeWrites(), "writes without a change");
+
+        for (ServiceView service : services.values()) {
+            if (service.isLoadBalancer() && service.ingress().isEmpty()) {
+                pendingServices++;
+                assertTrue(service.condition().isPresent(), () -> describe(service) + " waits without a reason");
+            } else if (service.isLoadBalancer() && isValid) {
+                assertSettled(service);
+            }
+        }
+        // While a pool is invalid, the controller leaves some of the earlier changes for later.
+        if (isValid) {
+            forgetPast();
+        }
+    }
+
+    private void assertSettled(ServiceView service) {
+        for (String ip : service.ingress()) {
+            assertTrue(poolOf(ip, validPools).isPresent(), () -> describe(service) + " has an IP outside the pools");
+            for (ServiceView other : otherHolders(service, ip)) {
+                assertTrue(canShare(service, other), () -> describe(service) + " conflicts with " + describe(other));
+            }
+        }
+        if (withLostConditions.contains(service.uid())) {
+            return;
+        }
+        StoredState state = cluster.services.state(service.key());
+        assertFalse(
+                service.condition().isEmpty()
+                        || state.home().isEmpty()
+                        || state.history().isEmpty(),
+                () -> describe(service) + " lacks a condition");
+        ServiceView earlier = undisturbed.get(service.uid());
+        if (earlier != null && !earlier.ingress().isEmpty()) {
+            assertEquals(homeNode(earlier), homeNode(service), () -> "the home node of " + describe(service));
+        }
+    }
+
+    private void forgetPast() {
+        configurations.clear();
+        configurations.add(validPools);
+        deletions.clear();
+        versions.clear();
+        versions.addAll(services.values());
+        modified.clear();
+        firstConflict.clear();
+        earliestLoss.clear();
+        undisturbed.clear();
+        services.values().forEach(service -> undisturbed.put(service.uid(), service));
+        recordCauses();
+    }
+
+    private Map<ServiceKey, List<String>> ips() {
+        Map<ServiceKey, List<String>> ips = new TreeMap<>();
+        services.forEach((key, service) -> ips.put(key, service.ingress()));
+        return ips;
+    }
+
+    private List<ServiceView> otherHolders(ServiceView service, String ip) {
+        return services.values().stream()
+                .filter(other ->
+                        !other.key().equals(service.key()) && other.ingress().contains(ip))
+                .toList();
+    }
+
+    private static boolean canShare(ServiceView one, ServiceView other) {
+        String key = one.annotations().allowSharedIp();
+        return !key.isEmpty()
+                && key.equals(other.annotations().allowSharedIp())
+                && one.externalTrafficPolicy().equals(other.externalTrafficPolicy())
+                && Collections.disjoint(one.ports(), other.ports());
+    }
+
+    private static Optional<Pool> poolOf(String ip, List<Pool> pools) {
+        IpAddress address = IpAddress.parse(ip);
+        return pools.stream().filter(pool -> pool.contains(address)).findFirst();
+    }
+
+    private static boolean containsAll(Pool pool, List<String> ips) {
+        return ips.stream().map(IpAddress::parse).allMatch(pool::contains);
+    }
+
+    private static boolean exists(String name, List<Pool> pools) {
+        return pools.stream().anyMatch(pool -> pool.name().equals(name));
+    }
+
+    private static Optional<String> homeNode(ServiceView service) {
+        return service.state().home().map(text -> text.substring(0, text.indexOf('@')));
+    }
+
+    private static String describe(ServiceView service) {
+        return service.key().name() + " " + service.ingress();
+    }
+}

@@ -1,0 +1,222 @@
+package dev.metallbj.controller.service;
+
+import static dev.metallbj.controller.service.Step.RELIST;
+import static dev.metallbj.controller.service.Step.REQUESTED_IPS;
+import static dev.metallbj.controller.service.Step.REQUESTED_POOL;
+import static dev.metallbj.controller.service.Step.RESTART;
+import static dev.metallbj.controller.service.Step.SETTLE;
+import static dev.metallbj.controller.service.Step.SHARING_KEY;
+import static dev.metallbj.controller.service.Step.annotate;
+import static dev.metallbj.controller.service.Step.applyPool;
+import static dev.metallbj.controller.service.Step.changeLeader;
+import static dev.metallbj.controller.service.Step.createService;
+import static dev.metallbj.controller.service.Step.delete;
+import static dev.metallbj.controller.service.Step.deletePool;
+import static dev.metallbj.controller.service.Step.hold;
+import static dev.metallbj.controller.service.Step.key;
+import static dev.metallbj.controller.service.Step.loseResponse;
+import static dev.metallbj.controller.service.Step.pass;
+import static dev.metallbj.controller.service.Step.rejectWrites;
+import static dev.metallbj.controller.service.Step.release;
+import static dev.metallbj.controller.service.Step.setPorts;
+import static dev.metallbj.controller.service.Step.setTrafficPolicy;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.controller.service.FakeServiceStore.Spec;
+import dev.metallbj.controller.service.request.AssignedCondition;
+import dev.metallbj.controller.service.request.ServiceAnnotations;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Short histories with a known result. {@link AllocationInvariants} also checks each of their writes. */
+class AllocationScenariosTest {
+    private static final Step ONE_IP = applyPool("p", "192.0.2.1/32");
+    private static final Step TWO_IPS = applyPool("p", "192.0.2.1-192.0.2.2");
+    private static final Step OVERLAPPING_POOL = applyPool("dns", "192.0.2.2/32");
+
+    private final SimulatedCluster cluster = new SimulatedCluster(true);
+
+    @Test
+    void aServiceInTheSharingGracePeriodKeepsItsPorts() {
+        run(TWO_IPS, sharing("a", 80), sharing("b", 443), SETTLE);
+        run(setTrafficPolicy("a", "Local"), sharing("c", 80), pass(4), setTrafficPolicy("b", "Local"), SETTLE);
+        assertIps("a=1 b=1 c=2");
+    }
+
+    @Test
+    void theEditedServiceLeavesASharedIpEvenAfterARestart() {
+        run(TWO_IPS, sharing("a", 80), sharing("b", 443), SETTLE, annotate("a", SHARING_KEY, "other"), RESTART, SETTLE);
+        assertIps("a=2 b=1");
+    }
+
+    @Test
+    void aPoolRenameNeedsNoAnnotation() {
+        run(ONE_IP, createService("a"), applyPool("spare", "192.0.2.9/32"), SETTLE, deletePool("p"));
+        run(annotate("a", ServiceAnnotations.ALLOCATED_FROM, ""), pass(4), applyPool("q", "192.0.2.1/32"), SETTLE);
+        assertIps("a=1");
+    }
+
+    @Test
+    void theLateDeletionOfAServiceDoesNotReleaseTheIpOfItsSuccessor() {
+        run(ONE_IP, createService("a"), createService("b"), SETTLE, hold(Delay.RECONCILER));
+        run(applyPool("p", "192.0.2.1/32", "2001:db8::/128"), delete("a"), requesting("a", 1), SETTLE);
+        assertIps("a=1 b=");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SERVICE_WATCH", "POOL_WATCH"})
+    void aNewLeaderWithAStaleCacheKeepsThePreviousLeadersAssignments(Delay slowWatch) {
+        run(ONE_IP, createService("a"), createService("b"), createService("c"), SETTLE, hold(Delay.STANDBY));
+        run(delete("b"), applyPool("p", "192.0.2.1-192.0.2.3"), changeLeader(slowWatch, 5), SETTLE);
+        assertIps("a=1 c=2");
+    }
+
+    @Test
+    void twoIpsThatAreReleasedTogetherServeTwoServices() {
+        run(TWO_IPS, createService("a"), createService("b"), createService("c"), createService("d"), SETTLE);
+        run(hold(Delay.SERVICE_WATCH), delete("a"), delete("b"), RELIST, SETTLE);
+        assertIps("c=1 d=2");
+    }
+
+    @Test
+    void anIpIsNotAssignedAgainBeforeItsReleaseIsStored() {
+        run(
+                TWO_IPS,
+                createService("a"),
+                rejectWrites("a"),
+                annotate("a", REQUESTED_IPS, "192.0.2.2"),
+                createService("b"),
+                pass(60));
+        assertIps("a=1 b=");
+        run(SETTLE);
+        assertIps("a=2 b=1");
+    }
+
+    @Test
+    void aWriteWithoutAResponseKeepsItsIpReserved() {
+        run(
+                ONE_IP,
+                applyPool("q", "192.0.2.9/32"),
+                hold(Delay.REQUESTS),
+                createService("b"),
+                hold(Delay.SERVICE_WATCH));
+        run(loseResponse(true), deletePool("p"), release(Delay.REQUESTS), ONE_IP, pass(5), createService("a"), SETTLE);
+        assertIps("a=9 b=1");
+    }
+
+    @Test
+    void aLostWriteIsNotRepeatedAfterItsPortWasTaken() {
+        run(TWO_IPS, sharing("a", 80), loseResponse(false), sharing("b", 443), setPorts("a", List.of(443)), SETTLE);
+        assertIps("a=1 b=2");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SERVICE_WATCH", "RECONCILER"})
+    void aPortCanMoveBetweenTheServicesOfAnIp(Delay delay) {
+        run(TWO_IPS, sharing("a", 80), sharing("b", 443), setPorts("b", List.of(25, 443)), SETTLE, hold(delay));
+        run(annotate("a", "note", "x"), setPorts("b", List.of(443)), setPorts("a", List.of(25, 80)), RELIST, SETTLE);
+        assertIps("a=1 b=1");
+    }
+
+    @Test
+    void twoServicesCanSwapTheirIps() {
+        run(
+                TWO_IPS,
+                createService("a"),
+                createService("b"),
+                hold(Delay.RECONCILER),
+                annotate("a", REQUESTED_IPS, "192.0.2.2"));
+        run(annotate("b", REQUESTED_IPS, "192.0.2.1"), SETTLE);
+        assertIps("a=2 b=1");
+    }
+
+    @Test
+    void aRequestedIpGoesToItsServiceWhenThePoolIsCreatedLast() {
+        run(createService("a"), pass(2), requesting("b", 1), pass(2), TWO_IPS);
+        assertIps("a=2 b=1");
+    }
+
+    @Test
+    void aReleasedIpGoesToTheServiceThatRequestsIt() {
+        run(ONE_IP, createService("a"), createService("b"), requesting("c", 1), delete("a"));
+        assertIps("b= c=1");
+    }
+
+    @Test
+    void aControllerThatStartsWithAnInvalidPoolReleasesNothingAndNamesThePool() {
+        run(TWO_IPS, createService("a"), OVERLAPPING_POOL, SETTLE, RESTART, pass(600));
+        assertEquals(Map.of(), cluster.services.takeWrites());
+
+        run(createService("b"), annotate("a", REQUESTED_IPS, "192.0.2.2"), SETTLE);
+        assertIps("a=1 b=");
+        assertWaitsForPool("a", "dns");
+        assertWaitsForPool("b", "dns");
+
+        run(annotate("a", REQUESTED_IPS, ""));
+        assertTrue(cluster.services.condition(key("a")).isComplete());
+        run(deletePool("dns"));
+        assertIps("a=1 b=2");
+    }
+
+    @Test
+    void anInvalidReplacementOfAPoolTakesNoIp() {
+        run(TWO_IPS, createService("a"), applyPool("spare", "192.0.2.9/32"), deletePool("p"));
+        run(applyPool("q", "192.0.2.1-192.0.2"), SETTLE);
+        assertIps("a=1");
+        run(deletePool("q"), pass(20), applyPool("q", "192.0.2.1-192.0.2.2"), SETTLE);
+        assertIps("a=1");
+    }
+
+    @Test
+    void aServiceThatRequestsAnInvalidPoolKeepsItsIp() {
+        run(TWO_IPS, createService("a"), applyPool("q", "192.0.2.9/33"), annotate("a", REQUESTED_POOL, "q"), SETTLE);
+        assertIps("a=1");
+        assertWaitsForPool("a", "q");
+        run(applyPool("q", "192.0.2.9/32"));
+        assertIps("a=9");
+    }
+
+    @Test
+    void aStandbyWithOutdatedValidPoolsTakesNoIp() {
+        run(ONE_IP, createService("a"), RESTART, hold(Delay.STANDBY), TWO_IPS, createService("b"), OVERLAPPING_POOL);
+        run(Step.RELIST_POOLS, changeLeader(Delay.POOL_WATCH, 0), SETTLE);
+        assertIps("a=1 b=2");
+    }
+
+    private static Step sharing(String name, int port) {
+        return createService(name, Map.of(SHARING_KEY, "k1"), Spec.DEFAULT.withPorts(List.of(port)));
+    }
+
+    private static Step requesting(String name, int lastOctet) {
+        return createService(name, Map.of(REQUESTED_IPS, "192.0.2." + lastOctet), Spec.DEFAULT);
+    }
+
+    private void run(Step... steps) {
+        List.of(steps).forEach(step -> step.applyTo(cluster));
+    }
+
+    /** Compares the last octet of each Service's IP. */
+    private void assertIps(String expected) {
+        assertEquals(
+                expected,
+                cluster.keys().stream()
+                        .map(key -> key.name() + "=" + String.join(",", cluster.services.ips(key)))
+                        .collect(Collectors.joining(" "))
+                        .replace("192.0.2.", ""));
+    }
+
+    private void assertWaitsForPool(String service, String pool) {
+        AssignedCondition condition = cluster.services.condition(key(service));
+        assertEquals("InvalidConfiguration", condition.reason());
+        assertTrue(condition.message().contains(pool), condition::message);
+        assertTrue(
+                cluster.events.stream()
+                        .anyMatch(event -> event.matches(service + " AllocationFailed: .*" + pool + ".*")),
+                cluster.events::toString);
+    }
+}

@@ -1,0 +1,199 @@
+package dev.metallbj.controller.service;
+
+import dev.metallbj.controller.service.FakeServiceStore.Spec;
+import dev.metallbj.controller.service.StoredStateSteps.Overwrite;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.Supplier;
+
+/**
+ * Generates the steps of one history. The pools are small, so Services compete for IPs. Each history uses a random
+ * subset of the kinds of step, because a fault that needs five particular steps is rare in a mix of all kinds.
+ */
+final class RandomHistory {
+    private static final List<String> POOLS = List.of("lan", "other", "public");
+    private static final List<String> FAMILY_POLICIES = List.of("SingleStack", "PreferDualStack", "RequireDualStack");
+    private static final List<List<Integer>> PORTS =
+            List.of(List.of(80), List.of(443), List.of(25), List.of(25, 80), List.of(25, 443));
+
+    private final Random random;
+    private final int services;
+    private final int pools;
+    private final boolean hasSharing;
+    private final boolean hasDualStack;
+    private final boolean hasRequests;
+    private final List<Supplier<Step>> kinds = new ArrayList<>();
+
+    private RandomHistory(long seed) {
+        random = new Random(seed);
+        services = 3 + random.nextInt(5);
+        pools = 1 + random.nextInt(POOLS.size());
+        hasSharing = random.nextBoolean();
+        hasDualStack = random.nextBoolean();
+        hasRequests = random.nextBoolean();
+        add(6, this::create);
+        add(2, () -> Step.delete(service()));
+        add(2, () -> Step.SETTLE);
+        add(2, () -> Step.pass(oneOf(List.of(1, 4, 10, 20, 40))));
+        add(hasSharing ? 5 : 0, this::editSharing);
+        add(hasRequests ? 3 : 0, this::editRequest);
+        add(hasDualStack ? 1 : 0, this::editFamilies);
+        addInSomeHistories(1, this::editType);
+        addInSomeHistories(3, () -> applyPool(random.nextInt(pools)));
+        addInSomeHistories(3, this::deleteOrRenamePool);
+        addInSomeHistories(2, this::applyOrDeleteInvalidPool);
+        addInSomeHistories(5, this::delay);
+        addInSomeHistories(2, () -> random.nextBoolean() ? Step.RELIST : Step.hold(Delay.SERVICE_WATCH));
+        addInSomeHistories(1, () -> Step.RESTART);
+        addInSomeHistories(3, () -> oneOf(List.of(changeLeader(), Step.hold(Delay.STANDBY), Step.RELIST_POOLS)));
+        addInSomeHistories(1, () -> Step.rejectWrites(service()));
+        addInSomeHistories(1, () -> Step.loseResponse(random.nextBoolean()));
+        addInSomeHistories(2, () -> StoredStateSteps.overwrite(service(), oneOf(List.of(Overwrite.values()))));
+        addInSomeHistories(3, this::exportOrRestore);
+        addInSomeHistories(
+                1,
+                () -> StoredStateSteps.countWrites(
+                        service(), oneOf(List.of(Overwrite.values())), random.nextBoolean()));
+    }
+
+    /** Returns a history with this many random steps, after those that create the pools. */
+    static List<Step> of(long seed, int length) {
+        RandomHistory history = new RandomHistory(seed);
+        List<Step> steps = new ArrayList<>();
+        for (int pool = 0; pool < history.pools; pool++) {
+            steps.add(history.applyPool(pool));
+        }
+        for (int step = 0; step < length; step++) {
+            steps.add(history.oneOf(history.kinds).get().shuffled(history.random.nextLong()));
+        }
+        return steps;
+    }
+
+    private void add(int weight, Supplier<Step> kind) {
+        for (int i = 0; i < weight; i++) {
+            kinds.add(kind);
+        }
+    }
+
+    private void addInSomeHistories(int weight, Supplier<Step> kind) {
+        add(random.nextBoolean() ? weight : 0, kind);
+    }
+
+    private Step create() {
+        Map<String, String> annotations = new HashMap<>();
+        Spec spec = Spec.DEFAULT;
+        if (hasSharing && random.nextInt(5) > 0) {
+            annotations.put(Step.SHARING_KEY, "k1");
+            spec = spec.withPorts(oneOf(PORTS));
+        }
+        if (hasRequests && random.nextInt(4) == 0) {
+            annotations.put(Step.REQUESTED_IPS, ip());
+        }
+        return Step.createService(
+                service(), annotations, hasDualStack ? spec.withFamilyPolicy(oneOf(FAMILY_POLICIES)) : spec);
+    }
+
+    private Step editSharing() {
+        return switch (random.nextInt(3)) {
+            case 0 -> Step.annotate(service(), Step.SHARING_KEY, oneOf(List.of("k1", "k1", "k2", "")));
+            case 1 -> Step.setTrafficPolicy(service(), oneOf(List.of("Cluster", "Local")));
+            default -> Step.setPorts(service(), oneOf(PORTS));
+        };
+    }
+
+    private Step editRequest() {
+        return random.nextBoolean()
+                ? Step.annotate(service(), Step.REQUESTED_IPS, oneOf(List.of("", "", ip(), ip(), "192.0.2.256")))
+                : Step.annotate(service(), Step.REQUESTED_POOL, oneOf(List.of("", "", pool(), pool(), "renamed")));
+    }
+
+    private Step editFamilies() {
+        String policy = oneOf(FAMILY_POLICIES);
+        return Step.edit(service(), "ipFamilyPolicy " + policy, spec -> spec.withFamilyPolicy(policy));
+    }
+
+    private Step editType() {
+        String type = oneOf(List.of("ClusterIP", "LoadBalancer", "LoadBalancer"));
+        return Step.edit(service(), "type " + type, spec -> spec.withType(type));
+    }
+
+    private Step applyPool(int index) {
+        return Step.applyPool(POOLS.get(index), random.nextInt(4) < (index == 2 ? 1 : 3) || pools == 1, ranges(index));
+    }
+
+    private List<String> ranges(int pool) {
+        int first = 32 * pool + 1 + (random.nextInt(4) == 0 ? 1 : 0);
+        String ipv4 = "192.0.2." + first + "-192.0.2." + (first + random.nextInt(3));
+        String ipv6 = "2001:db8:" + (random.nextInt(4) == 0 ? 1 : 0) + ":" + pool + "::/127";
+        if (!hasDualStack) {
+            return List.of(ipv4);
+        }
+        return switch (random.nextInt(8)) {
+            case 0 -> List.of(ipv4);
+            case 1 -> List.of(ipv6);
+            default -> List.of(ipv4, ipv6);
+        };
+    }
+
+    /** The new pool overlaps the first one while both exist. */
+    private Step deleteOrRenamePool() {
+        return switch (random.nextInt(5)) {
+            case 0, 1 -> Step.deletePool(pool());
+            case 2 -> Step.applyPool("renamed", true, ranges(0));
+            case 3 -> Step.deletePool("renamed");
+            default -> applyPool(random.nextInt(pools));
+        };
+    }
+
+    private Step applyOrDeleteInvalidPool() {
+        return switch (random.nextInt(8)) {
+            case 0 -> Step.applyPool("invalid", ip() + "/32");
+            case 1 -> Step.applyPool("invalid", "198.51.100.9-198.51.100.1");
+            case 2 -> Step.applyPool(pool(), "192.0.2.0/33");
+            case 3, 4 -> applyPool(random.nextInt(pools));
+            default -> Step.deletePool("invalid");
+        };
+    }
+
+    private Step delay() {
+        Delay delay = oneOf(List.of(Delay.SERVICE_WATCH, Delay.POOL_WATCH, Delay.RECONCILER, Delay.REQUESTS));
+        return switch (random.nextInt(4)) {
+            case 0, 1 -> Step.hold(delay);
+            case 2 -> Step.advance(delay, 1 + random.nextInt(8));
+            default -> Step.release(delay);
+        };
+    }
+
+    private Step changeLeader() {
+        return Step.changeLeader(oneOf(List.of(Delay.SERVICE_WATCH, Delay.POOL_WATCH)), random.nextInt(10));
+    }
+
+    private Step exportOrRestore() {
+        String service = service();
+        return switch (random.nextInt(6)) {
+            case 0, 1 -> StoredStateSteps.export(service);
+            case 2, 3 -> StoredStateSteps.replace(service, service);
+            case 4 -> StoredStateSteps.replace(service, service());
+            default -> StoredStateSteps.restoreCluster(random.nextBoolean(), random.nextLong());
+        };
+    }
+
+    private String service() {
+        return String.valueOf((char) ('a' + random.nextInt(services)));
+    }
+
+    private String pool() {
+        return POOLS.get(random.nextInt(pools));
+    }
+
+    private String ip() {
+        return "192.0.2." + (32 * random.nextInt(pools) + 1 + random.nextInt(3));
+    }
+
+    private <T> T oneOf(List<T> values) {
+        return values.get(random.nextInt(values.size()));
+    }
+}

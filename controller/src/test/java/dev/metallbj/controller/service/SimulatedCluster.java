@@ -1,0 +1,279 @@
+package dev.metallbj.controller.service;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.service.request.ServiceViews;
+import dev.metallbj.controller.service.write.StatusChange;
+import dev.metallbj.controller.service.write.StatusWriter.Outcome;
+import dev.metallbj.crd.ConfigParser;
+import dev.metallbj.crd.IPAddressPool;
+import dev.metallbj.crd.ParsedConfig;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * An API server and two controller replicas in virtual time, with faults. {@link AllocationInvariants} checks every
+ * write. The pools go through the real parser, and are stored even if they are invalid, as while the webhook is down.
+ */
+final class SimulatedCluster {
+    /** Longer than a grace period after the longest backoff, or after a write that exceeded the repetition limit. */
+    private static final Duration SETTLING_TIME = Duration.ofSeconds(100);
+
+    private static final int MAX_TASKS = 20_000;
+
+    final FakeServiceStore services = new FakeServiceStore();
+    final AllocationInvariants invariants = new AllocationInvariants(this);
+    final boolean annotationCopies;
+    /** The Service, reason and message of each Event. */
+    final List<String> events = new ArrayList<>();
+    /** The latest export of each Service, by name. */
+    final Map<String, StoredStateSteps.Export> exports = new TreeMap<>();
+    /** The UIDs of the Services whose annotation copies another client has changed. */
+    final Set<String> overwrittenCopies = new HashSet<>();
+    /** How often the controller has reported a client that keeps reverting its writes. */
+    int limitedConflicts;
+
+    private final ManualScheduler clock = new ManualScheduler();
+    private final Map<String, IPAddressPool> pools = new TreeMap<>();
+    private final Set<Delay> delays = EnumSet.noneOf(Delay.class);
+    private final Set<ServiceKey> rejected = new HashSet<>();
+    // For each of the next writes that get no response, whether it is stored.
+    private final Deque<Boolean> unansweredWrites = new ArrayDeque<>();
+    private ParsedConfig parsedPools = ConfigParser.parse(List.of(), List.of());
+    private Consumer<ServiceKey> otherClient = _ -> {};
+    private Random order = new Random(0);
+    private SimulatedReplica leader;
+    private SimulatedReplica standby;
+    private int poolEdits;
+    private long knownRevision;
+
+    SimulatedCluster(boolean annotationCopies) {
+        this.annotationCopies = annotationCopies;
+        leader = new SimulatedReplica(this);
+        standby = new SimulatedReplica(this);
+        services.watch(key -> {
+            leader.serviceStored(key);
+            standby.serviceStored(key);
+            invariants.serviceStored(key);
+        });
+        leader.lead();
+        run();
+    }
+
+    void applyPool(String name, boolean autoAssign, List<String> addresses) {
+        IPAddressPool pool = new IPAddressPool();
+        pool.setMetadata(new ObjectMetaBuilder().withName(name).build());
+        pool.setSpec(new IPAddressPool.Spec(addresses, autoAssign, false, null));
+        applyPool(pool);
+    }
+
+    void applyPool(IPAddressPool pool) {
+        pools.put(pool.getMetadata().getName(), pool);
+        poolsStored();
+    }
+
+    void deletePool(String name) {
+        pools.remove(name);
+        poolsStored();
+    }
+
+    private void poolsStored() {
+        parsedPools = ConfigParser.parse(pools.values(), List.of());
+        poolEdits++;
+        leader.poolsStored();
+        standby.poolsStored();
+        invariants.poolsStored();
+    }
+
+    List<IPAddressPool> pools() {
+        return List.copyOf(pools.values());
+    }
+
+    ParsedConfig parsedPools() {
+        return parsedPools;
+    }
+
+    int poolEdits() {
+        return poolEdits;
+    }
+
+    List<ServiceKey> keys() {
+        return services.all().stream().map(ServiceViews::key).sorted().toList();
+    }
+
+    void hold(Delay delay) {
+        delays.add(delay);
+    }
+
+    void release(Delay delay) {
+        delays.remove(delay);
+    }
+
+    /** Rejects the status writes to this Service, as an admission policy does. */
+    void rejectWrites(ServiceKey key) {
+        rejected.add(key);
+    }
+
+    /** Lets one more write get no response. */
+    void loseResponse(boolean isStored) {
+        unansweredWrites.add(isStored);
+    }
+
+    /** Sets a client that may edit a Service after each of the controller's writes to it. */
+    void setOtherClient(Consumer<ServiceKey> client) {
+        otherClient = client;
+    }
+
+    void relist() {
+        leader.relist();
+    }
+
+    /** Lets the standby miss the states of the pools that it has not seen yet, except the latest. */
+    void relistPools() {
+        standby.poolWatch.clear();
+        standby.poolsStored();
+    }
+
+    /** Replaces both replicas with new processes, which know only what is stored. */
+    void restart() {
+        endTerm();
+        services.forgetPreviousVersions();
+        leader = new SimulatedReplica(this);
+        standby = new SimulatedReplica(this);
+        delays.clear();
+        leader.lead();
+    }
+
+    /** Stops the leader. One watch of the standby stays behind for this time, and the other catches up at once. */
+    void changeLeader(Delay slowWatch, Duration catchUpTime) {
+        endTerm();
+        leader = standby;
+        standby = new SimulatedReplica(this);
+        delays.clear();
+        delays.add(slowWatch);
+        leader.lead();
+        pass(catchUpTime);
+        delays.clear();
+    }
+
+    /** Requests in flight are stored or lost before the next term begins (ADR 10). */
+    private void endTerm() {
+        List<Runnable> inFlight = List.copyOf(leader.requests);
+        inFlight.stream().filter(_ -> order.nextBoolean()).forEach(Runnable::run);
+        invariants.termEnded();
+    }
+
+    /** Seeds the order in which the queues advance. */
+    void shuffle(long seed) {
+        order = new Random(seed);
+    }
+
+    /** Advances the queues that are not held back, in a random order, until they are empty. */
+    void run() {
+        assertTrue(run(MAX_TASKS), "the controller does not come to rest");
+    }
+
+    /** Runs at most this many tasks, and returns whether that emptied the queues. */
+    boolean run(int tasks) {
+        for (int count = 0; count < tasks; count++) {
+            List<Deque<Runnable>> ready = new ArrayList<>();
+            addIfReady(ready, Delay.SERVICE_WATCH, leader.serviceWatch);
+            addIfReady(ready, Delay.POOL_WATCH, leader.poolWatch);
+            addIfReady(ready, Delay.RECONCILER, leader.reconciler);
+            addIfReady(ready, Delay.REQUESTS, leader.requests);
+            addIfReady(ready, Delay.STANDBY, standby.serviceWatch);
+            addIfReady(ready, Delay.STANDBY, standby.poolWatch);
+            addIfReady(ready, Delay.STANDBY, standby.reconciler);
+            if (ready.isEmpty()) {
+                return true;
+            }
+            Deque<Runnable> queue = ready.get(order.nextInt(ready.size()));
+            // Requests run on several threads, so they can overtake each other.
+            (queue.equals(leader.requests) && order.nextBoolean() ? queue.removeLast() : queue.remove()).run();
+        }
+        return false;
+    }
+
+    private void addIfReady(List<Deque<Runnable>> ready, Delay delay, Deque<Runnable> queue) {
+        if (!delays.contains(delay) && !queue.isEmpty()) {
+            ready.add(queue);
+        }
+    }
+
+    void pass(Duration time) {
+        run();
+        clock.run(time);
+    }
+
+    /** Ends all faults, waits for all timers, and checks the resulting state. */
+    void settle() {
+        endFaults();
+        pass(SETTLING_TIME);
+        invariants.settled();
+    }
+
+    void endFaults() {
+        delays.clear();
+        rejected.clear();
+        unansweredWrites.clear();
+        run();
+    }
+
+    /** Reconciles every Service although nothing has changed. */
+    void reconcileAll() {
+        keys().forEach(leader::reconcile);
+        run();
+    }
+
+    void after(Duration delay, Runnable task) {
+        clock.after(delay, () -> {
+            task.run();
+            run();
+        });
+    }
+
+    long nanoTime() {
+        return clock.nanoTime();
+    }
+
+    /** Runs a request that the leader sent when it had processed the events up to this revision. */
+    void receive(Runnable request, long processedRevision) {
+        knownRevision = processedRevision;
+        request.run();
+    }
+
+    Outcome write(StatusChange change) {
+        Boolean isStored = unansweredWrites.poll();
+        if (isStored != null) {
+            if (isStored) {
+                store(change);
+            }
+            return new Outcome.Unreachable("timeout");
+        }
+        return store(change);
+    }
+
+    private Outcome store(StatusChange change) {
+        if (rejected.contains(change.service())) {
+            return new Outcome.Rejected("denied by a policy");
+        }
+        Outcome outcome = services.write(change);
+        if (outcome instanceof Outcome.Written) {
+            invariants.written(change, knownRevision);
+            otherClient.accept(change.service());
+        }
+        return outcome;
+    }
+}

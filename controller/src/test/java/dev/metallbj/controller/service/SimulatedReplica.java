@@ -1,0 +1,195 @@
+package dev.metallbj.controller.service;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.config.Config;
+import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.service.plan.ServicePlanner;
+import dev.metallbj.controller.service.pool.PoolConfiguration;
+import dev.metallbj.controller.service.report.AssignmentReporter;
+import dev.metallbj.controller.service.request.ServiceViews;
+import dev.metallbj.controller.service.state.HomePlanner;
+import dev.metallbj.controller.service.thread.Scheduler;
+import dev.metallbj.controller.service.watch.LatestServiceCache;
+import dev.metallbj.crd.ParsedConfig;
+import dev.metallbj.runtime.kubernetes.model.Service;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * One controller process of a {@link SimulatedCluster}. It runs the real assignment loop, and has a queue in each place
+ * where a real process can lag. The cluster decides when each queue advances.
+ */
+final class SimulatedReplica implements LatestServiceCache.Cache, Scheduler {
+    private static final int MAX_READS_PER_EVENT = 100_000;
+
+    final Deque<Runnable> serviceWatch = new ArrayDeque<>();
+    final Deque<Runnable> poolWatch = new ArrayDeque<>();
+    final Deque<Runnable> reconciler = new ArrayDeque<>();
+    final Deque<Runnable> requests = new ArrayDeque<>();
+
+    private final SimulatedCluster cluster;
+    private final SortedMap<ServiceKey, Service> cache = new TreeMap<>();
+    private PoolConfiguration pools = new PoolConfiguration(Config.EMPTY, Map.of(), Optional.empty());
+    private Optional<AssignmentLoop> loop = Optional.empty();
+    private long cachedRevision;
+    private long processedRevision;
+    private int cachedPoolEdits;
+    private int reads;
+
+    /** Starts a standby with complete caches. */
+    SimulatedReplica(SimulatedCluster cluster) {
+        this.cluster = cluster;
+        cluster.services.all().forEach(service -> cache.put(ServiceViews.key(service), service));
+        cachedRevision = cluster.services.revision();
+        cachedPoolEdits = cluster.poolEdits();
+        read(cluster.parsedPools());
+    }
+
+    /** Acquires the Lease. */
+    void lead() {
+        new CacheCatchUp(this, requests::add, () -> false, () -> {
+                    long revision = cluster.services.revision();
+                    int poolEdits = cluster.poolEdits();
+                    return () -> cachedRevision >= revision && cachedPoolEdits >= poolEdits;
+                })
+                .start(this::beginTerm);
+    }
+
+    private void beginTerm() {
+        processedRevision = cachedRevision;
+        loop = Optional.of(new AssignmentLoop(
+                "",
+                ServicePlanner.GRACE_PERIOD,
+                cluster.annotationCopies,
+                this,
+                new HomePlanner.ClusterInputs(() -> Optional.of(SimulatedController.ANNOUNCERS), () -> cachedRevision),
+                then -> execute(() -> then.accept(Optional.empty())),
+                this,
+                this::send,
+                cluster::write,
+                new AssignmentReporter((about, _, reason, message) ->
+                        cluster.events.add(about.name() + " " + reason + ": " + message)),
+                () -> 0.5,
+                () -> {}));
+        inLoop(current -> current.configure(pools));
+    }
+
+    boolean isLeading() {
+        return loop.isPresent();
+    }
+
+    private void send(Runnable request) {
+        long known = processedRevision;
+        requests.add(() -> cluster.receive(request, known));
+    }
+
+    /** Queues the watch event for the current state of this Service. */
+    void serviceStored(ServiceKey key) {
+        Optional<Service> service = cluster.services.get(key);
+        long revision = cluster.services.revision();
+        serviceWatch.add(() -> {
+            updateCache(key, service);
+            cachedRevision = revision;
+            execute(() -> processedRevision = Math.max(processedRevision, revision));
+        });
+    }
+
+    /** Queues the watch event for the current state of the pools. */
+    void poolsStored() {
+        ParsedConfig parsed = cluster.parsedPools();
+        int edits = cluster.poolEdits();
+        poolWatch.add(() -> {
+            read(parsed);
+            cachedPoolEdits = edits;
+            PoolConfiguration current = pools;
+            if (isLeading()) {
+                execute(() -> inLoop(leader -> leader.configure(current)));
+            }
+        });
+    }
+
+    private void read(ParsedConfig parsed) {
+        pools = switch (parsed) {
+            case ParsedConfig.Valid valid -> new PoolConfiguration(valid.config(), Map.of(), Optional.empty());
+            case ParsedConfig.Invalid invalid -> pools.withProblem(invalid.summary());
+        };
+    }
+
+    /** Replaces the outstanding watch events with a list, which has the Services in name order and deletions last. */
+    void relist() {
+        SortedMap<ServiceKey, Service> listed = new TreeMap<>();
+        cluster.services.all().forEach(service -> listed.put(ServiceViews.key(service), service));
+        long revision = cluster.services.revision();
+        serviceWatch.clear();
+        execute(() -> inLoop(AssignmentLoop::suspend));
+        // The reconciler thread is idle, so it sees the start of the list before the response arrives.
+        while (!reconciler.isEmpty()) {
+            reconciler.remove().run();
+        }
+        listed.forEach((key, service) -> serviceWatch.add(() -> updateCache(key, Optional.of(service))));
+        serviceWatch.add(() -> {
+            for (ServiceKey key : new TreeSet<>(cache.keySet())) {
+                if (!listed.containsKey(key)) {
+                    updateCache(key, Optional.empty());
+                }
+            }
+            cachedRevision = revision;
+            execute(() -> {
+                processedRevision = revision;
+                inLoop(AssignmentLoop::resume);
+            });
+        });
+    }
+
+    private void updateCache(ServiceKey key, Optional<Service> service) {
+        Service before = service.isPresent() ? cache.put(key, service.get()) : cache.remove(key);
+        if (!service.equals(Optional.ofNullable(before))) {
+            reconcile(key);
+        }
+    }
+
+    /** Queues an event for this Service. */
+    void reconcile(ServiceKey key) {
+        execute(() -> inLoop(current -> current.changed(key)));
+    }
+
+    private void inLoop(Consumer<AssignmentLoop> action) {
+        reads = 0;
+        loop.ifPresent(action);
+    }
+
+    @Override
+    public Optional<Service> get(ServiceKey key) {
+        assertTrue(reads++ < MAX_READS_PER_EVENT, "the Services keep waking each other");
+        return Optional.ofNullable(cache.get(key));
+    }
+
+    @Override
+    public List<Service> all() {
+        return List.copyOf(cache.values());
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        reconciler.add(task);
+    }
+
+    @Override
+    public void after(Duration delay, Runnable task) {
+        cluster.after(delay, () -> execute(task));
+    }
+
+    @Override
+    public long nanoTime() {
+        return cluster.nanoTime();
+    }
+}

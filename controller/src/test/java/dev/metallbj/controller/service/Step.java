@@ -1,0 +1,145 @@
+package dev.metallbj.controller.service;
+
+import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.service.FakeServiceStore.Spec;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/**
+ * One step of a history. A step that does not apply, such as an edit of a missing Service, has no effect, so any part of
+ * a history is a history too.
+ *
+ * @param text the line that a failure prints
+ */
+record Step(String text, Consumer<SimulatedCluster> action) {
+    static final String REQUESTED_POOL = "metallb.io/address-pool";
+    static final String REQUESTED_IPS = "metallb.io/loadBalancerIPs";
+    static final String SHARING_KEY = "metallb.io/allow-shared-ip";
+
+    static final Step SETTLE = new Step("end all faults and wait", SimulatedCluster::settle);
+    static final Step RELIST = new Step("the leader relists the Services", SimulatedCluster::relist);
+    static final Step RELIST_POOLS = new Step("the standby relists the pools", SimulatedCluster::relistPools);
+    static final Step RESTART = new Step("restart the controller", SimulatedCluster::restart);
+
+    static ServiceKey key(String name) {
+        return new ServiceKey("shop", name);
+    }
+
+    static Step applyPool(String name, String... addresses) {
+        return applyPool(name, true, List.of(addresses));
+    }
+
+    static Step applyPool(String name, boolean autoAssign, List<String> addresses) {
+        return new Step(
+                "apply pool " + name + " " + addresses + (autoAssign ? "" : " with autoAssign false"),
+                cluster -> cluster.applyPool(name, autoAssign, addresses));
+    }
+
+    static Step deletePool(String name) {
+        return new Step("delete pool " + name, cluster -> cluster.deletePool(name));
+    }
+
+    static Step createService(String name) {
+        return createService(name, Map.of(), Spec.DEFAULT);
+    }
+
+    static Step createService(String name, Map<String, String> annotations, Spec spec) {
+        String details =
+                (annotations.isEmpty() ? "" : " " + annotations) + (spec.equals(Spec.DEFAULT) ? "" : " " + spec);
+        return new Step("create " + name + details, cluster -> {
+            if (cluster.services.get(key(name)).isEmpty()) {
+                cluster.services.create(name, (int) cluster.services.revision(), new HashMap<>(annotations), spec);
+            }
+        });
+    }
+
+    static Step delete(String name) {
+        return onService("delete " + name, name, (cluster, key) -> cluster.services.delete(key));
+    }
+
+    /** @param value empty to remove the annotation */
+    static Step annotate(String name, String annotation, String value) {
+        String text = "annotate " + name + " " + annotation + (value.isEmpty() ? "-" : "=" + value);
+        return onService(text, name, (cluster, key) -> {
+            Map<String, String> annotations = cluster.services.annotations(key);
+            annotations.compute(annotation, (_, _) -> value.isEmpty() ? null : value);
+            cluster.services.annotate(key, annotations);
+        });
+    }
+
+    static Step setPorts(String name, List<Integer> ports) {
+        return edit(name, "ports " + ports, spec -> spec.withPorts(ports));
+    }
+
+    static Step setTrafficPolicy(String name, String policy) {
+        return edit(name, "externalTrafficPolicy " + policy, spec -> spec.withTrafficPolicy(policy));
+    }
+
+    static Step edit(String name, String text, UnaryOperator<Spec> edit) {
+        return onService("set " + name + " to " + text, name, (cluster, key) -> cluster.services.editSpec(key, edit));
+    }
+
+    static Step onService(String text, String name, BiConsumer<SimulatedCluster, ServiceKey> action) {
+        return new Step(text, cluster -> {
+            if (cluster.services.get(key(name)).isPresent()) {
+                action.accept(cluster, key(name));
+            }
+        });
+    }
+
+    static Step hold(Delay delay) {
+        return new Step("hold back " + delay, cluster -> cluster.hold(delay));
+    }
+
+    static Step release(Delay delay) {
+        return new Step("resume " + delay, cluster -> cluster.release(delay));
+    }
+
+    /** Lets only a few queued events and requests through, so that the next step finds the controller at work. */
+    static Step advance(Delay delay, int tasks) {
+        return new Step("resume " + delay + " for " + tasks + " tasks", cluster -> {
+            cluster.release(delay);
+            cluster.run(tasks);
+            cluster.hold(delay);
+        });
+    }
+
+    static Step rejectWrites(String name) {
+        return new Step("a policy rejects status writes to " + name, cluster -> cluster.rejectWrites(key(name)));
+    }
+
+    static Step loseResponse(boolean isStored) {
+        return new Step(
+                isStored ? "the response to the next write is lost" : "the next write is lost",
+                cluster -> cluster.loseResponse(isStored));
+    }
+
+    static Step changeLeader(Delay slowWatch, int catchUpSeconds) {
+        return new Step(
+                "the standby becomes the leader, and " + slowWatch + " resumes after " + catchUpSeconds + " s",
+                cluster -> cluster.changeLeader(slowWatch, Duration.ofSeconds(catchUpSeconds)));
+    }
+
+    static Step pass(int seconds) {
+        return new Step(seconds + " s pass", cluster -> cluster.pass(Duration.ofSeconds(seconds)));
+    }
+
+    /** Carries out the step, and lets the controller react as far as the faults allow. */
+    void applyTo(SimulatedCluster cluster) {
+        action.accept(cluster);
+        cluster.run();
+    }
+
+    /** Returns the step with a fixed order of the tasks that follow it, which removing other steps does not change. */
+    Step shuffled(long seed) {
+        return new Step(text, cluster -> {
+            cluster.shuffle(seed);
+            action.accept(cluster);
+        });
+    }
+}
