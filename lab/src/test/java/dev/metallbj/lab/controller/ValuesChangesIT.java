@@ -5,6 +5,7 @@ import static dev.metallbj.lab.controller.ControllerCluster.annotated;
 import static dev.metallbj.lab.controller.ControllerCluster.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.metallbj.controller.Controller;
 import dev.metallbj.crd.ConfigurationState;
@@ -133,6 +134,7 @@ class ValuesChangesIT {
     }
 
     @Test
+    @Tag("slow")
     void noMistakeChangesAWorkingObject() {
         assertMistakesChangeNothing();
     }
@@ -143,6 +145,7 @@ class ValuesChangesIT {
     }
 
     @Test
+    @Tag("slow")
     void aRenameWaitsWhileTheUnreachableWebhookRejectsEverything() {
         Map<String, String> before = versions();
         whileWebhookIsUnreachable("Fail", "failed calling webhook", () -> {
@@ -168,6 +171,9 @@ class ValuesChangesIT {
     /** The policy passes dry runs, like a webhook whose denial is hidden by that of the overlap. */
     @Test
     void aReplacementThatIsRejectedAfterItsDryRunIsUndone() {
+        assumeTrue(
+                cluster.client().supports("admissionregistration.k8s.io/v1", "ValidatingAdmissionPolicy"),
+                "ValidatingAdmissionPolicies need Kubernetes 1.30");
         cluster.server().manifests().applyText("""
                 apiVersion: admissionregistration.k8s.io/v1
                 kind: ValidatingAdmissionPolicy
