@@ -45,7 +45,8 @@ final class ConfigurationChecks {
             }
         }
         Layer2Causes layer2 = new Layer2Causes(context);
-        for (Pool pool : config.pools()) {
+        // Advice to advertise a pool would be wrong for one that should be deleted. Services have their own checks.
+        for (Pool pool : config.hasInvalidPools() ? List.<Pool>of() : config.pools()) {
             checkPool(context, layer2, pool).ifPresent(cause -> context.add(cause.withLevel(Level.WARNING)));
             BgpChecks.noNode(snapshot, snapshot.bgp().advertisementsOf(pool.name()))
                     .ifPresent(cause -> context.add(cause.withLevel(Level.WARNING)));
