@@ -1,7 +1,6 @@
 package dev.metallbj.election;
 
 import dev.metallbj.config.Config;
-import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.Layer2Advertisement;
 import java.util.List;
 import java.util.Optional;
@@ -23,10 +22,5 @@ public record Placement(String pool, List<Layer2Advertisement> advertisements) {
     public static Optional<Placement> of(Config config, ServiceView service) {
         return config.poolOf(service.ips(), service.assignedFrom())
                 .map(pool -> new Placement(pool.name(), config.advertisementsOf(pool.name())));
-    }
-
-    /** Returns the placement of IPs for which the assigning pool is unknown. */
-    public static Optional<Placement> of(Config config, List<IpAddress> ips) {
-        return config.poolOf(ips, "").map(pool -> new Placement(pool.name(), config.advertisementsOf(pool.name())));
     }
 }
