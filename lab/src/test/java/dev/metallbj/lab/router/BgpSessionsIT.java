@@ -480,6 +480,7 @@ class BgpSessionsIT {
         bgp.awaitText("Established", () -> other.birdc("show protocols"));
         bgp.objects.peer(frr, ONLY_NODE_A);
         awaitEvent("SessionExists");
+        awaitEvent("the daemon then cannot reconnect. Unless you are replacing that daemon, delete this BGPPeer");
         assertTrue(other.birdc("show protocols").contains("Established"));
         other.kill();
         awaitRoute();

@@ -263,8 +263,9 @@ final class SessionDriver {
                     + found.local().address()
                     + " to "
                     + transport.router()
-                    + ", which a second session would disrupt: the speaker connects once that session"
-                    + " ends; to run both, use a different sourceAddress";
+                    + ", which a second session would disrupt. The speaker takes over when that session ends, even"
+                    + " during a restart, and the daemon then cannot reconnect. Unless you are replacing that daemon,"
+                    + " delete this BGPPeer or give it a different sourceAddress";
             postToLoop(now -> session.dialFailed(Kind.EXISTS, cause, now), () -> {});
         } else {
             postToLoop(now -> connect(found, transport, now), () -> {});
