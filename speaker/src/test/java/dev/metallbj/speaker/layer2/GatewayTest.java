@@ -123,6 +123,20 @@ class GatewayTest {
         assertEquals(List.of("AddressConflict " + IPV6), problems());
     }
 
+    @Test
+    void withoutALinkLocalNextHopTheFlagsOfAReplyDoNotStopTheAnnouncement() {
+        routeVia("2001:db8:ffff::1");
+        join();
+        bench.cluster.service("web", IPV6);
+        bench.serviceChanged("web");
+        for (int i = 0; i < 30; i++) {
+            bench.advance(Duration.ofMillis(700));
+            reply(true);
+        }
+        assertTrue(bench.announces(IPV6));
+        assertEquals(List.of("AddressConflict " + IPV6), problems());
+    }
+
     private void probeNewIpv6Address() {
         routeVia("fe80::1");
         join();

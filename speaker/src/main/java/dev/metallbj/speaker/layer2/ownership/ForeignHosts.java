@@ -73,11 +73,13 @@ public final class ForeignHosts {
 
     /**
      * Records who claims an IP. A router replies to IPv6 probes with a multicast, so every speaker learns its address.
+     * A proxy that repeats another proxy's reply can set the same flags, so they count only if a route hides the address.
      *
      * @param isFromNode whether the sender is a node of the cluster
      */
     public void observe(Claim claim, BooleanSupplier isFromNode) {
-        if (claim.isFromRouter() && !isFromNode.getAsBoolean()) {
+        boolean mayBeGateway = gateways.mayBeHidden(claim.ip()) || gateways.isSuspect(claim.ip());
+        if (claim.isFromRouter() && mayBeGateway && !isFromNode.getAsBoolean()) {
             gateways.setClaimedByRouter(claim.ip(), true);
         } else if (gateways.isClaimedByRouter(claim.ip())
                 && claim.form().isGratuitous()

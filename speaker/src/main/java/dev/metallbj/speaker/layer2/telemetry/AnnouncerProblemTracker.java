@@ -95,7 +95,7 @@ final class AnnouncerProblemTracker {
     private void beginConflict(Claim claim, boolean isRefused) {
         String text = ProblemFormats.formatConflict(
                 new ProblemFormats.ConflictingHost(claim.mac().toString(), claim.interfaceName()));
-        if (claim.isFromRouter()) {
+        if (claim.isFromRouter() && isRefused) {
             beginGateway(claim.ip(), text + ", and is an IPv6 router");
             return;
         }

@@ -163,7 +163,7 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
 
     private String describe(AddressConflict conflict) {
         Claim claim = conflict.claim();
-        if (claim.isFromRouter()) {
+        if (claim.isFromRouter() && conflict.refused()) {
             return "an IPv6 router (MAC " + claim.mac() + " on interface " + claim.interfaceName() + ") has replied: "
                     + Gateways.refusal(claim.ip(), node);
         }
