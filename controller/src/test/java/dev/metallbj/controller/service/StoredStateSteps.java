@@ -109,7 +109,8 @@ final class StoredStateSteps {
 
     /** Lets another client overwrite stored fields, either once or after each write for five minutes. */
     static Step countWrites(String name, Overwrite how, boolean persists) {
-        String text = "at rest, another client " + how.text + " of " + name + (persists ? " after each write" : "");
+        String text =
+                "without faults, another client " + how.text + " of " + name + (persists ? " after each write" : "");
         return Step.onService(text, name, (cluster, key) -> {
             cluster.settle();
             cluster.events.clear();
