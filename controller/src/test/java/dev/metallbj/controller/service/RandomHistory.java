@@ -47,6 +47,7 @@ final class RandomHistory {
         addInSomeHistories(2, this::applyOrDeleteInvalidPool);
         addInSomeHistories(5, this::delay);
         addInSomeHistories(2, () -> random.nextBoolean() ? Step.RELIST : Step.hold(Delay.SERVICE_WATCH));
+        addInSomeHistories(1, () -> Step.deleteAndRelist(List.of(service(), service())));
         addInSomeHistories(1, () -> Step.RESTART);
         addInSomeHistories(3, () -> oneOf(List.of(changeLeader(), Step.hold(Delay.STANDBY), Step.RELIST_POOLS)));
         addInSomeHistories(1, () -> Step.rejectWrites(service()));

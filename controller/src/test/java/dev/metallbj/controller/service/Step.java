@@ -62,6 +62,14 @@ record Step(String text, Consumer<SimulatedCluster> action) {
         return onService("delete " + name, name, (cluster, key) -> cluster.services.delete(key));
     }
 
+    /** The controller learns of all these deletions at once. */
+    static Step deleteAndRelist(List<String> names) {
+        return new Step("delete " + names + " while the watch is interrupted, and relist", cluster -> {
+            names.forEach(name -> delete(name).action().accept(cluster));
+            cluster.relist();
+        });
+    }
+
     /** @param value empty to remove the annotation */
     static Step annotate(String name, String annotation, String value) {
         String text = "annotate " + name + " " + annotation + (value.isEmpty() ? "-" : "=" + value);
