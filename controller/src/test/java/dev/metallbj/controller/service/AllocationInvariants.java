@@ -193,10 +193,12 @@ final class AllocationInvariants {
         for (ServiceView other : otherHolders(service, ip)) {
             undisturbed.remove(service.uid());
             if (modified.contains(service.uid()) && !canShare(service, other)) {
-                boolean onlyKeysDiffer = Collections.disjoint(service.ports(), other.ports())
-                        && !service.annotations().allowSharedIp().isEmpty()
-                        && !other.annotations().allowSharedIp().isEmpty();
-                // A Service has one grace period for all its IPs.
+                boolean onlyKeysDiffer = service.ingress().stream()
+                        .flatMap(each -> otherHolders(service, each).stream())
+                        .allMatch(holder -> Collections.disjoint(service.ports(), holder.ports())
+                                && !service.annotations().allowSharedIp().isEmpty()
+                                && !holder.annotations().allowSharedIp().isEmpty());
+                // A Service has one grace period for all its IPs, and any other conflict ends it.
                 long since = firstConflict.computeIfAbsent(service.uid(), _ -> cluster.nanoTime());
                 earliest = Math.min(earliest, onlyKeysDiffer ? since + GRACE_PERIOD : cluster.nanoTime());
             }

@@ -182,6 +182,14 @@ class AllocationScenariosTest {
     }
 
     @Test
+    void aMalformedRequestTakesNoIpWhileAPoolIsInvalid() {
+        run(TWO_IPS, createService("a"), deletePool("p"), applyPool("spare", "192.0.2.9/32"));
+        run(applyPool("q", "192.0.2.0/33"), annotate("a", REQUESTED_IPS, "192.0.2.256"));
+        run(annotate("a", REQUESTED_POOL, "q"), SETTLE);
+        assertIps("a=1");
+    }
+
+    @Test
     void aStandbyWithOutdatedValidPoolsTakesNoIp() {
         run(ONE_IP, createService("a"), RESTART, hold(Delay.STANDBY), TWO_IPS, createService("b"), OVERLAPPING_POOL);
         run(Step.RELIST_POOLS, changeLeader(Delay.POOL_WATCH, 0), SETTLE);

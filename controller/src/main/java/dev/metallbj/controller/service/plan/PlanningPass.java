@@ -191,7 +191,10 @@ final class PlanningPass {
     /** Handles an invalid request. The Service keeps its IPs. */
     private Plan keepAfterInvalidRequest(Optional<Assignment> kept, String problem) {
         if (kept.isEmpty()) {
-            return builder.rejected(problem);
+            // If the Service has IPs, the pools are the reason why it cannot keep them.
+            return service.ingress().isEmpty()
+                    ? builder.rejected(problem)
+                    : builder.rejected(new Waiting.ForConfiguration(PendingReason.INVALID), problem);
         }
         builder.addEvent(warning(EventReason.LOAD_BALANCER_FAILED, "invalid requested loadbalancer IPs: " + problem));
         return builder.assigned(
