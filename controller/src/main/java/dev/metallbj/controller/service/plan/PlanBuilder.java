@@ -3,6 +3,7 @@ package dev.metallbj.controller.service.plan;
 import static dev.metallbj.controller.service.request.ServiceEvent.warning;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.controller.allocator.AllocationRequest;
 import dev.metallbj.controller.allocator.Allocator;
 import dev.metallbj.controller.allocator.Assignment;
 import dev.metallbj.controller.allocator.ServiceKey;
@@ -50,8 +51,11 @@ final class PlanBuilder {
     }
 
     Plan rejected(Waiting waiting, String problem) {
-        if (poolProblem.isPresent()
-                && (waiting instanceof Waiting.ForConfiguration || waiting instanceof Waiting.ForPools)) {
+        // A request can also be inconsistent only because its pool is invalid, which must not cost an IP.
+        boolean mayDependOnPools = waiting instanceof Waiting.ForCorrection
+                ? !service.ingress().isEmpty()
+                : !(waiting instanceof Waiting.ForAddresses);
+        if (poolProblem.isPresent() && mayDependOnPools) {
             return waitForValidPools(
                     waiting, PlanMessages.invalidPools(poolProblem.get(), allocator.hasPools() ? problem : ""));
         }
@@ -62,8 +66,11 @@ final class PlanBuilder {
 
     /** The corrected pools may satisfy the request, so the Service keeps its IPs unless another Service holds them. */
     private Plan waitForValidPools(Waiting waiting, String message) {
-        boolean keeps =
-                !service.ingress().isEmpty() && allocator.mayShare(service.allocationRequest(), service.addresses());
+        AllocationRequest request = service.allocationRequest();
+        // As in kept(), conflicts on IPs outside the last valid pools are left for later.
+        boolean keeps = !service.ingress().isEmpty()
+                && (allocator.mayShare(request, service.addresses())
+                        || allocator.allowedPoolOf(request, service.addresses()).isEmpty());
         if (keeps) {
             allocator.unassign(key);
             events.clear();

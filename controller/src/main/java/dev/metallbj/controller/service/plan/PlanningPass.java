@@ -191,10 +191,7 @@ final class PlanningPass {
     /** Handles an invalid request. The Service keeps its IPs. */
     private Plan keepAfterInvalidRequest(Optional<Assignment> kept, String problem) {
         if (kept.isEmpty()) {
-            // If the Service has IPs, the pools are the reason why it cannot keep them.
-            return service.ingress().isEmpty()
-                    ? builder.rejected(problem)
-                    : builder.rejected(new Waiting.ForConfiguration(PendingReason.INVALID), problem);
+            return builder.rejected(problem);
         }
         builder.addEvent(warning(EventReason.LOAD_BALANCER_FAILED, "invalid requested loadbalancer IPs: " + problem));
         return builder.assigned(
@@ -349,7 +346,6 @@ final class PlanningPass {
         Optional<String> found = allocator.poolOf(addresses);
         if (!pool.isEmpty() && found.isPresent() && !found.get().equals(pool)) {
             return builder.rejected(
-                    new Waiting.ForConfiguration(PendingReason.INVALID),
                     "requested loadBalancer IP(s) " + list + " is not compatible with requested address pool " + pool
                             + ": it is from the pool \"" + found.get() + "\"");
         }
