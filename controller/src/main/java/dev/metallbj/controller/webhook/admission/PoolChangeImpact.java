@@ -89,10 +89,7 @@ final class PoolChangeImpact {
     }
 
     private static List<IpAddress> lost(ServiceView service, Optional<Assignment> kept) {
-        List<IpAddress> lost = new ArrayList<>();
-        for (String text : service.ingress()) {
-            IpAddress.tryParse(text).ifPresent(lost::add);
-        }
+        List<IpAddress> lost = new ArrayList<>(service.addresses());
         kept.ifPresent(assignment -> lost.removeAll(assignment.addresses()));
         return lost;
     }
