@@ -3,6 +3,7 @@ SHELL := /bin/bash
 .DEFAULT_GOAL := help
 MAKEFLAGS += --no-print-directory
 export REGISTRY PLAIN_HTTP TAG NATIVE
+export PATH := $(shell . lab/setup/cache.sh && echo "$$PATH")
 
 # Prerequisites run from left to right: for example, the API server must exist before `dist` trains the AOT caches.
 .NOTPARALLEL:
@@ -32,10 +33,10 @@ help:
 ##@ Try
 .PHONY: demo demo-bgp cluster
 
-demo: network apiserver dist $(IF_NATIVE) ## Run the layer 2 demo in network namespaces. KEEP=1 leaves it running; NATIVE=1 uses the native binary.
+demo: demo-tools apiserver dist $(IF_NATIVE) ## Run the layer 2 demo in network namespaces. KEEP=1 leaves it running; NATIVE=1 uses the native binary.
 	@$(PACKAGE) -Pdemo -Ddemo.args='$(if $(KEEP),--keep)'
 
-demo-bgp: network routers apiserver dist $(IF_NATIVE) ## Run the BGP demo with a real router.
+demo-bgp: demo-tools routers apiserver dist $(IF_NATIVE) ## Run the BGP demo with a real router.
 	@$(PACKAGE) -Pdemo -Ddemo.args=--bgp
 
 cluster: cluster-parts $(if $(IS_NATIVE),native,image) ## Install the image and chart on a local three-node cluster, then drain, fail and upgrade nodes. KEEP=1 leaves it running.
@@ -50,8 +51,7 @@ lint: toolchain ## Run Error Prone, NullAway and the format check. Can run at th
 check: lint ## Run the linters and the unit tests. Needs only a JDK and Maven.
 	@$(VERIFY)
 
-test: toolchain apiserver helm $(IF_NATIVE) ## Run the unit tests and the integration tests in lab/quick-tests.txt. The network namespace tests need root.
-	@$(PACKAGES) --optional network browser routers lint
+test: test-tools apiserver helm $(IF_NATIVE) ## Run the unit tests and the integration tests in lab/quick-tests.txt. The network namespace tests need root.
 	@$(VERIFY) -Pintegration $(TRAIN) -Dfailsafe.includesFile='$(QUICK_TESTS)' '-Dunit.groups=!long'
 
 test-remaining: toolchain apiserver helm $(IF_NATIVE) ## Run the long simulations and the integration tests that make test omits. SLOW=1 adds those tagged slow.
@@ -203,11 +203,17 @@ release: registry test-release ## Run test-release, then publish the image, char
 	@release/address.sh '$(REGISTRY)'
 
 # Prerequisites
-.PHONY: toolchain registry docker setup network browser routers apiserver trainer helm previous cluster-parts
+.PHONY: toolchain demo-tools test-tools registry docker setup network browser routers apiserver trainer helm previous cluster-parts
 
 toolchain:
-	@lab/setup/jdk.sh >/dev/null
-	@command -v mvn >/dev/null || { echo "Maven is missing. Put Maven 3.8.7 or later on the PATH." >&2; exit 2; }
+	@$(PACKAGES) java
+
+# Each of these is one command, so that it reports all missing software at once.
+demo-tools:
+	@$(PACKAGES) java apiserver network
+
+test-tools:
+	@$(PACKAGES) java apiserver helm --optional network browser routers lint
 
 registry:
 	@[ -n "$$REGISTRY" ] || { echo "REGISTRY is not set. Run, for example: make release REGISTRY=registry.example/you" >&2; exit 2; }

@@ -6,11 +6,13 @@
 # Usage: lab/actionlint/build.sh [DIR]
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
+# shellcheck source=lab/setup/cache.sh
+. ../setup/cache.sh
 version=1.7.11
-dir=${1:-${XDG_CACHE_HOME:-$HOME/.cache}/metallb-java/actionlint-$version}
+dir=${1:-$cache/actionlint-$version}
 
 compile() {
-  command -v go >/dev/null || { echo "$0: actionlint is missing. Put micromamba, mamba, conda or Go 1.24 or later on the PATH." >&2; exit 2; }
+  ../setup/packages.sh go
   rm -f "$dir"/.actionlint.[0-9]* # left by an interrupted build
   echo "Compiling actionlint $version into $dir" >&2
   CGO_ENABLED=0 GOFLAGS=-mod=readonly go build -trimpath -ldflags '-s -w' -o "$dir/.actionlint.$$" github.com/rhysd/actionlint/cmd/actionlint

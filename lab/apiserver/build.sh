@@ -12,6 +12,8 @@
 #   KUBERNETES  Compile this release instead, for example 1.30.14. Not supported with --nodes.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
+# shellcheck source=lab/setup/cache.sh
+. ../setup/cache.sh
 pinned=1.34.4 # as in go.mod
 prebuilt=(kubernetes-server=1.34.3 kubernetes-client=1.34.3)
 # With an older etcd, the API server serves no consistent lists from its cache, unlike that of a current cluster.
@@ -32,7 +34,7 @@ if ! [[ $version =~ ^1\.([0-9]+)\.[0-9]+$ ]]; then
   exit 2
 fi
 minor=${BASH_REMATCH[1]}
-dir=${1:-${XDG_CACHE_HOME:-$HOME/.cache}/metallb-java/kubernetes-${KUBERNETES:-${pinned%.*}}}
+dir=${1:-$cache/kubernetes-${KUBERNETES:-${pinned%.*}}}
 
 complete() { # complete DIR PROGRAM...
   local program
@@ -113,14 +115,11 @@ if complete "$dir" etcd "${programs[@]}"; then
   echo "$dir"
   exit
 elif complete "$dir" "${programs[@]}"; then
-  missing=etcd duration='2 minutes' tools='Go 1.24 or later'
+  missing=etcd duration='2 minutes'
 else
-  missing="Kubernetes $version" duration='10 minutes' tools='micromamba, mamba, conda or Go 1.24 or later'
+  missing="Kubernetes $version" duration='10 minutes'
 fi
-command -v go >/dev/null || {
-  echo "$0: $missing is missing. Set KUBEBUILDER_ASSETS, or put $tools on the PATH." >&2
-  exit 2
-}
+../setup/packages.sh go 9>&-
 echo "Compiling $missing into $dir (about $duration)" >&2
 rm -f "$dir"/.*.[0-9]* # left by an interrupted build
 flags=

@@ -17,8 +17,8 @@ if [ ! -d "$dir/root" ]; then
   echo "Unpacking Debian packages into $dir: ${packages[*]}" >&2
   work=$(mktemp -d "$dir/download.XXXXXX")
   trap 'rm -rf "$work"' EXIT
+  apt-cache show "${packages[0]}" >/dev/null 2>&1 || "$(dirname "${BASH_SOURCE[0]}")/../setup/apt.sh" update
   cd "$work"
-  apt-cache show "${packages[0]}" >/dev/null 2>&1 || apt-get update -qq >&2
   # The simulation prints the old version in brackets if a library is only upgraded.
   mapfile -t libraries < <(apt-get install --simulate --no-install-recommends "${packages[@]}" \
     | sed -n 's/^Inst \(lib[^ ]*\) (.*/\1/p')

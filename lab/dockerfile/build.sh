@@ -16,7 +16,7 @@ base=debian:trixie-slim
 # Installing the package would replace the machine's own Docker.
 unpack_docker() {
   local packages=(docker.io) package
-  apt-get update -qq
+  lab/setup/apt.sh update
   # Debian 13 has a separate package for the client.
   [[ $(apt-cache depends docker.io) != *'Recommends: docker-cli'* ]] || packages+=(docker-cli)
   rm -rf "$work/docker.part"

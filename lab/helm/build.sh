@@ -6,7 +6,9 @@
 # Usage: lab/helm/build.sh [--v4] [DIR]
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
-conda=$PWD/../setup/conda.sh
+# shellcheck source=lab/setup/cache.sh
+. ../setup/cache.sh
+setup=$PWD/../setup
 prebuilt=3.19.0
 version=3.19.5 # as in go.mod
 module=helm.sh/helm/v3
@@ -19,10 +21,10 @@ if [ "${1:-}" = --v4 ]; then
   module=helm.sh/helm/v4
   kubernetes=(pkg/chart/v2/lint/rules internal/chart/v3/lint/rules pkg/chart/common)
 fi
-dir=${1:-${XDG_CACHE_HOME:-$HOME/.cache}/metallb-java/helm-${version%.*}}
+dir=${1:-$cache/helm-${version%.*}}
 
 compile() {
-  command -v go >/dev/null || { echo "$0: Helm is missing. Put micromamba, mamba, conda or Go 1.24 or later on the PATH." >&2; exit 2; }
+  "$setup/packages.sh" go
   rm -f "$dir"/.helm.[0-9]* # left by an interrupted build
   echo "Compiling Helm $version into $dir (about a minute)" >&2
   local package flags="-X $module/internal/version.version=v$version -X $module/internal/version.gitTreeState=clean"
@@ -38,6 +40,6 @@ if [ ! -x "$dir/helm" ]; then
   mkdir -p "$dir"
   exec 9>"$dir/.lock"
   flock 9
-  [ -x "$dir/helm" ] || "$conda" "$dir" "kubernetes-helm=$prebuilt" 9>&- || compile 9>&-
+  [ -x "$dir/helm" ] || "$setup/conda.sh" "$dir" "kubernetes-helm=$prebuilt" 9>&- || compile 9>&-
 fi
 echo "$dir"

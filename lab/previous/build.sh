@@ -9,9 +9,10 @@
 #   RELEASE  A name or commit in lab/previous/releases.txt. The default is the latest release.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
+. lab/setup/cache.sh
 commit=$(awk -v name="${1:-}" '!/^#/ && (name == "" || name == $1 || name == $2) { commit = $2 } END { print commit }' lab/previous/releases.txt)
 [ -n "$commit" ] || { echo "$0: ${1:-} is not a release: use a name from lab/previous/releases.txt" >&2; exit 2; }
-dir=${XDG_CACHE_HOME:-$HOME/.cache}/metallb-java/release-$commit
+dir=$cache/release-$commit
 [ ! -e "$dir/image.tar" ] || { echo "$dir"; exit; }
 git cat-file -e "$commit^{commit}" 2>/dev/null \
   || { echo "$0: commit $commit is not in this clone: run git fetch --unshallow" >&2; exit 2; }

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs prebuilt packages from conda-forge and links their commands into DIR, keeping any that already exist. Exits
-# with 1 if micromamba, mamba and conda are all missing, or if the installation fails. Callers then compile with Go.
+# with 1 if micromamba, mamba and conda are all missing, or if the installation fails.
 #
 # Usage: lab/setup/conda.sh DIR PACKAGE=VERSION...
 set -euo pipefail

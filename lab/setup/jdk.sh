@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Prints the home of a JDK 25 or later: $JAVA_HOME, the one on the PATH, or the first one in the usual directories.
+# Prints the home of a JDK 25 or later: $JAVA_HOME, the one on the PATH, or the first one in the usual directories
+# or in the cache directory.
 set -u
 
 is_jdk25() { # is_jdk25 HOME
@@ -20,11 +21,12 @@ if on_path=$(command -v javac); then
     exit
   fi
 fi
-for home in /usr/lib/jvm/* /opt/java/* /opt/jdk* "$HOME"/.sdkman/candidates/java/* "$HOME"/.jdks/*; do
+for home in /usr/lib/jvm/* /opt/java/* /opt/jdk* "$HOME"/.sdkman/candidates/java/* "$HOME"/.jdks/* \
+  "${XDG_CACHE_HOME:-$HOME/.cache}/metallb-java/javac/conda/lib/jvm"; do
   if is_jdk25 "$home"; then
     echo "$home"
     exit
   fi
 done
-echo "no JDK 25 found: set JAVA_HOME to one (checked \$JAVA_HOME, javac on PATH and /usr/lib/jvm)" >&2
+echo "no JDK 25 found: run make toolchain to install one, or set JAVA_HOME (checked \$JAVA_HOME, javac on PATH and /usr/lib/jvm)" >&2
 exit 2

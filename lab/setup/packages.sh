@@ -1,15 +1,21 @@
 #!/usr/bin/env bash
-# Checks that the system packages of the named sets are present. As root on Debian, it installs the missing ones and
-# leaves their services stopped and disabled. Otherwise it lists what is missing and exits with 2.
+# Provides the software of the named sets. As root with apt, it installs the missing packages. It gets a JDK, Maven or Go
+# that is still missing from conda-forge, into the cache directory. It then lists whatever remains, and exits with 2.
 #
-# Usage: lab/setup/packages.sh [--optional] SET...
-#   --optional  Exit with 0 if something is missing. The tests that need it are skipped.
+# Usage: lab/setup/packages.sh [SET...] [--optional SET...]
+#   --optional  Exit with 0 if only the following sets are incomplete. The tests that need them are skipped.
 set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/../.."
+. lab/setup/cache.sh
+PATH=$PATH:/usr/sbin:/sbin
 
-readonly lock_timeout_minutes=15
-
-# Columns: set, Debian package, a command, library or header that shows it is installed, and what it is.
+# Columns: set, Debian package, the evidence that it is installed (see is_present), and what it is.
 readonly catalog='
+java       openjdk-25-jdk-headless      javac                JDK 25
+java       maven                        mvn                  Maven 3.8.7 or later
+go         golang-go                    go                   Go
+apiserver  golang-go                    kube-apiserver       Kubernetes, or Go to compile it
+helm       golang-go                    helm                 Helm 3 and 4, or Go to compile them
 network    iproute2                     ip                   iproute2
 network    nftables                     nft                  nftables
 network    libpcap0.8                   libpcap.so           libpcap
@@ -41,88 +47,113 @@ cluster    tini                         tini-static          Tini
 cluster    docker-registry              docker-registry      Distribution registry
 '
 
+# The packages that some distributions lack, or have only in an older version. From 1.21 on, Go downloads the version
+# that a module needs. Columns: Debian package, its minimum version, the command to provide, and conda-forge's packages.
+readonly toolchains='
+openjdk-25-jdk-headless  25      javac  openjdk=25
+maven                    3.8.7   mvn    maven=3.9 openjdk=25
+golang-go                1.21    go     go-nocgo=1.24.13
+'
+
+toolchain() { grep "^$1 " <<<"$toolchains"; }
+has_conda() { command -v micromamba || command -v mamba || command -v conda; } >/dev/null
+
+is_recent() { # is_recent PACKAGE TEXT_WITH_VERSION
+  local minimum
+  read -r _ minimum _ < <(toolchain "$1")
+  [[ $2 =~ [0-9]+(\.[0-9]+)+ ]] && printf '%s\n' "$minimum" "${BASH_REMATCH[0]}" | sort -CV
+}
+
 is_present() { # is_present EVIDENCE
+  local jdk
   case "$1" in
-    *.so) ldconfig -p | grep -F "$1." >/dev/null ;; # with -q, ldconfig would fail on a closed pipe
+    javac) lab/setup/jdk.sh ;;
+    mvn) command -v mvn && { ! jdk=$(lab/setup/jdk.sh) || is_recent maven "$(JAVA_HOME=$jdk mvn -B -v | grep 'Apache Maven')"; } ;;
+    go) is_recent golang-go "$(go version)" ;;
+    kube-apiserver) has_conda || is_present go || [ -n "${KUBEBUILDER_ASSETS:-}" ] || [ -x "$(lab/apiserver/build.sh --where)/$1" ] ;;
+    helm) has_conda || is_present go || ls "$cache"/helm-{3,4}.*/helm ;;
+    *.so) ldconfig -p | grep -F "$1." ;; # with -q, ldconfig would fail on a closed pipe
     *.h) [ -r "$1" ] ;;
-    *) command -v "$1" >/dev/null ;;
-  esac
+    *) command -v "$1" ;;
+  esac >/dev/null 2>&1
 }
 
-installed_packages() { dpkg-query --show --showformat='${db:Status-Status} ${binary:Package}\n' | sed -n 's/^installed //p' | sort; }
-
-# Debian enables a package's services, so they would run after the next boot. This also works without a running systemd.
-disable_services() { # disable_services PACKAGE...
-  local file
-  while read -r file; do
-    case $file in
-      */systemd/system/*.*) find /etc/systemd/system -type l -lname "*/${file##*/}" -delete 2>/dev/null || true ;;
-      /etc/init.d/?*) update-rc.d "${file##*/}" disable >/dev/null 2>&1 || true ;;
-    esac
-  done < <(dpkg-query --listfiles "$@")
+# Sets $packages and $descriptions to what is missing, and $status to the exit code. Exits if nothing is missing.
+find_missing() { # find_missing ARGUMENT...
+  local set entries package evidence description optional=''
+  packages=() descriptions=() status=0
+  hash -r
+  for set in "$@"; do
+    [ "$set" != --optional ] || { optional=', optional'; continue; }
+    entries=$(grep "^$set " <<<"$catalog") || { echo "$0: there is no package set named \"$set\"" >&2; exit 2; }
+    while read -r _ package evidence description; do
+      ! is_present "$evidence" || continue
+      [[ " ${packages[*]:-} " == *" $package "* ]] || packages+=("$package")
+      descriptions+=("$description ($evidence$optional)")
+      [ -n "$optional" ] || status=2
+    done <<<"$entries"
+  done
+  [ ${#packages[@]} -gt 0 ] || exit 0
 }
 
-# The subshell removes the policy on exit.
-install_without_services() ( # install_without_services PACKAGE...
-  status=0 policy=/usr/sbin/policy-rc.d
-  # Keeps the packages from starting their services; see invoke-rc.d(8).
-  if [ ! -e "$policy" ]; then
-    trap 'rm -f "$policy"' EXIT
-    printf '#!/bin/sh\nexit 101\n' >"$policy"
-    chmod 755 "$policy"
-  fi
-  before=$(installed_packages)
-  DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "$@" || status=$?
-  mapfile -t added < <(comm -13 <(echo "$before") <(installed_packages))
-  [ ${#added[@]} -eq 0 ] || disable_services "${added[@]}"
-  exit $status
-)
-
-# A new machine often runs its own updates, so this waits for their locks. apt's DPkg::Lock::Timeout does not cover the
-# package lists, and the other process's services would be disabled too. `apt-get check` fails while dpkg is locked.
-install_packages() { # install_packages PACKAGE...
-  local log holder reported='' deadline=$((SECONDS + lock_timeout_minutes * 60))
-  echo "Installing Debian packages, with their services disabled: $*" >&2
-  until log=$(export LC_ALL=C; exec 2>&1; apt-get check && apt-get update && install_without_services "$@"); do
-    if ! holder=$(grep -m 1 -o 'Could not get lock.*' <<<"$log") || [ $SECONDS -ge $deadline ]; then
-      tail -n 20 <<<"$log" >&2
-      return 1
+# Prints the missing packages, except the toolchains of which apt has no recent version.
+apt_packages() {
+  local package
+  for package in "${packages[@]}"; do
+    if ! toolchain "$package" >/dev/null || is_recent "$package" "$(LC_ALL=C apt-cache policy "$package" | grep Candidate:)"; then
+      echo "$package"
     fi
-    [ -n "$reported" ] || echo "Waiting up to $lock_timeout_minutes minutes for another package manager: $holder" >&2
-    reported=yes
-    sleep 2
   done
 }
 
-PATH=$PATH:/usr/sbin:/sbin
-failure=2
-if [ "${1:-}" = --optional ]; then
-  failure=0
-  shift
-fi
+install_with_apt() {
+  local available
+  command -v apt-get >/dev/null && [ "$(id -u)" -eq 0 ] || return 0
+  echo "Installing Debian packages, if available, with their services disabled: ${packages[*]}" >&2
+  lab/setup/apt.sh update || return 0
+  mapfile -t available < <(apt_packages)
+  [ ${#available[@]} -eq 0 ] || lab/setup/apt.sh install "${available[@]}" || true
+}
 
-packages=() descriptions=()
-for set in "$@"; do
-  entries=$(grep "^$set " <<<"$catalog") || { echo "$0: there is no package set named \"$set\"" >&2; exit 2; }
-  while read -r _ package evidence description; do
-    if ! is_present "$evidence"; then
-      packages+=("$package")
-      descriptions+=("$description ($evidence)")
-    fi
-  done <<<"$entries"
-done
-[ ${#packages[@]} -gt 0 ] || exit 0
+# The subshell holds a lock, so that concurrent callers wait for the first one.
+install_with_conda() (
+  has_conda || exit 0
+  mkdir -p "$cache/bin"
+  exec 9>"$cache/bin/.lock"
+  flock 9
+  for package in "${packages[@]}"; do
+    read -r _ _ command specifications < <(toolchain "$package") || continue
+    ! is_present "$command" || continue
+    mkdir -p "$cache/$command"
+    # shellcheck disable=SC2086 # $specifications is a list
+    ! lab/setup/conda.sh "$cache/$command" $specifications 9>&- || ln -sf "$cache/$command/$command" "$cache/bin"
+  done
+)
 
-if command -v apt-get >/dev/null; then
-  [ "$(id -u)" -ne 0 ] || ! install_packages "${packages[@]}" || exit 0
-  advice="Install it as root with: apt-get install --no-install-recommends ${packages[*]}"
-else
-  advice="Install it with your distribution's package manager."
-fi
-{
+report_missing() {
+  local available package
   echo "This software is missing:"
   printf '  %s\n' "${descriptions[@]}"
-  echo "$advice"
-  [ $failure -ne 0 ] || echo "Continuing. The tests that need it will be skipped."
-} >&2
-exit $failure
+  if command -v apt-get >/dev/null; then
+    available=$(apt_packages | paste -sd ' ')
+    [ -z "$available" ] || printf '%s\n' 'Install these packages as root:' "  apt-get install --no-install-recommends $available"
+  else
+    echo "Install it with your distribution's package manager."
+  fi
+  for package in "${packages[@]}"; do
+    if [[ " ${available:-} " != *" $package "* ]] && toolchain "$package" >/dev/null && ! has_conda; then
+      echo "For the JDK, Maven, Go, Kubernetes and Helm, it is enough to install micromamba and run make again:"
+      echo '  bash <(curl -fsSL https://micro.mamba.pm/install.sh)'
+      break
+    fi
+  done
+  [ "$status" -ne 0 ] || echo "Continuing. The tests that need it will be skipped."
+}
+
+find_missing "$@"
+install_with_apt
+find_missing "$@"
+install_with_conda
+find_missing "$@"
+report_missing >&2
+exit "$status"

@@ -9,6 +9,8 @@ shopt -s inherit_errexit
 # support.c and jvm.c implement internal interfaces of this version.
 version=25.0.4
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+# shellcheck source=lab/setup/cache.sh
+. "$here/../cache.sh"
 
 if [ -n "${GRAALVM_HOME:-}" ]; then
   [ -x "$GRAALVM_HOME/bin/native-image" ] \
@@ -24,7 +26,7 @@ if [ "$(uname -sm)" != 'Linux x86_64' ] || ! grep -q '^JAVA_VERSION="25[."]' "$j
 fi
 
 key=$(cat "$here"/* "$jdk/release" | sha256sum)
-home=${XDG_CACHE_HOME:-$HOME/.cache}/metallb-java/graalvm-$version-${key:0:12}
+home=$cache/graalvm-$version-${key:0:12}
 svm=$home/lib/svm
 
 copy_jdk() {

@@ -25,10 +25,12 @@ class MakefileIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"dist", "fmt", "check"})
-    void installsNothing(String target) {
+    void installsOnlyTheJdkAndMaven(String target) {
         String steps = steps(target);
         assertTrue(steps.contains("mvn -B"), steps);
-        assertFalse(steps.contains("packages.sh") || steps.contains("build.sh"), steps);
+        assertEquals(
+                List.of("lab/setup/packages.sh java"),
+                steps.lines().filter(line -> line.contains("packages.sh") || line.contains("build.sh")).toList());
     }
 
     @Test
