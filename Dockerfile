@@ -73,7 +73,7 @@ COPY --from=native-contents /src/target/native/context /
 FROM ${NATIVE_RESULT:-native-files} AS native
 
 FROM tools AS contents
-RUN TRAINING=alone image/build.sh --context
+RUN image/build.sh --context
 
 FROM base
 COPY --from=contents /src/target/image/context/java /opt/metallb/java

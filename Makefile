@@ -5,7 +5,7 @@ MAKEFLAGS += --no-print-directory
 export REGISTRY PLAIN_HTTP TAG NATIVE
 export PATH := $(shell . lab/setup/cache.sh && echo "$$PATH")
 
-# Prerequisites run from left to right: for example, the API server must exist before `dist` trains the AOT caches.
+# Prerequisites run from left to right: for example, libpcap must exist before `dist` trains the AOT caches.
 .NOTPARALLEL:
 
 # Maven also runs on this JDK, because the formatter parses sources with Maven's own compiler.
@@ -140,11 +140,11 @@ image: sbom trainer ## Build the image as an OCI archive in target/image. IMAGE=
 	@$(PACKAGES) image
 	@image/build.sh
 
-native: sbom ## Build the native image as an OCI archive in target/native (12 minutes, 6 GB of memory). IMAGE= names it; GRAALVM_HOME selects the compiler.
+native: sbom trainer ## Build the native image as an OCI archive in target/native (12 minutes, 6 GB of memory). IMAGE= names it; GRAALVM_HOME selects the compiler.
 	@$(PACKAGES) image
 	@image/native/build.sh
 
-native-components: sbom
+native-components: sbom trainer
 	@$(PACKAGES) image
 	@image/native/build.sh --components
 
@@ -230,10 +230,8 @@ network browser routers:
 apiserver:
 	@lab/apiserver/build.sh >/dev/null
 
-# The image's AOT caches come from a training run against an API server, which needs root. Without one, they come
-# from a run on loopback.
 trainer:
-	@if [ "$$(id -u)" -eq 0 ]; then $(PACKAGES) --optional network; lab/apiserver/build.sh >/dev/null || true; fi
+	@$(PACKAGES) training
 
 helm:
 	@lab/helm/build.sh >/dev/null

@@ -10,7 +10,7 @@
 #   IMAGE      image name; default: localhost/metallb-java:VERSION
 #   BASE       base image, such as docker.io/library/debian:bookworm-slim; default: built by base.sh (needs root)
 #   PROCESSOR  CPU architecture; default: the host's. amd64 and arm64 can be cross-built, in target/image-PROCESSOR
-#   TRAINING   how the AOT caches are trained: cluster (needs root), alone or minimal; default: cluster if possible
+#   TRAINING   minimal shortens the AOT training, so that it works with the jars of earlier releases
 #
 # See docs/development/image.md.
 set -euo pipefail
@@ -86,7 +86,7 @@ add_caches() {
   if [ ! -d "$caches" ]; then
     rm -rf "$work"/aot-*
     install_components "$work/installed"
-    train "$work/installed"
+    train "$work/installed/components"
     mv "$work/installed/opt/metallb/aot" "$caches"
     rm -rf "$work/installed"
   fi

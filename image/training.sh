@@ -1,41 +1,26 @@
-# shellcheck shell=bash
-# Sourced by image/build.sh: the training run that creates the AOT caches of the controller and the speaker.
+# shellcheck shell=bash disable=SC2154 # the scripts that source this file set $work and $jdk
+# The training run that creates the AOT caches of the controller and the speaker.
 
-# Creates DIRECTORY/opt/metallb/aot/{controller,speaker}.aot.
+# Creates DIRECTORY/COMPONENT/aot/COMPONENT.aot.
 train() { # train DIRECTORY
-  local training=${TRAINING:-}
-  [ -n "$training" ] || { can_train_in_cluster && training=cluster || training=alone; }
-  log "training the AOT caches (TRAINING=$training)"
-  case $training in
-    cluster)
-      lab/apiserver/build.sh >/dev/null
-      "$jdk/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC \
-        -XX:TieredStopAtLevel=1 -Dmetallb.dist="$1/components" \
-        -cp "lab/target/metallb-lab-$version.jar:lab/target/lab/lib/*" dev.metallbj.lab.training.Training >&2
-      ;;
-    alone) train_alone "$1/opt/metallb" ;;
+  log "training the AOT caches"
+  case ${TRAINING:-} in
+    '' | alone | cluster) train_on_loopback "$1" ;; # earlier releases distinguished these values
     minimal)
-      train_minimal controller "$1/opt/metallb" --webhook-port=0 &
+      train_minimal controller "$1/controller" --webhook-port=0 &
       local controller=$!
-      train_minimal speaker "$1/opt/metallb"
+      train_minimal speaker "$1/speaker"
       wait $controller
       ;;
-    *) log "TRAINING=$training is invalid: use cluster, alone or minimal"; exit 2 ;;
+    *) log "TRAINING=$TRAINING is invalid: unset it, or use minimal"; exit 2 ;;
   esac
 }
 
-can_train_in_cluster() {
-  [ "$architecture" = "$host" ] || { log "training without an API server: the components are emulated"; return 1; }
-  [ "$(id -u)" -eq 0 ] || { log "training without an API server: the lab needs root"; return 1; }
-  lab/apiserver/build.sh >/dev/null || { log "training without an API server: none could be installed"; return 1; }
-}
-
-# Needs no privileges.
-train_alone() { # train_alone HOME
+train_on_loopback() { # train_on_loopback DIRECTORY
   local files=$work/training component
   image/loopback.sh "$jdk" "$1" "$files"
   for component in controller speaker; do
-    create_cache $component "$1" "$files/$component.classes"
+    create_cache "$component" "$1/$component" "$files/$component.classes"
   done
   rm -r "$files"
 }

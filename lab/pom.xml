@@ -16,7 +16,7 @@
     <unused.models.scope>compile</unused.models.scope>
     <dist.dir>${project.build.directory}/lab</dist.dir>
     <!--
-      Training costs 35 CPU seconds and saves one for each component start, so it pays off only for a full test run.
+      Training saves only one CPU second for each component start, so it pays off only for a full test run.
     -->
     <training.skip>true</training.skip>
     <!-- Integration tests mostly wait, so several JVMs share the machine. -->
@@ -32,6 +32,14 @@
     <dependency>
       <groupId>dev.metallbj</groupId>
       <artifactId>metallb-speaker</artifactId>
+    </dependency>
+    <!-- Only orders the build: the AOT training runs that module's jar. -->
+    <dependency>
+      <groupId>dev.metallbj</groupId>
+      <artifactId>metallb-image</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
@@ -128,15 +136,7 @@
             <phase>process-classes</phase>
             <configuration>
               <skip>${training.skip}</skip>
-              <executable>${java.launcher}</executable>
-              <classpathScope>compile</classpathScope>
-              <commandlineArgs>${lab.jvm.flags} -classpath %classpath dev.metallbj.lab.training.Training</commandlineArgs>
-              <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>
-              <!-- Exit code 2 means that a prerequisite is missing. The components then only start more slowly. -->
-              <successCodes>
-                <successCode>0</successCode>
-                <successCode>2</successCode>
-              </successCodes>
+              <executable>${maven.multiModuleProjectDirectory}/image/train-dist.sh</executable>
             </configuration>
           </execution>
           <!-- The lab is built last, so the reports of all modules exist by now. -->

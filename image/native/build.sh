@@ -63,7 +63,7 @@ check() {
   key=$(find "$context" -type f | LC_ALL=C sort | xargs sha256sum | sha256sum)
   [ "$key" != "$(cat "$output/checked" 2>/dev/null)" ] || return 0
   log "checking the native binary on loopback"
-  image/loopback.sh "$jdk" "$home" "$output/check"
+  image/loopback.sh "$jdk" "$output/components" "$output/check"
   if grep -h -m 3 RegistrationError "$output"/check/*.log >&2; then
     log "the binary lacks metadata: add a rule to dev.metallbj.image.metadata, or use a GraalVM for JDK 25"
     exit 1
@@ -75,12 +75,11 @@ mkdir -p "$output" "$work"
 rm -rf "$output/components"
 [ "${1:-}" = --context ] || compile
 make_context
-check
-[ "${1:-}" != --context ] || exit 0
 mkdir "$output/components"
 ln -s ../context/opt/metallb "$output/components/controller"
 ln -s ../context/opt/metallb "$output/components/speaker"
-[ "${1:-}" != --components ] || exit 0
+check
+[[ ${1:-} != --components && ${1:-} != --context ]] || exit 0
 
 archive=$output/metallb-java-$version.tar
 build_archive --target native

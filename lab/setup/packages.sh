@@ -19,6 +19,7 @@ helm       golang-go                    helm                 Helm 3 and 4, or Go
 network    iproute2                     ip                   iproute2
 network    nftables                     nft                  nftables
 network    libpcap0.8                   libpcap.so           libpcap
+training   libpcap0.8                   libpcap.so           libpcap
 gossip     serf                         serf                 HashiCorp Serf
 monitoring prometheus                   promtool             Prometheus
 proxy      tinyproxy-bin                tinyproxy            Tinyproxy

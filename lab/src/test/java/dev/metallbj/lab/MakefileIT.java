@@ -17,10 +17,10 @@ class MakefileIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"demo", "test", "test-remaining", "bench"})
-    void apiServerIsInstalledBeforeTheTrainingRun(String target) {
+    void libpcapIsInstalledBeforeTheTrainingRun(String target) {
         String steps = steps(target);
-        int apiServer = steps.indexOf("lab/apiserver/build.sh");
-        assertTrue(apiServer >= 0 && apiServer < steps.indexOf("-Dtraining.skip=false"), steps);
+        int packages = steps.indexOf(" network");
+        assertTrue(packages >= 0 && packages < steps.indexOf("-Dtraining.skip=false"), steps);
     }
 
     @ParameterizedTest

@@ -18,7 +18,6 @@ class ShellScriptsIT {
             "image/base.sh",
             "image/build.sh",
             "image/emulation.sh",
-            "image/training.sh",
             "lab/apiserver/build.sh",
             "lab/helm/repository.sh",
             "runtime/src/main/dist/bin/start-jvm",

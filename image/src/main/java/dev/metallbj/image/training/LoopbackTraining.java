@@ -34,7 +34,7 @@ import javax.net.ssl.TrustManagerFactory;
  * Runs both components without privileges, against an {@link ApiResponder} on loopback. The run covers startup, an IP
  * assignment, a webhook call, gossip, a failed member, a scrape and shutdown. Components on a JVM record their classes.
  *
- * <p>Usage, from image/loopback.sh: {@code LoopbackTraining HOME DIRECTORY}. HOME has the layout of /opt/metallb.
+ * <p>Usage, from image/loopback.sh: {@code LoopbackTraining DIST DIRECTORY}. DIST has the layout of target/dist.
  * DIRECTORY contains server.p12 and ca.crt, and receives the logs and COMPONENT.classes. The exit code is 1 if a step
  * fails.
  */
@@ -51,14 +51,14 @@ final class LoopbackTraining {
 
     private final ObjectStore store = new ObjectStore();
     private final List<Component> running = new ArrayList<>();
-    private final Path home;
+    private final Path dist;
     private final Path directory;
     private final int apiPort;
     private final int webhookPort = freePort();
     private final int gossipPort = freePort();
 
-    private LoopbackTraining(Path home, Path directory) throws Exception {
-        this.home = home;
+    private LoopbackTraining(Path dist, Path directory) throws Exception {
+        this.dist = dist;
         this.directory = directory;
         try (MappingIterator<ObjectNode> objects = new YAMLMapper()
                 .readerFor(ObjectNode.class)
@@ -165,7 +165,7 @@ final class LoopbackTraining {
         int metricsPort = freePort();
         int healthPort = freePort();
         ProcessBuilder builder = new ProcessBuilder(
-                        home.resolve("bin/metallb-" + kind).toString(),
+                        dist.resolve(kind + "/bin/metallb-" + kind).toString(),
                         "--namespace=training",
                         "--port=" + metricsPort,
                         "--health-probe-port=" + healthPort)
@@ -173,7 +173,7 @@ final class LoopbackTraining {
                 .redirectOutput(directory.resolve(name + ".log").toFile());
         builder.command().addAll(flags);
         // The build's proxy settings and kubeconfig must not apply.
-        builder.environment().keySet().retainAll(List.of("PATH"));
+        builder.environment().keySet().retainAll(List.of("PATH", "JAVA_HOME"));
         builder.environment()
                 .putAll(Map.of(
                         "KUBERNETES_AUTH_TRYKUBECONFIG", "false",

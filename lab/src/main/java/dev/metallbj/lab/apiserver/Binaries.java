@@ -30,12 +30,6 @@ public record Binaries(Path etcd, Path apiServer, Path kubectl) {
         return in(BuildScript.run(SCRIPT));
     }
 
-    /** Returns the binaries if they are already installed. */
-    public static Optional<Binaries> present() {
-        return Optional.of(in(BuildScript.run(SCRIPT, "--where")))
-                .filter(binaries -> Files.isExecutable(binaries.etcd) && Files.isExecutable(binaries.apiServer));
-    }
-
     /** Returns the release that {@code $KUBERNETES} selects, such as {@code 1.30.14}, or empty for the default. */
     public static Optional<String> chosenVersion() {
         return Optional.ofNullable(System.getenv("KUBERNETES")).filter(version -> !version.isEmpty());

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Registers the controller's webhook in a lab. The API server calls it on their shared loopback interface, through an
@@ -58,7 +57,13 @@ public final class LoopbackWebhook {
      * Afterwards, pools and advertisements can be written only while a controller runs with {@link #FLAGS}.
      */
     public static void withCertificate(Lab lab) {
-        withCertificate(lab, controller -> controller.awaitReady(TIMEOUT));
+        lab.apiServer()
+                .manifests()
+                .applyText(
+                        MANIFEST, lab.namespace(), Map.of("OPERATOR", lab.namespace(), "PORT", Integer.toString(PORT)));
+        ComponentProcess controller = lab.startController(FLAGS, Map.of(), Optional.empty());
+        controller.awaitReady(TIMEOUT);
+        controller.stop();
     }
 
     /** Runs the writes while no webhook is registered, and then registers it as {@link #withCertificate(Lab)} does. */
@@ -71,16 +76,5 @@ public final class LoopbackWebhook {
         Await.pause(UNREGISTER_DELAY);
         writes.run();
         withCertificate(lab);
-    }
-
-    /** Like {@link #withCertificate(Lab)}, with another way to wait until the controller is ready. */
-    public static void withCertificate(Lab lab, Consumer<ComponentProcess> awaitReady) {
-        lab.apiServer()
-                .manifests()
-                .applyText(
-                        MANIFEST, lab.namespace(), Map.of("OPERATOR", lab.namespace(), "PORT", Integer.toString(PORT)));
-        ComponentProcess controller = lab.startController(FLAGS, Map.of(), Optional.empty());
-        awaitReady.accept(controller);
-        controller.stop();
     }
 }
