@@ -11,7 +11,7 @@ keytool=("$jdk/bin/keytool" -keystore "$files/server.p12" -storepass training -a
 
 rm -rf "$files"
 mkdir "$files"
-"${keytool[@]}" -genkeypair -keyalg RSA -keysize 2048 -dname CN=training -ext san=ip:127.0.0.1 2>/dev/null
+"${keytool[@]}" -genkeypair -keyalg RSA -keysize 2048 -dname CN=training -ext san=ip:127.0.0.1,dns:localhost 2>/dev/null
 "${keytool[@]}" -exportcert -rfc >"$files/ca.crt"
 "$jdk/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp 'target/dist/image/lib/*' \
   dev.metallbj.image.training.LoopbackTraining "$dist" "$files" || { tail -n 20 "$files"/*.log >&2; exit 1; }

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.extension.ExtensionAdapter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.module.ModuleFinder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -71,13 +72,21 @@ public final class MetadataFeature implements Feature {
                 throw new UncheckedIOException("cannot read " + jar, e);
             }
         }
-        EMPTY_RESOURCES.forEach(
+        Stream.concat(EMPTY_RESOURCES.stream(), jdkServiceFiles()).forEach(
                 name -> RuntimeResourceAccess.addResource(getClass().getModule(), name, new byte[0]));
         reflection.registerJdkValues();
         for (Class<?> container : List.of(Collection.class, Map.class)) {
             access.registerSubtypeReachabilityHandler((_, type) -> reflection.registerContainer(type), container);
         }
         JnaRules.registerJdkMembers();
+    }
+
+    /** The JDK searches the class path for providers of its services, for example before it resolves a host name. */
+    private static Stream<String> jdkServiceFiles() {
+        return ModuleFinder.ofSystem().findAll().stream()
+                .flatMap(module -> module.descriptor().uses().stream())
+                .distinct()
+                .map(service -> "META-INF/services/" + service);
     }
 
     private void register(BeforeAnalysisAccess access, ZipFile zip, ZipEntry entry) throws IOException {

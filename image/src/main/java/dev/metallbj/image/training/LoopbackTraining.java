@@ -172,6 +172,8 @@ final class LoopbackTraining {
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve(name + ".log").toFile());
         builder.command().addAll(flags);
+        // A Pod usually gets an IP. The host name checks that the native binary can resolve one.
+        String apiHost = record ? "127.0.0.1" : "localhost";
         // The build's proxy settings and kubeconfig must not apply.
         builder.environment().keySet().retainAll(List.of("PATH", "JAVA_HOME"));
         builder.environment()
@@ -180,7 +182,7 @@ final class LoopbackTraining {
                         "KUBERNETES_AUTH_SERVICEACCOUNT_TOKEN",
                                 directory.resolve("token").toString(),
                         "KUBERNETES_CERTS_CA_FILE", directory.resolve("ca.crt").toString(),
-                        "KUBERNETES_SERVICE_HOST", "127.0.0.1",
+                        "KUBERNETES_SERVICE_HOST", apiHost,
                         "KUBERNETES_SERVICE_PORT", Integer.toString(apiPort)));
         String recording = " -XX:AOTMode=record -XX:AOTConfiguration=" + directory.resolve(kind + ".classes");
         builder.environment()
