@@ -18,7 +18,7 @@ ARG DEFAULT_PLATFORM=linux
 ARG BUILDARCH
 ARG SKIPS_STAGES=${BUILDPLATFORM}${BUILDARCH}
 # An image with GraalVM or Mandrel for JDK 25 in JAVA_HOME. If this is empty, the native stages do nothing.
-ARG NATIVE_BUILDER=${SKIPS_STAGES:+ghcr.io/graalvm/native-image-community:25-ol8}
+ARG NATIVE_BUILDER=${SKIPS_STAGES:+quay.io/quarkus/ubi-quarkus-mandrel-builder-image:jdk-25}
 ARG NATIVE_STAGE=${NATIVE_BUILDER:+native-files}
 ARG NATIVE_RESULT=${NATIVE_STAGE:-scratch}
 

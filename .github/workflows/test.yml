@@ -11,7 +11,7 @@ on:
         type: string
         required: true
       graalvm:
-        description: Whether to install GraalVM, instead of assembling its substitute
+        description: Whether to install Mandrel, instead of assembling the substitute for GraalVM
         type: boolean
         default: false
 
@@ -47,7 +47,7 @@ jobs:
       - if: inputs.graalvm
         uses: graalvm/setup-graalvm@v1
         with:
-          distribution: graalvm-community
+          distribution: mandrel
           java-version: '25'
           set-java-home: 'false'
           github-token: ${{ github.token }}
