@@ -51,6 +51,10 @@ RUN set -e; set -- /usr/lib/*/libpcap.so.0.8; if [ ! -e "$1" ]; then \
       && apt-get install -y --no-install-recommends libpcap0.8 \
       && rm -rf /var/lib/apt/lists/* /var/cache/apt/* /var/log/apt /var/log/dpkg.log /var/cache/ldconfig/aux-cache; \
     fi
+LABEL org.opencontainers.image.title="metallb-java" \
+      org.opencontainers.image.description="A load balancer for bare-metal Kubernetes clusters" \
+      org.opencontainers.image.version="0.5.0" \
+      org.opencontainers.image.licenses="Apache-2.0"
 
 FROM ${NATIVE_BUILDER:-tools} AS native-binary
 USER 0

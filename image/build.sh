@@ -59,6 +59,7 @@ make_context() { # make_context DIRECTORY
   cp target/dist/controller/bin/* "$home/bin"
   cp target/dist/speaker/bin/metallb-speaker "$home/bin"
   cp image/controller image/speaker "$1/components"
+  add_licenses "$home/legal" "$libraries"
   unpack_jna "$libraries"
   chmod -R u=rwX,go=rX "$1"
   find "$1" -exec touch -h -d "@$SOURCE_DATE_EPOCH" {} +

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # this file shares its variables with the scripts that source it
-# Sourced by the build scripts of both images: CPU architectures, the base image and the OCI archive.
+# Sourced by the build scripts of both images: CPU architectures, license texts, the base image and the OCI archive.
 # They set $architecture, $work, $context and $archive.
 
 version=$(lab/setup/version.sh)
@@ -31,6 +31,23 @@ case $host in
   x86_64) host=amd64 ;;
   aarch64) host=arm64 ;;
 esac
+
+# Collects the license texts in the jars, and those in image/legal for the jars that have none.
+add_licenses() { # add_licenses OUTPUT JAR_DIRECTORY
+  local jar name
+  mkdir -p "$1"
+  cp image/legal/* "$1"
+  cp LICENSE "$1/metallb-java.LICENSE"
+  for jar in "$2"/*.jar; do
+    name=$(basename "$jar" .jar)
+    [[ $name != metallb-* ]] || continue
+    echo "$name"
+    # The exit code is 11 if a pattern matches no file.
+    unzip -qjoC "$jar" 'META-INF/*LICENSE*' 'META-INF/*NOTICE*' 'META-INF/*GPL*' 'META-INF/AL2.0' \
+      -d "$1/$name" 2>/dev/null || [ $? -eq 11 ]
+  done | LC_ALL=C sort >>"$1/THIRD-PARTY-NOTICES"
+  find "$1" -type d -empty -delete
+}
 
 # Runs buildah with a private store, so that the build leaves nothing among the machine's images.
 in_store() { buildah --root "$work/store" --runroot "$work/store.run" "$@"; }

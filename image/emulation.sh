@@ -37,13 +37,14 @@ emulate_java() { # emulate_java ARCHITECTURE HOME BASE.tar
   sed -i '$a processor_flags() { :; }' "$2/bin/processor-flags"
 }
 
-# Adds the same layers as the Containerfile, but runs nothing in the image. The base already contains libpcap.
+# Adds the same layers and labels as the Containerfile, but runs nothing in the image. The base already has libpcap.
 build_foreign_image() { # build_foreign_image ARCHITECTURE BASE CONTEXT IMAGE
-  local container layer image=$2
+  local container layer labels image=$2
+  mapfile -t labels < <(sed -n 's/.*\(org\.opencontainers[^=]*=\)"\(.*\)".*/--label=\1\2/p' image/Containerfile)
   for layer in 'java /opt/metallb/java' 'libraries /opt/metallb/lib' 'components /' 'aot /opt/metallb/aot'; do
     container=$(in_store from "$image")
     in_store add --quiet "$container" "$3/${layer% *}" "${layer#* }" >/dev/null
-    in_store config --arch "$1" "$container"
+    in_store config --arch "$1" "${labels[@]}" "$container"
     image=$(in_store commit --quiet --timestamp "$SOURCE_DATE_EPOCH" "$container" "$4")
   done
 }

@@ -28,19 +28,6 @@ compile() {
   echo "$key" >"$compiled/key"
 }
 
-# The JVM image has the libraries' license texts in their jars.
-add_licenses() {
-  local jar
-  cp -R "$compiled/legal" "$home"
-  cp LICENSE "$home/legal/metallb-java.LICENSE"
-  for jar in target/dist/image/lib/*.jar; do
-    # The exit code is 11 if a pattern matches no file.
-    unzip -qjoC "$jar" 'META-INF/*LICENSE*' 'META-INF/*NOTICE*' 'META-INF/*GPL*' 'META-INF/AL2.0' \
-      -d "$home/legal/$(basename "$jar" .jar)" 2>/dev/null || [ $? -eq 11 ]
-  done
-  find "$home/legal" -type d -empty -delete
-}
-
 make_context() {
   local name
   rm -rf "$context"
@@ -52,7 +39,8 @@ make_context() {
   cp -R "$compiled"/{metallb,lib,release} "$home/native"
   unzip -qj target/dist/image/lib/jna-[0-9]*.jar "com/sun/jna/$(jna_platform)/libjnidispatch.so" -d "$home/native/lib"
   cp target/sbom/libraries.cdx.json "$home"
-  add_licenses
+  cp -R "$compiled/legal" "$home"
+  add_licenses "$home/legal" target/dist/image/lib
   chmod -R u=rwX,go=rX "$context"
   find "$context" -exec touch -h -d "@$SOURCE_DATE_EPOCH" {} +
 }

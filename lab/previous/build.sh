@@ -30,7 +30,8 @@ build_jars() {
 }
 
 build_image() {
-  cp -p image/*.sh image/Containerfile "$source/image"
+  cp -pR image/*.sh image/Containerfile image/legal "$source/image"
+  cp LICENSE "$source"
   cp lab/setup/jdk.sh lab/setup/version.sh "$source/lab/setup"
   # Reuse the base image of `make image` if there is one.
   mkdir -p "$source/target/image"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Prints the project's version from the root pom.xml. With VERSION, it sets the version in all Maven and Helm files.
+# Prints the project's version from the root pom.xml. With VERSION, it sets the version in all files that have it.
 #
 # Usage: lab/setup/version.sh [VERSION]
 set -euo pipefail
@@ -14,6 +14,7 @@ poms=(pom.xml)
 while read -r module; do poms+=("$module/pom.xml"); done < <(sed -n 's:^ *<module>\(.*\)</module>$:\1:p' pom.xml)
 sed -i "0,/<version>${version//./\\.}</s//<version>$1</" "${poms[@]}"
 sed -i -E "s/^(version|appVersion): .*/\1: $1/" helm/metallb/Chart.yaml
+sed -i -E "s/(image\.version=)\"[^\"]*\"/\1\"$1\"/" Dockerfile image/Containerfile
 sed -i "s/^VERSION=.*/VERSION=$1/" plugin/kubectl-metallb
 sed -i -E "s|^(image: .*):.*|\1:$1|" lab/cluster/original/values.yaml
 echo "$1"

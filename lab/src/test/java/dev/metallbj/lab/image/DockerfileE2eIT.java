@@ -51,10 +51,11 @@ class DockerfileE2eIT {
         return commands.group(1);
     }
 
-    private static void buildAndInstall(String commands, String repository, String expectedInLog) {
+    private static void buildAndInstall(String commands, String repository, String expectedInLog) throws IOException {
         // Otherwise runc would switch a container's root cgroup to threaded mode, which rules out memory limits.
         CgroupHierarchy.prepareRoot();
         Path archive = BuildScript.run("lab/dockerfile/build.sh", repository, commands);
+        ImageNoticesIT.assertLabels("docker-archive:" + archive);
         try (LocalCluster cluster = LocalCluster.start(2, List.of(archive), step -> {})) {
             Installation installation = new Installation(cluster);
             installation.applyService();

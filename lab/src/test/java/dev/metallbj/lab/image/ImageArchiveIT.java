@@ -61,7 +61,9 @@ class ImageArchiveIT {
     @ValueSource(strings = {"amd64", "arm64"})
     @Tag("release")
     void releaseImageHasTheSameForItsArchitecture(String architecture) throws IOException {
-        UnpackedImage image = inspect(ProjectFiles.get("target/release/images/" + architecture + ".tar"));
+        Path archive = ProjectFiles.get("target/release/images/" + architecture + ".tar");
+        UnpackedImage image = inspect(archive);
+        ImageNoticesIT.assertLabels("oci-archive:" + archive);
 
         for (String file : List.of("bin/sh", "opt/metallb/java/bin/java", "opt/metallb/lib/native/libjnidispatch.so")) {
             ByteBuffer elf = ByteBuffer.wrap(Files.readAllBytes(image.root().resolve(file)));
