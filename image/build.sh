@@ -57,7 +57,7 @@ make_context() { # make_context DIRECTORY
   cp target/dist/speaker/lib/*.jar "$libraries" # shared libraries have the same version, set by the parent pom
   mv "$libraries"/metallb-*.jar "$home/lib"
   cp target/dist/controller/bin/* "$home/bin"
-  cp target/dist/speaker/bin/metallb-speaker "$home/bin"
+  cp target/dist/speaker/bin/metallb-speaker image/heap-dump "$home/bin"
   cp image/controller image/speaker "$1/components"
   add_licenses "$home/legal" "$libraries"
   unpack_jna "$libraries"

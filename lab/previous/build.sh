@@ -30,7 +30,7 @@ build_jars() {
 }
 
 build_image() {
-  cp -pR image/*.sh image/Containerfile image/legal "$source/image"
+  cp -pR image/*.sh image/{Containerfile,heap-dump,legal} "$source/image"
   cp LICENSE "$source"
   cp lab/setup/jdk.sh lab/setup/version.sh "$source/lab/setup"
   # Reuse the base image of `make image` if there is one.

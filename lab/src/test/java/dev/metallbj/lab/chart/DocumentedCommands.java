@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 
 /**
  * Runs the manual's code blocks in a directory that stands for the user's clone. A block is selected by the marker
- * {@code <!-- tested: NAME -->} on the line before it. Only the placeholders for the registry and for a node are
+ * {@code <!-- tested: NAME -->} on the line before it. Only placeholders, such as the registry or a node, are
  * replaced. Not thread-safe; calls block.
  */
 public final class DocumentedCommands {
@@ -104,7 +104,12 @@ public final class DocumentedCommands {
 
     /** Like {@link #run}, with a node's name in place of {@code NODE}. */
     public String runForNode(String marker, int helm, String node) {
-        return runShell(block(marker).replace("NODE", node), helm);
+        return runReplacing(marker, helm, "NODE", node);
+    }
+
+    /** Like {@link #run}, with a replacement that the manual tells the reader to make. */
+    public String runReplacing(String marker, int helm, String placeholder, String value) {
+        return runShell(block(marker).replace(placeholder, value), helm);
     }
 
     private String runShell(String block, int helm) {

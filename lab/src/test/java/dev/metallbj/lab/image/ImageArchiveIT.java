@@ -42,7 +42,10 @@ class ImageArchiveIT {
             "java.sql",
             "java.transaction.xa",
             "java.xml",
+            "jdk.attach",
             "jdk.httpserver",
+            "jdk.internal.jvmstat",
+            "jdk.jcmd",
             "jdk.management",
             "jdk.unsupported");
 

@@ -13,12 +13,13 @@ import org.slf4j.LoggerFactory;
 /** Configures JSON logging for the process. {@code main} calls it once, before anything is logged. */
 public final class JsonLogging {
 
-    /** The root of this project's loggers. All other loggers belong to libraries, and log only warnings and errors. */
+    /** The root of this project's loggers. All other loggers belong to libraries. */
     private static final String PROJECT_LOGGER = "dev.metallbj";
 
     /**
      * Reflector logs a stack trace for each attempt while the API server is down; our code logs one line per minute
-     * instead. VersionUsageUtils warns about every v1beta1 resource, which includes MetalLB's.
+     * instead. Its errors can also quote a watched Secret. VersionUsageUtils warns about every v1beta1 resource, which
+     * includes MetalLB's.
      */
     private static final List<String> DISABLED_LOGGERS = List.of(
             "io.fabric8.kubernetes.client.informers.impl.cache.Reflector",
@@ -40,7 +41,7 @@ public final class JsonLogging {
     }
 
     /**
-     * Logs to a stream. Libraries never log below the warning level, so that they do not flood a debug log.
+     * Logs to a stream. Libraries would flood a debug log, so they log below the warning level only with {@code ALL}.
      * java.util.logging is disabled, because it would print plain text to standard error.
      */
     public static void start(LogLevel level, OutputStream stream) {
@@ -49,11 +50,10 @@ public final class JsonLogging {
         context.reset();
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.addAppender(appender(context, stream));
-        Level projectLevel = threshold(level);
-        root.setLevel(projectLevel.isGreaterOrEqual(Level.WARN) ? projectLevel : Level.WARN);
-        context.getLogger(PROJECT_LOGGER).setLevel(projectLevel);
+        root.setLevel(libraryThreshold(level, Level.WARN));
+        context.getLogger(PROJECT_LOGGER).setLevel(threshold(level));
         for (String name : ERROR_ONLY_LOGGERS) {
-            context.getLogger(name).setLevel(projectLevel.isGreaterOrEqual(Level.ERROR) ? projectLevel : Level.ERROR);
+            context.getLogger(name).setLevel(libraryThreshold(level, Level.ERROR));
         }
         for (String name : DISABLED_LOGGERS) {
             context.getLogger(name).setLevel(Level.OFF);
@@ -70,6 +70,14 @@ public final class JsonLogging {
         appender.setOutputStream(stream);
         appender.start();
         return appender;
+    }
+
+    /** Never returns TRACE, at which fabric8 and JOSDK log tokens and whole objects, including Secrets. */
+    private static Level libraryThreshold(LogLevel level, Level usual) {
+        if (level == LogLevel.ALL) {
+            return Level.DEBUG;
+        }
+        return threshold(level).isGreaterOrEqual(usual) ? threshold(level) : usual;
     }
 
     private static Level threshold(LogLevel level) {

@@ -128,6 +128,15 @@ class JsonLoggingTest {
     }
 
     @Test
+    void allAddsTheLibrariesDebugLogButNotTheirTraceLog() {
+        JsonLogging.start(LogLevel.ALL, out);
+        THEIRS.debug("theirs at debug");
+        THEIRS.trace("theirs at trace");
+        assertTrue(text().contains("theirs at debug"), text());
+        assertFalse(text().contains("theirs at trace"), text());
+    }
+
+    @Test
     void theErrorLevelAppliesToLibrariesToo() {
         JsonLogging.start(LogLevel.ERROR, out);
         OURS.warn("ours");
