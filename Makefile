@@ -191,14 +191,14 @@ pictures: network apiserver dist ## Record a part of the demo and redraw the dia
 version: ## Print the project's version. VERSION=1.2.3 sets it.
 	@lab/setup/version.sh $(VERSION)
 
-release-image: image ## Put the image for this machine's architecture into target/release/images.
+release-image: image ## Put the image for this machine's architecture into target/release/images, and that of make native if an official GraalVM compiled it.
 	@release/image.sh
 
 release-images: image
 	@release/image.sh amd64
 	@release/image.sh arm64
 
-release: registry test-release ## Run test-release, then publish the image, chart and manifests to REGISTRY=registry.example/you.
+release: registry test-release ## Run test-release, then publish the images, chart and manifests to REGISTRY=registry.example/you.
 	@release/publish.sh
 	@release/address.sh '$(REGISTRY)'
 

@@ -120,10 +120,5 @@ if ! command -v buildah >/dev/null; then
 fi
 build_archive
 image/contents.sh "$archive" >"$work/contents.md"
-# `make image` has Maven write the list of libraries. Without that list there is no SBOM.
-if [ -e target/sbom/libraries.cdx.json ]; then
-  packages=$work/base.packages
-  [ -z "${BASE:-}" ] || packages=/dev/null
-  image/sbom.sh target/sbom/libraries.cdx.json "$context/java" "$image" "$packages" >"${archive%.tar}.cdx.json"
-fi
+write_sbom "$context/java"
 log "$archive: $(($(stat -c %s "$archive") / 1000000)) MB"

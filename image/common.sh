@@ -101,3 +101,11 @@ build_archive() { # build_archive [BUILDAH_OPTION...]
   rm -f "$archive"
   in_store push --quiet "$image" "oci-archive:$archive:$image"
 }
+
+# Writes the SBOM next to $archive. make has Maven write the list of libraries; without that list there is no SBOM.
+write_sbom() { # write_sbom RUNTIME
+  local packages=$work/base.packages
+  [ -e target/sbom/libraries.cdx.json ] || return 0
+  [ -z "${BASE:-}" ] || packages=/dev/null
+  image/sbom.sh target/sbom/libraries.cdx.json "$1" "$image" "$packages" >"${archive%.tar}.cdx.json"
+}

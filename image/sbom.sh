@@ -2,7 +2,7 @@
 # Prints the image's SBOM (CycloneDX JSON): the Maven libraries, the Java runtime and the base image's Debian packages.
 #
 # Usage: image/sbom.sh LIBRARIES.cdx.json RUNTIME NAME [PACKAGES]
-#   RUNTIME   the directory that image/runtime.sh created
+#   RUNTIME   the directory with the JDK's release file
 #   NAME      the image name
 #   PACKAGES  a file with lines "name version architecture source source-version"; omit it for a custom base image
 set -euo pipefail

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Publishes the multi-architecture image and the chart, and writes the release files to target/release/files.
+# Publishes the multi-architecture images and the chart, and writes the release files to target/release/files.
 # It never overwrites a published version, so a second run changes nothing and an interrupted run can be repeated.
 # Tags are pushed last, so a tag never refers to an incomplete upload.
 #
@@ -70,24 +70,43 @@ record_digest() { # record_digest NAME
 }
 
 in_store() { buildah --root "$work/store" --runroot "$work/store.run" "$@"; }
-push_image() {
+push_image() { # push_image NAME PREFIX ARCHITECTURE...
   local architecture list=metallb-$$
   in_store manifest create "$list" >/dev/null
-  for architecture in "${architectures[@]}"; do
-    in_store manifest add "$list" "oci-archive:$work/images/$architecture.tar" >/dev/null
+  for architecture in "${@:3}"; do
+    in_store manifest add "$list" "oci-archive:$2$architecture.tar" >/dev/null
   done
-  in_store manifest push --quiet --all "${tls[@]}" "${credentials[@]}" "$list" "docker://$image:$version" >/dev/null
+  in_store manifest push --quiet --all "${tls[@]}" "${credentials[@]}" "$list" "docker://$1:$version" >/dev/null
   rm -rf "$work/store" "$work/store.run"
 }
 
-digest=$(published "$image")
-if [ -n "$digest" ]; then
-  log "$image:$version is already published; to publish changes, run make version VERSION=... first"
-else
-  log "pushing $image:$version (${architectures[*]})"
-  push_image
-fi
-record_digest "$image"
+# Publishes the archives PREFIX + ARCHITECTURE.tar under one name, and adds their SBOMs to the release files.
+publish_image() { # publish_image NAME PREFIX ARCHITECTURE...
+  local architecture digest
+  digest=$(published "$1")
+  if [ -n "$digest" ]; then
+    log "$1:$version is already published; to publish changes, run make version VERSION=... first"
+  else
+    log "pushing $1:$version (${*:3})"
+    push_image "$@"
+  fi
+  record_digest "$1"
+  for architecture in "${@:3}"; do
+    [ ! -e "$2$architecture.cdx.json" ] || cp "$2$architecture.cdx.json" "$files/${1##*/}-$version-$architecture.cdx.json"
+  done
+}
+
+publish_image "$image" "$work/images/" "${architectures[@]}"
+
+native=()
+for architecture in "${architectures[@]}"; do
+  if cmp -s "$work/images/"{,native-}"$architecture.commit"; then
+    native+=("$architecture")
+  else
+    log "no native $architecture image of this commit; to add one, run make native release-image with GraalVM on $architecture"
+  fi
+done
+[ ${#native[@]} -eq 0 ] || publish_image "$image-native" "$work/images/native-" "${native[@]}"
 
 digest=$(published "$chart")
 if [ -n "$digest" ]; then
@@ -110,10 +129,6 @@ write_manifest() { # write_manifest BASE FILE
 write_manifest deploy install.yaml
 write_manifest deploy/native metallb-native.yaml
 "$kubectl" kustomize deploy/migration >"$files/metallb-migration.yaml" # only roles and bindings, so no image
-for architecture in "${architectures[@]}"; do
-  [ ! -e "$work/images/$architecture.cdx.json" ] \
-    || cp "$work/images/$architecture.cdx.json" "$files/metallb-java-$version-$architecture.cdx.json"
-done
 plugin/krew.sh "$files" "$version"
 (cd "$files" && sha256sum -- * >"$work/sums" && mv "$work/sums" SHA256SUMS)
 log "published; install with: helm install metallb oci://$chart -n metallb-system --create-namespace --wait"

@@ -46,7 +46,14 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/prepare
-      - run: make release-image
+      - name: Take Mandrel from the Dockerfile's builder image
+        run: |
+          lab/setup/packages.sh image native
+          builder=$(sed -n 's/^ARG NATIVE_BUILDER=.*:+\(.*\)}$/\1/p' Dockerfile)
+          container=$(buildah --root /tmp/builder from "$builder")
+          root=$(buildah --root /tmp/builder mount "$container")
+          echo "GRAALVM_HOME=$root/opt/mandrel" >>"$GITHUB_ENV"
+      - run: make native release-image
       - uses: actions/upload-artifact@v6
         with:
           name: image-${{ runner.arch }}

@@ -23,6 +23,7 @@ compile() {
   graalvm=$(lab/setup/graalvm/install.sh)
   key=$(cat target/dist/image/lib/*.jar image/native/{options,compile.sh} "$graalvm/release" - <<<"$graalvm" | sha256sum)
   [ "$key" != "$(cat "$compiled/key" 2>/dev/null)" ] || return 0
+  rm -f "$output"/*.commit # an existing archive no longer has the binary in $compiled
   log "compiling the native binary with $graalvm, which takes several minutes; see $output/compile.log"
   image/native/compile.sh "$graalvm" >"$output/compile.log" 2>&1 || { tail -n 40 "$output/compile.log" >&2; exit 1; }
   echo "$key" >"$compiled/key"
@@ -71,4 +72,6 @@ check
 
 archive=$output/metallb-java-$version.tar
 build_archive --target native
+write_sbom "$compiled"
+release/commit.sh >"${archive%.tar}.commit"
 log "$archive: $(($(stat -c %s "$archive") / 1000000)) MB"

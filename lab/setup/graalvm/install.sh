@@ -32,6 +32,7 @@ svm=$home/lib/svm
 copy_jdk() {
   # Debian's JDK has links to other packages, some of them dangling.
   (cd "$jdk" && find -L . -type f ! -path './jmods/*' ! -name src.zip -exec cp -L --parents -t "$home" {} +)
+  echo 'SUBSTITUTE="true"' >>"$home/release" # keeps its binaries out of a release
 }
 
 download_compiler() {

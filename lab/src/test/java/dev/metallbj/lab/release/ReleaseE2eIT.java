@@ -130,7 +130,8 @@ class ReleaseE2eIT {
             publish(processes, segment, login);
             Path pushed = ProjectFiles.get("target/release/pushed");
             List<String> first = Files.readAllLines(pushed);
-            assertEquals(2, first.size(), first::toString);
+            // NativeReleaseE2eIT covers the native image, which only some releases have.
+            assertEquals(2, first.stream().filter(line -> !line.contains(IMAGE + "-native ")).count(), first::toString);
             publish(processes, segment, login);
             assertEquals(first, Files.readAllLines(pushed));
             assertManifestsAreWritten();
