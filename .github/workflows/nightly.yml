@@ -19,6 +19,11 @@ jobs:
     with:
       command: make histories
 
+  simulation:
+    uses: ./.github/workflows/test.yml
+    with:
+      command: make simulation ONLY=layer2
+
   test-with-graalvm:
     uses: ./.github/workflows/test.yml
     with:
