@@ -66,7 +66,7 @@ jobs:
     needs: [registry, image]
     runs-on: ubuntu-24.04
     # `make release` first runs `make test-release`, which compiles Kubernetes and starts clusters.
-    timeout-minutes: 120
+    timeout-minutes: 180
     permissions:
       contents: read
       packages: write

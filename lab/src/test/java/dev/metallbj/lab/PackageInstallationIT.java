@@ -64,7 +64,7 @@ class PackageInstallationIT {
         Process script;
         try (FileChannel otherManager = FileChannel.open(root.resolve(lock), CREATE, WRITE)) {
             otherManager.lock();
-            script = start();
+            script = start("network");
             String waiting = script.inputReader()
                     .lines()
                     .filter(line -> line.startsWith("Waiting"))
@@ -84,7 +84,7 @@ class PackageInstallationIT {
     void reportsOtherErrorsWithoutWaiting() throws Exception {
         Files.writeString(root.resolve("etc/apt/sources.list"), "");
 
-        Process script = start();
+        Process script = start("network");
 
         List<String> output = remainingOutput(script);
         assertEquals(2, script.waitFor());
@@ -92,14 +92,26 @@ class PackageInstallationIT {
         assertFalse(Files.exists(policy()));
     }
 
+    @Test
+    void listsAllMissingSoftwareAtOnce() throws Exception {
+        Files.writeString(root.resolve("etc/apt/sources.list"), "");
+
+        Process script = start("network --optional routers");
+
+        String output = String.join("\n", remainingOutput(script));
+        assertEquals(2, script.waitFor());
+        assertTrue(output.contains("  nftables (nft)\n") && output.contains("  BIRD 2 (birdc, optional)\n"), output);
+        assertTrue(output.lines().anyMatch(line -> line.matches("  apt-get install .* nftables .*bird2.*")), output);
+    }
+
     /** Hides the machine's /usr/sbin, so that the script misses nft and writes its policy to the temporary root. */
-    private Process start() throws IOException {
+    private Process start(String arguments) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(
                         "unshare",
                         "--mount",
                         "sh",
                         "-c",
-                        "mount --bind \"$0/sbin\" /usr/sbin && exec \"$1\" network",
+                        "mount --bind \"$0/sbin\" /usr/sbin && exec \"$1\" " + arguments,
                         root.toString(),
                         ProjectFiles.get("lab/setup/packages.sh").toString())
                 .redirectErrorStream(true);
