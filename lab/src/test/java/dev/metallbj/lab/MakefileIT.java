@@ -30,7 +30,9 @@ class MakefileIT {
         assertTrue(steps.contains("mvn -B"), steps);
         assertEquals(
                 List.of("lab/setup/packages.sh java"),
-                steps.lines().filter(line -> line.contains("packages.sh") || line.contains("build.sh")).toList());
+                steps.lines()
+                        .filter(line -> line.contains("packages.sh") || line.contains("build.sh"))
+                        .toList());
     }
 
     @Test

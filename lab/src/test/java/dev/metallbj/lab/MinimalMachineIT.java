@@ -24,7 +24,11 @@ class MinimalMachineIT {
         assumeTrue(Files.exists(ProjectFiles.root().resolve(".git")), "the sources are not a git checkout");
         Path log = directory.resolve("log");
 
-        Process demo = new ProcessBuilder(ProjectFiles.get("lab/minimal/run.sh").toString(), directory.resolve("root").toString(), "make", "demo")
+        Process demo = new ProcessBuilder(
+                        ProjectFiles.get("lab/minimal/run.sh").toString(),
+                        directory.resolve("root").toString(),
+                        "make",
+                        "demo")
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();

@@ -72,8 +72,8 @@ public final class MetadataFeature implements Feature {
                 throw new UncheckedIOException("cannot read " + jar, e);
             }
         }
-        Stream.concat(EMPTY_RESOURCES.stream(), jdkServiceFiles()).forEach(
-                name -> RuntimeResourceAccess.addResource(getClass().getModule(), name, new byte[0]));
+        Stream.concat(EMPTY_RESOURCES.stream(), jdkServiceFiles())
+                .forEach(name -> RuntimeResourceAccess.addResource(getClass().getModule(), name, new byte[0]));
         reflection.registerJdkValues();
         for (Class<?> container : List.of(Collection.class, Map.class)) {
             access.registerSubtypeReachabilityHandler((_, type) -> reflection.registerContainer(type), container);

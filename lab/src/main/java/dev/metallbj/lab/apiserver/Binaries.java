@@ -2,7 +2,6 @@ package dev.metallbj.lab.apiserver;
 
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.project.BuildScript;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

@@ -78,7 +78,8 @@ class DebuggingE2eIT {
 
             user.awaitService();
             for (Pod pod : user.pods()) {
-                assertEquals(0, pod.getStatus().getContainerStatuses().getFirst().getRestartCount());
+                assertEquals(
+                        0, pod.getStatus().getContainerStatuses().getFirst().getRestartCount());
             }
         }
     }
@@ -87,7 +88,7 @@ class DebuggingE2eIT {
         String threads = commands.runReplacing("thread dump", 3, CONTROLLER, pod);
         assertTrue(threads.contains("\"main\"") && threads.contains("dev.metallbj."), threads);
         if (!ProjectFiles.isNative()) {
-            System.out.println(commands.runReplacing("heap dump", 3, CONTROLLER, pod));
+            commands.runReplacing("heap dump", 3, CONTROLLER, pod);
             String heap = Files.readString(directory.resolve("heap.hprof"), ISO_8859_1);
             assertTrue(heap.startsWith("JAVA PROFILE") && heap.contains(TOKEN_PREFIX), pod);
         }
@@ -95,15 +96,23 @@ class DebuggingE2eIT {
 
     private static void assertDebugLog(UserCluster user, String pod) {
         String log = user.installation().kubectl("logs", "-n", NAMESPACE, pod);
-        assertTrue(log.lines().anyMatch(line -> line.matches(".*/secrets.*\"logger\":\"AbstractWatchManager\".*")), log);
+        assertTrue(
+                log.lines().anyMatch(line -> line.matches(".*/secrets.*\"logger\":\"AbstractWatchManager\".*")), log);
         assertFalse(log.contains(TOKEN_PREFIX), log);
-        for (Secret secret : user.cluster().kubernetes().secrets().inNamespace(NAMESPACE).list().getItems()) {
+        for (Secret secret : user.cluster()
+                .kubernetes()
+                .secrets()
+                .inNamespace(NAMESPACE)
+                .list()
+                .getItems()) {
             secret.getData().forEach((key, encoded) -> {
                 String decoded = new String(Base64.getDecoder().decode(encoded), ISO_8859_1);
                 // The last line of a PEM block can be short enough to occur by chance.
                 boolean isLogged = log.contains(encoded)
                         || decoded.lines().anyMatch(line -> line.length() > 12 && log.contains(line));
-                assertFalse(isLogged, pod + " logs " + key + " of " + secret.getMetadata().getName());
+                assertFalse(
+                        isLogged,
+                        pod + " logs " + key + " of " + secret.getMetadata().getName());
             });
         }
     }

@@ -24,18 +24,21 @@ class ImageNoticesIT {
 
     @Test
     void hasTheLicenseOfTheProjectAndOfEachLibrary(@TempDir Path directory) throws IOException {
-        Path legal = UnpackedImage.unpack(ProjectFiles.image(), directory).root().resolve("opt/metallb/legal");
+        Path legal =
+                UnpackedImage.unpack(ProjectFiles.image(), directory).root().resolve("opt/metallb/legal");
         assertEquals(-1, Files.mismatch(ProjectFiles.get("LICENSE"), legal.resolve("metallb-java.LICENSE")));
 
         List<String> notices = Files.readAllLines(legal.resolve("THIRD-PARTY-NOTICES"));
-        List<JsonNode> libraries = JSON.readTree(ProjectFiles.get("target/sbom/libraries.cdx.json").toFile())
+        List<JsonNode> libraries = JSON.readTree(
+                        ProjectFiles.get("target/sbom/libraries.cdx.json").toFile())
                 .path("components")
                 .valueStream()
                 .filter(library -> !library.path("group").asText().equals("dev.metallbj"))
                 .toList();
         assertFalse(libraries.isEmpty());
         for (JsonNode library : libraries) {
-            String name = library.path("name").asText() + "-" + library.path("version").asText();
+            String name = library.path("name").asText() + "-"
+                    + library.path("version").asText();
             assertTrue(notices.contains(name), name + " is not in the notices");
             assertTrue(
                     library.path("licenses").findValuesAsText("id").contains("Apache-2.0") || hasText(legal, name),
@@ -45,7 +48,8 @@ class ImageNoticesIT {
 
     private static boolean hasText(Path legal, String library) throws IOException {
         try (Stream<Path> texts = Files.list(legal)) {
-            return texts.anyMatch(text -> library.startsWith(text.getFileName().toString().replace(".LICENSE", "-")));
+            return texts.anyMatch(
+                    text -> library.startsWith(text.getFileName().toString().replace(".LICENSE", "-")));
         }
     }
 
@@ -56,11 +60,13 @@ class ImageNoticesIT {
 
     /** Takes an image reference in Skopeo's syntax. */
     static void assertLabels(String image) throws IOException {
-        JsonNode labels = JSON.readTree(Commands.run("skopeo", "inspect", image)).path("Labels");
+        JsonNode labels =
+                JSON.readTree(Commands.run("skopeo", "inspect", image)).path("Labels");
         assertEquals(
                 List.of("metallb-java", ProjectFiles.version(), "Apache-2.0"),
                 Stream.of("title", "version", "licenses")
-                        .map(key -> labels.path("org.opencontainers.image." + key).asText())
+                        .map(key ->
+                                labels.path("org.opencontainers.image." + key).asText())
                         .toList());
     }
 }

@@ -63,14 +63,26 @@ class NativeReleaseE2eIT {
             shell("release/commit.sh | tee target/release/images/native-*.commit");
             shell(publish);
             String image = path + "/metallb-java-native";
-            String index = shell("skopeo inspect --raw --tls-verify=false docker://" + image + ":" + ProjectFiles.version());
-            assertEquals(List.of("amd64", "arm64"), new ObjectMapper().readTree(index).findValuesAsText("architecture"));
+            String index =
+                    shell("skopeo inspect --raw --tls-verify=false docker://" + image + ":" + ProjectFiles.version());
+            assertEquals(
+                    List.of("amd64", "arm64"),
+                    new ObjectMapper().readTree(index).findValuesAsText("architecture"));
             assertTrue(shell("cat target/release/pushed").contains(image + " sha256:"));
-            assertEquals(2, shell("grep metallb-java-native target/release/files/SHA256SUMS").lines().count());
+            assertEquals(
+                    2,
+                    shell("grep metallb-java-native target/release/files/SHA256SUMS")
+                            .lines()
+                            .count());
         }
     }
 
     private String shell(String script) {
-        return Commands.run("bash", "-ec", "cd \"$0\"; project=$1\n" + script, directory.toString(), ProjectFiles.root().toString());
+        return Commands.run(
+                "bash",
+                "-ec",
+                "cd \"$0\"; project=$1\n" + script,
+                directory.toString(),
+                ProjectFiles.root().toString());
     }
 }

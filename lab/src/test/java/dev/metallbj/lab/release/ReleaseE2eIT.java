@@ -131,7 +131,12 @@ class ReleaseE2eIT {
             Path pushed = ProjectFiles.get("target/release/pushed");
             List<String> first = Files.readAllLines(pushed);
             // NativeReleaseE2eIT covers the native image, which only some releases have.
-            assertEquals(2, first.stream().filter(line -> !line.contains(IMAGE + "-native ")).count(), first::toString);
+            assertEquals(
+                    2,
+                    first.stream()
+                            .filter(line -> !line.contains(IMAGE + "-native "))
+                            .count(),
+                    first::toString);
             publish(processes, segment, login);
             assertEquals(first, Files.readAllLines(pushed));
             assertManifestsAreWritten();

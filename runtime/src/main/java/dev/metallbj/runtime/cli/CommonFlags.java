@@ -13,8 +13,11 @@ public final class CommonFlags {
 
     public static final Flag<Integer> PORT =
             Flag.of("port", ValueType.port(), 7472, "TCP port of the metrics endpoint. 0 disables it.");
-    public static final Flag<LogLevel> LOG_LEVEL =
-            Flag.of("log-level", ValueType.oneOf(LogLevel.class), LogLevel.INFO, "Minimum log level. The level all adds the libraries' debug log.");
+    public static final Flag<LogLevel> LOG_LEVEL = Flag.of(
+            "log-level",
+            ValueType.oneOf(LogLevel.class),
+            LogLevel.INFO,
+            "Minimum log level. The level all adds the libraries' debug log.");
     public static final Flag<String> LB_CLASS = Flag.of(
             "lb-class",
             ValueType.text("CLASS"),
