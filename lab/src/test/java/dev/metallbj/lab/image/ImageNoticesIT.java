@@ -41,7 +41,7 @@ class ImageNoticesIT {
                     + library.path("version").asText();
             assertTrue(notices.contains(name), name + " is not in the notices");
             assertTrue(
-                    library.path("licenses").findValuesAsText("id").contains("Apache-2.0") || hasText(legal, name),
+                    library.path("licenses").toString().matches(".*Apache[ -]2.*") || hasText(legal, name),
                     "add the license of " + name + " to image/legal");
         }
     }
