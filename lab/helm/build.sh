@@ -26,7 +26,7 @@ dir=${1:-$cache/helm-${version%.*}}
 compile() {
   "$setup/packages.sh" go
   rm -f "$dir"/.helm.[0-9]* # left by an interrupted build
-  echo "Compiling Helm $version into $dir (about a minute)" >&2
+  echo "Compiling Helm $version into $dir (a few minutes)" >&2
   local package flags="-X $module/internal/version.version=v$version -X $module/internal/version.gitTreeState=clean"
   # The Kubernetes version that Helm assumes without a cluster.
   for package in "${kubernetes[@]}"; do
