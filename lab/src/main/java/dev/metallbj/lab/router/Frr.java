@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 
 /** Runs FRR with BFD and with zebra, which installs the routes in the kernel. */
 public final class Frr extends Router {
-    /** Mounts a private tmpfs, because killed daemons leave directories in {@code /var/tmp/frr}. */
+    /** Hides two directories: killed daemons leave files in one, and FRR 8's bfdd has a socket in the other. */
     private static final String PRIVATE_TMP_SCRIPT =
-            "mkdir -p /var/tmp/frr && mount -t tmpfs frr /var/tmp/frr && exec \"$@\"";
+            "set -e; for d in /var/tmp/frr /run/frr; do mkdir -p $d; mount -t tmpfs frr $d; done; exec \"$@\"";
 
     public Frr(Lab lab, Host host) {
         this(lab.processes(), host);
@@ -28,16 +28,15 @@ public final class Frr extends Router {
     @Override
     void launch(String configuration) {
         launch("zebra", "");
-        launch("bfdd", "", "--bfdctl", file("bfdd.ctl"));
+        launch("bfdd", "");
         launch("bgpd", configuration);
     }
 
-    private void launch(String name, String configuration, String... more) {
+    private void launch(String name, String configuration) {
         List<String> argv = new ArrayList<>(List.of("sh", "-c", PRIVATE_TMP_SCRIPT, name, "/usr/lib/frr/" + name));
         argv.addAll(List.of("-u", "root", "-g", "frrvty", "-P", "0", "--log", "stdout"));
         argv.addAll(List.of("-f", write(name + ".conf", configuration), "-i", file(name + ".pid")));
         argv.addAll(List.of("-z", file("zserv.api"), "--vty_socket", directory().toString()));
-        argv.addAll(List.of(more));
         daemon(name, argv.toArray(String[]::new));
         await(() -> run("ss", "-Hlx").contains(name + ".vty"));
     }
