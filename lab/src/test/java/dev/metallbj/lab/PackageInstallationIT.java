@@ -29,7 +29,8 @@ class PackageInstallationIT {
     private static final String CREATE_ROOT = """
             cd "$0"
             mkdir -p etc/apt/apt.conf.d etc/apt/preferences.d var/lib/apt/lists/partial var/lib/dpkg var/log/apt \
-              var/cache/apt/archives/partial repository package/DEBIAN sbin
+              var/cache/apt/archives/partial repository package/DEBIAN package/sbin sbin
+            cp /usr/sbin/nft /usr/sbin/ldconfig* package/sbin
             touch var/lib/dpkg/status package/installed
             chmod 755 package/DEBIAN
             printf '%s\\n' 'Package: nftables' 'Provides: iproute2, libpcap0.8' 'Version: 1' 'Architecture: all' \
