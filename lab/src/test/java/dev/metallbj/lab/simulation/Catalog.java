@@ -1,5 +1,6 @@
 package dev.metallbj.lab.simulation;
 
+import java.util.EnumSet;
 import dev.metallbj.lab.simulation.cluster.Layout;
 import dev.metallbj.lab.simulation.fault.Fault;
 import dev.metallbj.lab.simulation.fault.FaultKind;
@@ -56,7 +57,9 @@ final class Catalog {
     private static final Set<FaultKind> PARTIAL =
             Set.of(FaultKind.DEAF, FaultKind.MUTE, FaultKind.PAIR_BLOCKED, FaultKind.PARTITION);
 
-    private static final long START = 15 * Scheduler.SECOND;
+    private static final Set<FaultKind> STOP_HEARTBEATS = Set.of(FaultKind.API_BLOCKED, FaultKind.KILL_ALL, FaultKind.AGENTS_DOWN, FaultKind.CONTROL_PLANE_OUTAGE);
+
+private static final long START = 15 * Scheduler.SECOND;
 
     /** Shorter than our failover time. */
     private static final long SHORT = 200 * Scheduler.MILLISECOND;
@@ -75,7 +78,8 @@ final class Catalog {
 
     private Catalog() {}
 
-    static List<Plan> all() {
+    /** Every plan, in a busy cluster and in an idle one. */
+static List<Plan> all() {
         return Stream.of(
                         REGRESSIONS,
                         singleFaults(SHORT),
@@ -83,8 +87,7 @@ final class Catalog {
                         singleFaults(LONG),
                         lastingFaults(),
                         cleanPairs())
-                .flatMap(List::stream)
-                .distinct()
+                .flatMap(List::stream).flatMap(plan -> Stream.of(plan, idle(plan))).distinct()
                 .toList();
     }
 
@@ -108,8 +111,7 @@ final class Catalog {
         for (Plan base : SPLIT_LAYOUTS) {
             faults(base.layout(), 1, START, LASTING).stream()
                     .filter(fault -> fault.impairs(Network.ETH0)
-                            || fault.kind() == FaultKind.API_BLOCKED
-                            || fault.kind() == FaultKind.KILL_ALL)
+                            || STOP_HEARTBEATS.contains(fault.kind()))
                     .forEach(fault -> plans.add(with(base, fault)));
         }
         return plans;
@@ -142,7 +144,8 @@ final class Catalog {
 
     private static int value(FaultKind kind, Layout layout, int node) {
         return switch (kind) {
-            case REBOOT -> 4_000;
+            case REBOOT, CONTROL_PLANE_OUTAGE -> 4_000;
+case LATE_PLUGIN -> 30_000;
             // Which node boots first is luck, so the boot times differ by less than the tolerance.
             case POWER_CUT -> 2_000;
             case API_LAG, LATE_WRITES -> 2_000;
@@ -160,6 +163,13 @@ final class Catalog {
 
     private static List<Fault> clean(List<Fault> faults) {
         return faults.stream().filter(Catalog::isClean).toList();
+    }
+
+    private static Plan idle(Plan plan) {
+        Layout layout = plan.layout();
+        Set<Layout.Option> options = EnumSet.of(Layout.Option.IDLE);
+        options.addAll(layout.options());
+        return new Plan(plan.seed(), layout.with(layout.families(), options, layout.olderSpeakers()), plan.faults());
     }
 
     private static Plan with(Plan base, Fault... faults) {

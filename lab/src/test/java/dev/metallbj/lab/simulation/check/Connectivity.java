@@ -58,16 +58,17 @@ final class Connectivity {
     }
 
     /**
-     * Whether the node reaches running Pods on the other one. A broken path counts as working where speakers
-     * cannot notice it: if a third one relays their gossip, or if it looks like blocked gossip, which must move nothing,
-     * because both nodes reach the API server or no node does.
+     * Whether speakers cannot notice a broken path between the nodes: a third one relays their gossip, or it looks like
+     * blocked gossip, which must move nothing. It does until one side has missed a change in the API.
      */
-    static boolean reachesPods(Cluster cluster, Node node, Node other) {
-        return other.isForwarding()
-                && (connects(node.managementPort(), other.managementPort())
-                        || (node.reachesApi() && other.reachesApi())
-                        || cluster.nodes().stream().noneMatch(Node::reachesApi)
-                        || hasRelay(cluster, node, other));
+    static boolean hidesSplit(Cluster cluster, Node node, Node other) {
+        return (isCurrent(cluster, node) && isCurrent(cluster, other))
+                || cluster.nodes().stream().noneMatch(Node::reachesApi)
+                || hasRelay(cluster, node, other);
+    }
+
+    private static boolean isCurrent(Cluster cluster, Node node) {
+        return node.reachesApi() || node.proxyView().countedRevision() == cluster.api().state().countedRevision();
     }
 
     /** Whether the node reaches neither the API server nor another speaker, while another node reaches the API server. */

@@ -148,7 +148,7 @@ public final class Monitor {
     }
 
     private Observation observe(IpAddress ip) {
-        return new Observation(cluster, watched(ip).record.service(), ip);
+        return new Observation(cluster, watched(ip).record.service(), ip, Observation.Standard.ACTUAL);
     }
 
     private Watched watched(IpAddress ip) {
@@ -165,7 +165,7 @@ public final class Monitor {
             if (faultsChanged && watched.wasServed && watched.originalOwner.isPresent()) {
                 watched.owner.ifPresent(owner -> watched.record.placeOn(owner.name(), sample));
             }
-            Observation seen = new Observation(cluster, watched.record.service(), ip);
+            Observation seen = new Observation(cluster, watched.record.service(), ip, Observation.Standard.NOTICEABLE);
             watched.owner
                     .filter(owner -> isCutOff(owner, seen))
                     .ifPresent(owner ->
@@ -198,7 +198,7 @@ public final class Monitor {
                         .filter(node -> hasUndetectableDeadPort(node, seen))
                         .ifPresent(node -> watched.record.placeOn(node.name(), sample));
             }
-            measure(watched, seen, sample);
+            measure(watched, observe(ip), sample);
             if (!cluster.isReference()) {
                 checker.check(seen);
             }

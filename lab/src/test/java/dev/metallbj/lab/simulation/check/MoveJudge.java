@@ -81,7 +81,7 @@ final class MoveJudge {
     boolean hasLostClusterNetwork(Node node) {
         return recently(node, fault -> isLocal(fault) && fault.impairs(Network.ETH0) && fault.kind() != FaultKind.SLOW)
                 || (recently(node, fault -> fault.kind() == FaultKind.GOSSIP_BLOCKED)
-                        && recently(node, fault -> fault.kind() == FaultKind.API_BLOCKED));
+                        && recently(node, Fault::blocksApi));
     }
 
     /** A speaker with an outdated view acts on API changes late. */
@@ -89,8 +89,7 @@ final class MoveJudge {
         boolean lags = faults.anyWithin(
                 AFTEREFFECT,
                 fault -> fault.kind() == FaultKind.API_LAG
-                        || fault.kind() == FaultKind.API_BLOCKED
-                        || fault.impairs(Network.ETH0));
+                        || fault.blocksApi() || fault.impairs(Network.ETH0));
         Predicate<Fault> requests = fault -> fault.kind() == FaultKind.MOVE_HOME
                 ? faults.service(fault).equals(service)
                 : fault.kind().isApiChange() && (faults.hits(fault, from) || faults.hits(fault, to));

@@ -25,13 +25,22 @@ public final class Observation {
      */
     public record Reply(Node node, Port port, MacAddress mac, Node receiver) {}
 
+    /** Which faults count when the observation decides whether a node serves. */
+    enum Standard {
+        /** All that a client experiences. The measures use this. */
+        ACTUAL,
+        /** Only those that a speaker can notice. The invariants use this. */
+        NOTICEABLE
+    }
+
+    private final Standard standard;
     private final Cluster cluster;
     private final String service;
     private final IpAddress ip;
     private final List<Reply> replies = new ArrayList<>(2);
     private final List<Node> reporters = new ArrayList<>(2);
 
-    Observation(Cluster cluster, String service, IpAddress ip) {
+    Observation(Cluster cluster, String service, IpAddress ip, Standard standard) { this.standard = standard;
         this.cluster = cluster;
         this.service = service;
         this.ip = ip;
@@ -120,7 +129,7 @@ public final class Observation {
         return mac.isPresent() && serves(mac.get(), client);
     }
 
-    /** Whether traffic that the client sends to this MAC address is served, as far as any speaker can know. */
+    /** Whether traffic that the client sends to this MAC address is served. */
     private boolean serves(MacAddress mac, Client client) {
         Node node = cluster.nodeOf(mac).orElse(null);
         return node != null
@@ -145,22 +154,34 @@ public final class Observation {
     /** A speaker with an outdated view cannot know that an endpoint is gone, whether or not it is a stand-in. */
     private boolean reachesPod(Node node, String key) {
         return reachesListedPod(node, key, node.proxyView())
-                || replies.stream()
+                || (excusesStaleRules(node) && replies.stream()
                         .anyMatch(reply -> reply.receiver.equals(node)
-                                && reachesListedPod(
-                                        node,
-                                        key,
-                                        reply.node.speaker().orElseThrow().view()));
+                                && reachesListedPod(node, key, reply.node.speaker().orElseThrow().view())));
     }
 
     private boolean reachesListedPod(Node node, String key, ApiState view) {
         if (!view.services().containsKey(key)) {
             return false;
         }
-        Set<String> pods = view.service(key).endpoints().servingNodes();
-        return pods.contains(node.name())
-                || (view.service(key).trafficPolicy() == TrafficPolicy.CLUSTER
-                        && pods.stream().anyMatch(pod -> Connectivity.reachesPods(cluster, node, cluster.node(pod))));
+        boolean isLocal = view.service(key).trafficPolicy() == TrafficPolicy.LOCAL;
+        for (String pod : view.service(key).endpoints().servingNodes()) {
+            if ((pod.equals(node.name()) || (!isLocal && reachesPodsOn(node, cluster.node(pod))))
+                    && (excusesStaleRules(node) || cluster.controlPlane().podExists(key, pod, view))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean reachesPodsOn(Node node, Node other) {
+        return other.isForwarding()
+                && (Connectivity.connects(node.managementPort(), other.managementPort())
+                        || (standard == Standard.NOTICEABLE && Connectivity.hidesSplit(cluster, node, other)));
+    }
+
+    /** The only sign of stale forwarding rules is a Node that stays NotReady. */
+    private boolean excusesStaleRules(Node node) {
+        return standard == Standard.NOTICEABLE && cluster.controlPlane().timeSinceReady(node) < Limits.NOT_READY;
     }
 
     /** Whether the node's earlier claims no longer count. They outlast a pause in which no other node takes over. */

@@ -12,13 +12,13 @@ import java.util.TreeMap;
  * The API server's objects at one resourceVersion. The collections are never modified.
  *
  * @param revision of the last change of any object
+ * @param countedRevision of the last change of a Node, Service or EndpointSlice, the only kinds that speakers count
  * @param readySpeakers nodes whose speaker Pod is ready
  * @param containers the status of each node's speaker container
  * @param services by namespace/name
  */
 public record ApiState(
-        long revision,
-        SortedMap<String, NodeView> nodes,
+        long revision, long countedRevision, SortedMap<String, NodeView> nodes,
         Set<String> readyNodes,
         Set<String> readySpeakers,
         SortedMap<String, String> containers,
@@ -27,7 +27,7 @@ public record ApiState(
     public record Service(ServiceView view, long revision) {}
 
     static final ApiState EMPTY =
-            new ApiState(0, new TreeMap<>(), Set.of(), Set.of(), new TreeMap<>(), new TreeMap<>());
+            new ApiState(0, 0, new TreeMap<>(), Set.of(), Set.of(), new TreeMap<>(), new TreeMap<>());
 
     public NodeView node(String name) {
         return Objects.requireNonNull(nodes.get(name));
@@ -47,13 +47,12 @@ public record ApiState(
     }
 
     ApiState withNode(NodeView node) {
-        return new ApiState(
-                revision + 1, with(nodes, node.name(), node), readyNodes, readySpeakers, containers, services);
+        return new ApiState(revision + 1, revision + 1, with(nodes, node.name(), node), readyNodes, readySpeakers, containers, services);
     }
 
     ApiState withReadiness(Set<String> newNodes, Set<String> newSpeakers) {
         return new ApiState(
-                newNodes.equals(readyNodes) ? revision : revision + 1,
+                newNodes.equals(readyNodes) ? revision : revision + 1, newNodes.equals(readyNodes) ? countedRevision : revision + 1,
                 nodes,
                 newNodes,
                 newSpeakers,
@@ -62,12 +61,12 @@ public record ApiState(
     }
 
     ApiState withContainer(String node, String status) {
-        return new ApiState(revision + 1, nodes, readyNodes, readySpeakers, with(containers, node, status), services);
+        return new ApiState( revision+1, countedRevision, nodes, readyNodes, readySpeakers, with(containers, node, status), services);
     }
 
     /** A change that affects no election, such as that of an unrelated EndpointSlice. */
     ApiState withUnrelatedChange() {
-        return new ApiState(revision + 1, nodes, readyNodes, readySpeakers, containers, services);
+        return new ApiState(revision + 1, revision + 1, nodes, readyNodes, readySpeakers, containers, services);
     }
 
     ApiState withService(ServiceView view) {
@@ -77,7 +76,7 @@ public record ApiState(
     ApiState withoutService(String key) {
         SortedMap<String, Service> rest = new TreeMap<>(services);
         rest.remove(key);
-        return new ApiState(revision + 1, nodes, readyNodes, readySpeakers, containers, rest);
+        return new ApiState(revision + 1, revision + 1, nodes, readyNodes, readySpeakers, containers, rest);
     }
 
     ApiState withEndpoints(String key, Endpoints endpoints) {
@@ -86,7 +85,7 @@ public record ApiState(
     }
 
     private ApiState with(String key, Service service) {
-        return new ApiState(revision + 1, nodes, readyNodes, readySpeakers, containers, with(services, key, service));
+        return new ApiState(revision + 1, revision + 1, nodes, readyNodes, readySpeakers, containers, with(services, key, service));
     }
 
     private static <T> SortedMap<String, T> with(SortedMap<String, T> map, String key, T value) {

@@ -29,11 +29,16 @@ public final class ControlPlane {
     private final Map<String, List<String>> pods = new TreeMap<>();
     private final Map<String, List<String>> terminatingPods = new TreeMap<>();
     private final Set<String> everNotReady = new HashSet<>();
+    private final Map<String, Long> lastReadyAt = new HashMap<>();
+    private final Set<Node> awaitingRollout = new HashSet<>();
+
+    /** For each node, the resourceVersion from which the endpoints list its current Pods. */
+    private final Map<String, Long> podsListedFrom = new HashMap<>();
 
     ControlPlane(Cluster cluster) {
         this.cluster = cluster;
         cluster.scheduler().every(SYNC_INTERVAL, this::sync);
-        cluster.scheduler().every(UNRELATED_CHANGE_INTERVAL, this::makeUnrelatedChange);
+        if (!cluster.layout().has(Layout.Option.IDLE)) {cluster.scheduler().every(UNRELATED_CHANGE_INTERVAL, this::makeUnrelatedChange);}
     }
 
     /** The nodes of the Service's Pods. Changes to the list appear in the API with the next sync. */
@@ -50,9 +55,27 @@ public final class ControlPlane {
         return everNotReady.contains(node);
     }
 
+    /** For how many nanoseconds the Node has not been Ready. */
+    public long timeSinceReady(Node node) {
+        return cluster.scheduler().now() - lastReadyAt.getOrDefault(node.name(), Scheduler.ORIGIN);
+    }
+
+    /** Replaces every Pod with one that has another IP, as soon as the kubelet of its node reads the API. */
+    public void rollOut() {
+        awaitingRollout.addAll(cluster.nodes());
+    }
+
+    /** Whether the Service's Pod that this view lists on the node still exists. */
+    public boolean podExists(String service, String node, ApiState view) {
+        // A deleted Pod runs until its kubelet reads that.
+        boolean isDeleted = !pods(service).contains(node) && cluster.node(node).sendsHeartbeats();
+        return !isDeleted && view.revision() >= podsListedFrom.getOrDefault(node, 0L);
+    }
+
     Endpoints endpoints(String service) {
         Set<String> serving = new TreeSet<>(pods(service));
         serving.retainAll(cluster.api().state().readyNodes());
+serving.removeIf(node -> cluster.node(node).awaitsPlugin());
         Set<String> ready = new TreeSet<>(serving);
         terminatingPods(service).forEach(ready::remove);
         return new Endpoints(!serving.isEmpty(), serving, ready);
@@ -76,6 +99,7 @@ public final class ControlPlane {
                 continue;
             }
             readyNodes.add(node.name());
+lastReadyAt.put(node.name(), cluster.scheduler().now());
             if (node.sendsHeartbeats()
                     ? hasReadySpeaker(node)
                     : api.state().readySpeakers().contains(node.name())) {
@@ -98,7 +122,7 @@ public final class ControlPlane {
         });
     }
 
-    /** In a real cluster, resourceVersions advance all the time, and the rules for proven speakers depend on them. */
+    
     private void makeUnrelatedChange() {
         ApiServer api = cluster.api();
         if (api.isRunning()) {
@@ -112,6 +136,10 @@ public final class ControlPlane {
         ApiServer api = cluster.api();
         if (!node.containerStatus().equals(api.state().containers().get(node.name()))) {
             api.update(api.state().withContainer(node.name(), node.containerStatus()));
+        }
+        if (awaitingRollout.remove(node)) {
+            api.update(api.state().withUnrelatedChange());
+            podsListedFrom.put(node.name(), api.state().revision());
         }
     }
 

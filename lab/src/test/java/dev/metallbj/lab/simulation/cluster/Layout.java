@@ -60,7 +60,9 @@ public record Layout(
         /** The only API server runs on n1, instead of on a host of its own. */
         API_ON_NODE,
         /** The first Service shares its IPs with one more. Both are {@code Local}, and have one node in common. */
-        SHARED_IP
+        SHARED_IP,
+        /** No unrelated object changes. Otherwise one does every second, which shows a speaker that its view is outdated. */
+        IDLE
     }
 
     public boolean has(Option option) {

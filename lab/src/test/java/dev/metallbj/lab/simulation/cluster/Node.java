@@ -32,8 +32,9 @@ public final class Node {
         SPEAKER_STOPPED,
         PAUSED,
         NOT_FORWARDING,
-        KUBELET_STOPPED,
-        KERNEL_CHECKS_LOST,
+        PLUGIN_PENDING,
+/** The kubelet and kube-proxy. */
+AGENTS_STOPPED, KERNEL_CHECKS_LOST,
         NOT_READY
     }
 
@@ -130,7 +131,7 @@ public final class Node {
 
     /** Whether packets for a Service that arrive here are forwarded to its endpoints. */
     public boolean isForwarding() {
-        return !has(Condition.POWER_OFF) && !has(Condition.NOT_FORWARDING);
+        return !has(Condition.POWER_OFF) && !has(Condition.NOT_FORWARDING) && !has(Condition.PLUGIN_PENDING);
     }
 
     /** The API objects from which kube-proxy has made its rules. */
@@ -139,8 +140,7 @@ public final class Node {
     }
 
     void syncProxy() {
-        if (reachesApi()) {
-            proxyView = cluster.api().state();
+        if (sendsHeartbeats()) { proxyView = cluster.api().state();
         }
     }
 
@@ -157,11 +157,31 @@ public final class Node {
         };
     }
 
+    /** Like {@link #powerOff}, but the network plugin starts this much later than the kubelet and the speaker. */
+    public Runnable powerOff(long bootTime, long pluginDelay) {
+        Runnable startPlugin = hold(Condition.PLUGIN_PENDING);
+        Runnable restorePower = powerOff(bootTime);
+        return () -> {
+            restorePower.run();
+            cluster.scheduler().after(bootTime + pluginDelay, startPlugin);
+        };
+    }
+
+    /** Whether the kubelet runs, but can start no Pod outside the host network yet. */
+    public boolean awaitsPlugin() {
+        return has(Condition.PLUGIN_PENDING) && !has(Condition.NOT_FORWARDING);
+    }
+
+    /** Stops the kubelet and kube-proxy. The Pods and the forwarding rules remain. */
+    public Runnable stopAgents() {
+        return hold(Condition.AGENTS_STOPPED);
+    }
+
     /** Stops the kubelet, the data path and all Pods, including the speaker. The kernel continues. */
     public Runnable killAll() {
         List<Runnable> repairs = List.of(
                 hold(Condition.NOT_FORWARDING),
-                hold(Condition.KUBELET_STOPPED),
+                stopAgents(),
                 killSpeaker(),
                 cluster.api().stopIfOn(this));
         return () -> repairs.forEach(Runnable::run);
@@ -286,7 +306,7 @@ public final class Node {
     }
 
     boolean sendsHeartbeats() {
-        return !has(Condition.KUBELET_STOPPED) && reachesApi();
+        return !has(Condition.AGENTS_STOPPED) && reachesApi();
     }
 
     /** The status of the speaker's container, as far as the kubelet has noticed it. */

@@ -76,7 +76,7 @@ final class SpeakerCache implements ClusterView {
     /** Assumes the worst case: the last change before the list was a deletion, which no listed object shows. */
     @Override
     public long revision() {
-        return state.revision() == listRevision ? Math.max(0, listRevision - 1) : state.revision();
+        return state.countedRevision() == listRevision ? Math.max(0, listRevision - 1) : state.countedRevision();
     }
 
     @Override

@@ -23,6 +23,10 @@ public record Fault(long start, long end, FaultKind kind, int node, Network netw
     static final long FOREVER = Long.MAX_VALUE / 2;
     static final int ALL_NODES = 0;
 
+/** The time that a node with {@link FaultKind#LATE_PLUGIN} needs until its speaker starts. */
+static final long BOOT_TIME = 4 * Scheduler.SECOND;
+
+
     private static final int NANOSECOND_DIGITS = 9;
 
     public Fault {
@@ -66,8 +70,11 @@ public record Fault(long start, long end, FaultKind kind, int node, Network netw
 
     /** When the fault is over, including the time to boot. */
     public long recovery() {
-        boolean boots = kind == FaultKind.REBOOT || kind == FaultKind.POWER_CUT;
-        return end + (boots ? value * Scheduler.MILLISECOND : 0);
+        return end + switch (kind) {
+            case REBOOT, POWER_CUT, CONTROL_PLANE_OUTAGE -> value * Scheduler.MILLISECOND;
+            case LATE_PLUGIN -> BOOT_TIME + value * Scheduler.MILLISECOND;
+            default -> 0;
+        };
     }
 
     /** Whether the fault applies to the node with this number, out of that many nodes. */
@@ -81,11 +88,16 @@ public record Fault(long start, long end, FaultKind kind, int node, Network netw
     /** Whether the fault drops or delays frames on the network, for the nodes that it hits. */
     public boolean impairs(Network any) {
         return switch (kind) {
-            case REBOOT, FREEZE, ISOLATE, POWER_CUT -> true;
+            case REBOOT, LATE_PLUGIN, FREEZE, ISOLATE, POWER_CUT -> true;
             case CABLE, DEAD_PORT, DEAF, MUTE, PAIR_BLOCKED, SLOW, PARTITION, LOSS, SWITCH_STALL, SWITCH_OFF ->
                 network == any || (network == Network.ETH0 && any == Network.VXLAN0);
             default -> false;
         };
+    }
+
+    /** Whether the fault blocks only the connections to the API server, for the nodes that it hits. */
+    public boolean blocksApi() {
+        return kind == FaultKind.API_BLOCKED || kind == FaultKind.CONTROL_PLANE_OUTAGE;
     }
 
     public boolean impairsGossip() {

@@ -98,7 +98,9 @@ public final class FaultInjector {
             case PAUSE -> node.pauseSpeaker();
             case REPLACE -> node.replaceSpeaker();
             case REBOOT -> node.powerOff(time);
-            case KILL_ALL -> node.killAll();
+            case LATE_PLUGIN -> node.powerOff(Fault.BOOT_TIME, time);
+case AGENTS_DOWN -> node.stopAgents();
+case KILL_ALL -> node.killAll();
             case FREEZE ->
                 all(List.of(isolate(node), node.pauseSpeaker(), cluster.api().stopIfOn(node)));
             case CABLE -> port.disconnect();
@@ -115,7 +117,7 @@ public final class FaultInjector {
             case API_BLOCKED -> block(node.managementPort(), Set.of(Traffic.API));
             case API_LAG -> node.delayWatches(time);
             case LATE_WRITES -> node.delayWrites(time);
-            case CORDON, LABEL -> edit(fault.kind(), node);
+            case CORDON, LABEL, PLUGIN_RESTART -> edit(fault.kind(), node);
             case NOT_READY -> node.markNotReady();
             case ENDPOINTS -> removePods(node);
             case MOVE_HOME -> {
@@ -129,6 +131,14 @@ public final class FaultInjector {
             case SWITCH_OFF -> each(segment.ports(), Port::disconnect);
             case POWER_CUT -> cutPower(time);
             case API_DOWN -> cluster.api().stop();
+            case CONTROL_PLANE_OUTAGE -> each(cluster.nodes(), one -> {
+                Runnable reconnect = block(one.managementPort(), Set.of(Traffic.API));
+                return () -> scheduler.after(time * one.number() / cluster.nodes().size(), reconnect);
+            });
+            case ROLLOUT -> {
+                cluster.controlPlane().rollOut();
+                yield () -> {};
+            }
             case CONTROLLER_DOWN -> cluster.controller().stop();
             case GATEWAY_DOWN -> each(gateways(), gateway -> gateway.port().disconnect());
             case DROP, HIDE, PROXY, REWRITE -> addRule(fault, segment);
@@ -180,8 +190,7 @@ public final class FaultInjector {
                 node,
                 view -> new NodeView(
                         view.name(),
-                        kind == FaultKind.LABEL ? labels : view.labels(),
-                        false,
+                        kind == FaultKind.LABEL ? labels : view.labels(), kind == FaultKind.PLUGIN_RESTART ? isSet : view.networkUnavailable(),
                         kind == FaultKind.CORDON ? isSet : view.unschedulable(),
                         view.addresses()));
     }

@@ -10,6 +10,12 @@ public enum FaultKind {
     REPLACE(Target.NODE),
     /** A node loses power. The value is the time that it then needs to boot. */
     REBOOT(Target.NODE),
+    /** A node loses power. When it has booted, its network plugin starts later than its speaker, by the value. */
+    LATE_PLUGIN(Target.NODE),
+    /** The network plugin restarts. It sets {@code NetworkUnavailable}, but the node keeps forwarding. */
+    PLUGIN_RESTART(Target.NODE),
+    /** The kubelet and kube-proxy stop, so the node's forwarding rules go stale. Its Pods continue to run. */
+    AGENTS_DOWN(Target.NODE),
     /** The speaker, the kubelet and the data path stop; the kernel still replies. */
     KILL_ALL(Target.NODE),
     /** A virtual machine is suspended: the speaker pauses and no frame passes. */
@@ -57,6 +63,10 @@ public enum FaultKind {
     /** All nodes and the API server lose power. Each then needs a different time to boot, up to the value. */
     POWER_CUT(Target.CLUSTER),
     API_DOWN(Target.CLUSTER),
+    /** No node reaches the API server, but Kubernetes' controllers run. The nodes return over the time of the value. */
+    CONTROL_PLANE_OUTAGE(Target.CLUSTER),
+    /** The Pods of all Services are replaced, so that stale forwarding rules lead nowhere. */
+    ROLLOUT(Target.CLUSTER),
     CONTROLLER_DOWN(Target.CLUSTER),
     GATEWAY_DOWN(Target.CLUSTER),
 
@@ -102,7 +112,7 @@ public enum FaultKind {
     /** Whether this changes an object that the election reads. */
     public boolean isApiChange() {
         return switch (this) {
-            case CORDON, LABEL, NOT_READY, ENDPOINTS, MOVE_HOME -> true;
+            case CORDON, LABEL, PLUGIN_RESTART, NOT_READY, ENDPOINTS, MOVE_HOME -> true;
             default -> false;
         };
     }

@@ -90,7 +90,7 @@ public final class RandomPlan {
                 case SHARED_MAC -> 0.5;
                 case NO_ADDRESS -> options.contains(Option.TWO_NETWORKS) ? 0.2 : 0;
                 case FLOATING_IP, API_ON_NODE, SHARED_IP -> 0.2;
-                case FEW_PODS -> 0.5;
+                case FEW_PODS, IDLE -> 0.5;
             };
             SplittableRandom source = option.compareTo(Option.SHARED_MAC) < 0 ? random : details;
             if (option == Option.FAST_FAILOVER ? isFast : source.nextDouble() < share) {
@@ -140,7 +140,8 @@ public final class RandomPlan {
 
     private int value(FaultKind kind, int node) {
         return switch (kind) {
-            case REBOOT, POWER_CUT -> random.nextInt(1_000, 8_000);
+            case LATE_PLUGIN -> random.nextInt(1_000, 30_000);
+case REBOOT, POWER_CUT, CONTROL_PLANE_OUTAGE -> random.nextInt(1_000, 8_000);
             case API_LAG, LATE_WRITES -> random.nextInt(200, 5_000);
             case DELAY -> random.nextInt(1, 21);
             case SLOW -> random.nextInt(50, 151);
