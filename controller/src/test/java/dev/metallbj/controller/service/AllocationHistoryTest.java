@@ -67,6 +67,12 @@ class AllocationHistoryTest {
         }
     }
 
+    /** In this history, a dual-stack Service shares its two IPs with Services that have different home nodes. */
+    @Test
+    void homeNodesSettleAcrossAChainOfSharedIps() {
+        assertEquals(Optional.empty(), run(RandomHistory.of(2_802_529_834L, STEPS), new SimulatedCluster(true)));
+    }
+
     /** Returns the first violation. */
     private static Optional<String> run(List<Step> steps, SimulatedCluster cluster) {
         try {

@@ -15,14 +15,18 @@ import dev.metallbj.controller.placement.choice.HomeRule.Verdict;
 import dev.metallbj.controller.placement.choice.HomeTable;
 import dev.metallbj.controller.service.plan.Plan;
 import dev.metallbj.controller.service.request.ServiceView;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -144,26 +148,25 @@ public final class HomePlanner {
                 table.of(addresses),
                 announcer);
         if (input.annotation() == HomeInput.Annotation.NEWER && !facts.isNew()) {
-            return moveTo(input.home().orElseThrow(), service, addresses, facts, input);
+            return moveTo(input.home().orElseThrow(), service, addresses, input);
         }
         Optional<String> node = mustWaitForReports(facts)
                 ? Optional.empty()
                 : chooseNode(facts, service, plan.after().get());
         // An edit gets a new revision even if the node stays, because the speakers have counted the edit as one.
         if (node.isEmpty() || facts.isWritten(node.get()) && !isEdited) {
-            written.ifPresent(home -> table.put(addresses, home));
+            List<ServiceKey> followers =
+                    written.map(home -> setHome(service.key(), addresses, home)).orElse(List.of());
             boolean migrates = input.annotation() == HomeInput.Annotation.CURRENT
                     || input.annotation() == HomeInput.Annotation.NEWER;
-            return new HomePlan(migrates ? service.state().homeAnnotation() : stored, input, isEdited, List.of());
+            return new HomePlan(migrates ? service.state().homeAnnotation() : stored, input, isEdited, followers);
         }
         long revision = Math.max(service.revision(), inputs.revision().getAsLong());
-        return moveTo(new HomeNode(node.get(), revision), service, addresses, facts, input);
+        return moveTo(new HomeNode(node.get(), revision), service, addresses, input);
     }
 
-    private HomePlan moveTo(
-            HomeNode home, ServiceView service, List<IpAddress> addresses, Facts facts, HomeInput input) {
-        table.put(addresses, home.name());
-        return new HomePlan(Optional.of(home.text()), input, false, followers(service.key(), addresses, facts, home));
+    private HomePlan moveTo(HomeNode home, ServiceView service, List<IpAddress> addresses, HomeInput input) {
+        return new HomePlan(Optional.of(home.text()), input, false, setHome(service.key(), addresses, home.name()));
     }
 
     private Optional<String> chooseNode(Facts facts, ServiceView service, Assignment assignment) {
@@ -188,17 +191,25 @@ public final class HomePlanner {
                 && facts.known().isEmpty();
     }
 
-    /** Returns the Services that share an IP and must follow it to the new home node. */
-    private List<ServiceKey> followers(ServiceKey service, List<IpAddress> addresses, Facts facts, HomeNode home) {
-        if (facts.known().isEmpty() || facts.known().get().equals(home.name())) {
-            return List.of();
+    /**
+     * Makes the node the home of the IPs, and returns the other Services that must follow. Their other IPs follow at once,
+     * or two dual-stack Services that share only one IP would keep moving its home.
+     */
+    private List<ServiceKey> setHome(ServiceKey service, List<IpAddress> addresses, String node) {
+        Set<ServiceKey> followers = new LinkedHashSet<>();
+        Deque<IpAddress> pending = new ArrayDeque<>(addresses);
+        while (!pending.isEmpty()) {
+            IpAddress address = pending.remove();
+            if (!table.of(List.of(address)).orElse(node).equals(node)) {
+                for (ServiceKey other : allocator.assignedServices(address)) {
+                    if (!other.equals(service) && followers.add(other)) {
+                        allocator.assignment(other).ifPresent(each -> pending.addAll(each.addresses()));
+                    }
+                }
+            }
+            table.put(List.of(address), node);
         }
-        List<ServiceKey> others = new ArrayList<>();
-        for (IpAddress address : addresses) {
-            others.addAll(allocator.assignedServices(address));
-        }
-        others.removeIf(service::equals);
-        return others;
+        return List.copyOf(followers);
     }
 
     private boolean mayExist(String node) {
