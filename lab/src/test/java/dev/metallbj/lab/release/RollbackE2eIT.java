@@ -66,7 +66,7 @@ class RollbackE2eIT {
 
     /** @param bgpNodes the nodes that advertise the IP with that release; the first release only stores the BGP objects */
     @ParameterizedTest
-    @CsvSource({"0.3.0, 3", "0.2.0, 3", "0.1.0-bgp, 3", "0.1.0, 0"})
+    @CsvSource({"0.4.0, 3", "0.3.0, 3", "0.2.0, 3", "0.1.0-bgp, 3", "0.1.0, 0"})
     @Tag("release")
     void upgradeFromAnOlderReleaseAndRollbackEndWithOneAnnouncer(String name, int bgpNodes) throws IOException {
         Path release = Release.named(name).build();
