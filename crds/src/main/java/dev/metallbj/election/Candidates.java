@@ -17,16 +17,16 @@ import java.util.Set;
  */
 final class Candidates {
     /** A node's score. A criterion that the rule set ignores has the same value for all nodes. */
-    private record Score(boolean isOutsideSubnet, boolean isStarting, int fit, boolean isCordoned, int preference) {
+    private record Score(boolean isOutsideSubnet, Forwarding forwarding, int fit, boolean isCordoned, int preference) {
         /** The best score sorts first. */
         private static final Comparator<Score> ORDER = Comparator.comparing(Score::isOutsideSubnet)
-                .thenComparing(Score::isStarting)
+                .thenComparing(Score::forwarding)
                 .thenComparing(Comparator.comparingInt(Score::fit).reversed())
                 .thenComparing(Score::isCordoned)
                 .thenComparing(Comparator.comparingInt(Score::preference).reversed());
     }
 
-    private static final Score LAST = new Score(true, true, 0, true, Integer.MIN_VALUE);
+    private static final Score LAST = new Score(true, Forwarding.NETWORK_UNAVAILABLE, 0, true, Integer.MIN_VALUE);
 
     private final NodeSnapshot snapshot;
     private final List<Layer2Advertisement> advertisements;
@@ -109,8 +109,9 @@ final class Candidates {
             }
         }
         boolean isCordoned = rules.cordonedLast() && node.unschedulable();
+        Forwarding forwarding = snapshot.forwarding(node, reach);
         if (reach.isEmpty()) {
-            return new Score(false, false, 0, isCordoned, preference);
+            return new Score(false, forwarding, 0, isCordoned, preference);
         }
         Interfaces allowed = interfacesOf(node, advertisements);
         boolean isOutsideSubnet = true;
@@ -120,7 +121,7 @@ final class Candidates {
             isOutsideSubnet &= fit != Fit.IN_NETWORK;
             sum += fit.weight();
         }
-        return new Score(isOutsideSubnet, reach.get().isStarting(), sum, isCordoned, preference);
+        return new Score(isOutsideSubnet, forwarding, sum, isCordoned, preference);
     }
 
     static boolean isSelected(NodeView node, List<Layer2Advertisement> advertisements) {

@@ -9,7 +9,10 @@ import java.util.function.Predicate;
 public enum Exclusion {
     NO_LIVE_SPEAKER(
             "no live speaker", "", (node, scope) -> !scope.nodes.members().isLive(node.name())),
-    NETWORK_UNAVAILABLE("condition NetworkUnavailable is True", "", (node, _) -> node.networkUnavailable()),
+    NETWORK_UNAVAILABLE(
+            "condition NetworkUnavailable is True",
+            "",
+            (node, scope) -> node.networkUnavailable() && !scope.nodes.rules().ranksByForwarding()),
     EXCLUDED_BY_LABEL(
             "label " + NodeView.EXCLUDE_LABEL,
             "to use them anyway, remove the label or start the speakers with --ignore-exclude-lb",

@@ -8,7 +8,7 @@ import java.util.Set;
 /**
  * The IPs that a node's speaker reports it can announce.
  *
- * @param isStarting whether its Node has not been Ready since the speaker started
+ * @param isStarting see {@link Forwarding#STARTING}
  * @param isComplete whether the report is complete; otherwise the node counts as able to announce everything
  * @param interfaces its interfaces that are up
  */

@@ -29,8 +29,10 @@ public final class NodeSnapshot {
      * The nodes according to the API.
      *
      * @param owners the node of each Node address
+     * @param notReady see {@link #withNotReady}
      */
-    private record Nodes(Map<String, NodeView> byName, Set<String> names, Map<IpAddress, String> owners) {}
+    private record Nodes(
+            Map<String, NodeView> byName, Set<String> names, Map<IpAddress, String> owners, Set<String> notReady) {}
 
     /** The speakers' metadata by node name. Nodes that have published none are missing. */
     private record Metadata(Map<String, Interfaces> up, Map<String, NodeReachability> reach, NodeNetworks networks) {
@@ -66,7 +68,7 @@ public final class NodeSnapshot {
             }
         }
         this(
-                new Nodes(Map.copyOf(byName), Set.copyOf(byName.keySet()), Map.copyOf(owners)),
+                new Nodes(Map.copyOf(byName), Set.copyOf(byName.keySet()), Map.copyOf(owners), Set.of()),
                 members,
                 ignoreExcludeLabel,
                 rules,
@@ -121,6 +123,43 @@ public final class NodeSnapshot {
      */
     public NodeSnapshot withServicesFirst(Set<Integer> digests) {
         return new NodeSnapshot(nodes, members, ignoreExcludeLabel, rules, metadata, Set.copyOf(digests));
+    }
+
+    /** Returns a copy in which exactly these nodes rank as {@link Forwarding#NOT_READY}, if the rule set allows it. */
+    public NodeSnapshot withNotReady(Set<String> names) {
+        Nodes marked = new Nodes(nodes.byName, nodes.names, nodes.owners, Set.copyOf(names));
+        return new NodeSnapshot(marked, members, ignoreExcludeLabel, rules, metadata, servicesFirst);
+    }
+
+    /**
+     * Returns the snapshot without the doubts that keep new IPs from a node, but do not justify moving its IPs: no node
+     * is starting, and only the given ones are NotReady.
+     *
+     * @return empty if that changes no ranking
+     */
+    public Optional<NodeSnapshot> withoutDoubts(Set<String> lastinglyNotReady) {
+        Map<String, NodeReachability> started = new HashMap<>(metadata.reach);
+        started.replaceAll((_, reach) -> reach.started());
+        return !rules.ranksByForwarding()
+                        || (started.equals(metadata.reach) && lastinglyNotReady.equals(nodes.notReady))
+                ? Optional.empty()
+                : Optional.of(withNotReady(lastinglyNotReady).withReach(started));
+    }
+
+    /** Returns how the node ranks by its ability to forward. */
+    public Forwarding forwarding(NodeView node) {
+        return forwarding(node, reach(node.name()));
+    }
+
+    /** @param report the node's metadata, if that counts */
+    Forwarding forwarding(NodeView node, Optional<NodeReachability> report) {
+        if (node.networkUnavailable()) {
+            return Forwarding.NETWORK_UNAVAILABLE;
+        }
+        if (rules.ranksByForwarding() && nodes.notReady.contains(node.name())) {
+            return Forwarding.NOT_READY;
+        }
+        return report.filter(NodeReachability::isStarting).isPresent() ? Forwarding.STARTING : Forwarding.EXPECTED;
     }
 
     public Members members() {

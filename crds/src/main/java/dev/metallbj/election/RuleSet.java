@@ -27,11 +27,19 @@ public enum RuleSet {
     /** Rule set 5: speakers report through gossip which IPs they announce, and which of their interfaces have failed. */
     SET_5,
     /** Rule set 6: a shared IP goes to a node that serves as many of its Services as possible. */
-    SET_6;
+    SET_6,
+
+    /** Rule set 7: nodes rank by their ability to forward traffic. */
+    SET_7;
 
     /** Returns the last constant, which a group uses if all its speakers have this version. */
     public static RuleSet newest() {
         return RuleLevel.rules(RuleLevel.NEWEST);
+    }
+
+    /** Returns the rule set with this gossiped number, or the newest one if the number is higher. */
+    public static RuleSet of(int number) {
+        return RuleLevel.rules(number);
     }
 
     /** Returns whether the {@code serviceSelectors} of advertisements apply. */
@@ -81,6 +89,11 @@ public enum RuleSet {
      */
     boolean bestReachFirst() {
         return compareTo(SET_2) >= 0;
+    }
+
+    /** All values of {@link Forwarding} rank a node, and {@code NetworkUnavailable} no longer excludes it. */
+    public boolean ranksByForwarding() {
+        return compareTo(SET_7) >= 0;
     }
 
     /** A Node's own address is announced only by that node. */

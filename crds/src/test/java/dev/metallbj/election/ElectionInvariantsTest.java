@@ -222,7 +222,8 @@ final class ElectionInvariantsTest {
                         .orElseThrow();
                 assertTrue(cluster.live().contains(name));
                 assertTrue(!cluster.rules().interfacesUp() || cluster.hasInterface(name));
-                assertTrue(!node.networkUnavailable() && !node.labels().containsKey(NodeView.EXCLUDE_LABEL));
+                assertTrue(!node.networkUnavailable() || cluster.rules().ranksByForwarding());
+                assertTrue(!node.labels().containsKey(NodeView.EXCLUDE_LABEL));
                 if (cluster.service().trafficPolicy() == TrafficPolicy.LOCAL) {
                     assertTrue(cluster.service().endpoints().servingNodes().contains(name));
                 }

@@ -42,6 +42,7 @@ final class ElectionTest {
 
     private Members members = Members.EVERY_NODE;
     private boolean ignoreExcludeLabel;
+    private Set<String> notReady = Set.of();
     private RuleSet rules = RuleSet.CLASSIC;
     private Map<String, Interfaces> interfacesUp = Map.of();
     private Map<String, NodeReachability> reach = Map.of();
@@ -152,6 +153,18 @@ final class ElectionTest {
     void aCordonedNodeStillAnnouncesUnderClassicRules() {
         change(new NodeView(FIRST, Map.of(), false, true));
         assertEquals(FIRST, announce(EVERYWHERE).winner());
+    }
+
+    @Test
+    void underSetSevenTheAbilityToForwardRanksAheadOfCordonsAndPreferences() {
+        change(new NodeView(FIRST, node(FIRST).labels(), true, false));
+        notReady = Set.of(SECOND);
+        change(new NodeView(THIRD, node(THIRD).labels(), false, true));
+        Layer2Advertisement preferFirst = advertisement().prefer(100, FIRST).build();
+        rules = RuleSet.SET_6;
+        assertEquals(List.of(SECOND, THIRD), announce(preferFirst).ranking());
+        rules = RuleSet.SET_7;
+        assertEquals(List.of(THIRD, SECOND, FIRST), announce(preferFirst).ranking());
     }
 
     @Test
@@ -385,6 +398,7 @@ final class ElectionTest {
         return new NodeSnapshot(nodes, members, ignoreExcludeLabel, rules)
                 .withInterfacesUp(interfacesUp)
                 .withReach(reach)
+                .withNotReady(notReady)
                 .withServicesFirst(servicesFirst);
     }
 

@@ -387,6 +387,8 @@ public final class Lab implements AutoCloseable {
         node.addSpeakerPod(namespace);
         Map<String, String> all = componentEnvironment(user(ComponentProcess.Kind.SPEAKER), node.speakerPod());
         all.put("METALLB_NODE_NAME", node.name());
+        // Otherwise, the placement of IPs would depend on the uptime of this machine.
+        all.put("METALLB_BOOT_DELAY", "0s");
         all.putAll(gossip.environment(node));
         all.putAll(environment);
         ComponentProcess speaker = ComponentProcess.start(

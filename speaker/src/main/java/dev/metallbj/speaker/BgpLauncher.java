@@ -40,7 +40,8 @@ final class BgpLauncher {
                 flags.get(SpeakerFlags.IGNORE_EXCLUDE_LB),
                 flags.get(SpeakerFlags.BGP_CORDON) == SpeakerFlags.OnCordon.DEPREFER,
                 flags.get(SpeakerFlags.BGP_DRAIN_TIME),
-                flags.get(SpeakerFlags.BGP_LOCAL_DELAY));
+                flags.get(SpeakerFlags.BGP_LOCAL_DELAY),
+                SpeakerFlags.bootDelay(flags));
         announcer = Optional.of(new BgpAnnouncer(settings, shared));
         announcer.get().start();
     }

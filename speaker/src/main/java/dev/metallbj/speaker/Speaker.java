@@ -218,6 +218,7 @@ public final class Speaker {
                         flags.get(SpeakerFlags.STAND_IN),
                         flags.get(SpeakerFlags.LAYER2_PROBES),
                         flags.get(SpeakerFlags.FAILOVER_TIME),
+                        SpeakerFlags.bootDelay(flags),
                         RuleNegotiation.NEWEST),
                 new AnnouncerDependencies(
                         cluster,

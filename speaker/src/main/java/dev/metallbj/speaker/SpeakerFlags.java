@@ -3,12 +3,14 @@ package dev.metallbj.speaker;
 import dev.metallbj.config.InvalidTextException;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.SelectorText;
+import dev.metallbj.election.ReadinessTracker;
 import dev.metallbj.runtime.cli.Arguments;
 import dev.metallbj.runtime.cli.CommandLine;
 import dev.metallbj.runtime.cli.CommonFlags;
 import dev.metallbj.runtime.cli.Flag;
 import dev.metallbj.runtime.cli.UsageException;
 import dev.metallbj.runtime.cli.ValueType;
+import dev.metallbj.speaker.datapath.ProcReader;
 import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.membership.config.GossipSettings;
 import java.net.InetAddress;
@@ -139,6 +141,14 @@ final class SpeakerFlags {
             "How long other speakers stand in for a live node whose speaker is down, replying with that"
                     + " node's MAC address so that its IPs do not move. With 0, they take over the IPs immediately.");
 
+    static final Flag<Duration> BOOT_DELAY = Flag.of(
+                    "boot-delay",
+                    ValueType.duration(Duration.ZERO, Duration.ofHours(1)),
+                    ReadinessTracker.DEFAULT_BOOT_DELAY,
+                    "How long other nodes are preferred after this one has booted and become Ready, so that its network"
+                            + " plugin can start. At most 1h; 0 disables it.")
+            .orElseFrom("METALLB_BOOT_DELAY");
+
     static final Flag<Boolean> BGP = Flag.of(
             "bgp",
             ValueType.bool(),
@@ -180,6 +190,7 @@ final class SpeakerFlags {
             ON_CONFLICT,
             FAILOVER_TIME,
             STAND_IN,
+            BOOT_DELAY,
             BGP,
             BGP_CORDON,
             BGP_DRAIN_TIME,
@@ -191,6 +202,16 @@ final class SpeakerFlags {
     static Duration garpInterval(Arguments flags) {
         Duration interval = flags.get(GARP_INTERVAL);
         return interval.isZero() ? Duration.ofSeconds(flags.get(GRATUITOUS_ARP_INTERVAL)) : interval;
+    }
+
+    /** Returns {@code --boot-delay} if the machine has just booted, otherwise zero. */
+    static Duration bootDelay(Arguments flags) {
+        return new ProcReader(ProcReader.PROC)
+                        .uptime()
+                        .filter(ReadinessTracker::hasJustBooted)
+                        .isPresent()
+                ? flags.get(BOOT_DELAY)
+                : Duration.ZERO;
     }
 
     /**

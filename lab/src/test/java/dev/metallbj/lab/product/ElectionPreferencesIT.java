@@ -181,7 +181,7 @@ class ElectionPreferencesIT {
         // Only this node loses the API server, so the other nodes see its condition change and it does not.
         product.lab().segment().cutFromControlPlane(winner.host());
         winner.setCondition("Ready", "Unknown");
-        assertOnlyAnnouncer(V4, winner, Integer.getInteger("outage.millis", 3_000));
+        assertOnlyAnnouncer(V4, winner, 3_000);
         product.lab().segment().heal();
         winner.setCondition("Ready", "True");
     }

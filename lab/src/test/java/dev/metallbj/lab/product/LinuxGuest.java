@@ -112,6 +112,8 @@ final class LinuxGuest implements AutoCloseable {
             environment.putAll(lab.gossip().environment(node));
             environment.put("METALLB_POD_NAME", node.speakerPod());
             environment.put("METALLB_NODE_NAME", node.name());
+            // The guest has no network plugin to wait for.
+            environment.put("METALLB_BOOT_DELAY", "0s");
         }
         environment.forEach((variable, value) -> run("export " + variable + "='" + value + "'"));
         run("%s '%s' %s & %s=$!".formatted(launcher, kind.startScript(), String.join(" ", flags), name));

@@ -177,7 +177,7 @@ enum Scenario {
     ONE_OF_TWO_NODES_LOSES_THE_CLUSTER_NETWORK(
             "nodes=2 TWO_NETWORKS; 15..45 DEAD_PORT n1 eth0", Limits.DEFAULT, losesTheClusterNetworkAt(15)),
     API_OUTAGE_WHILE_GOSSIP_IS_BLOCKED(
-            "nodes=3; 15..55 GOSSIP_BLOCKED n1; 18..55 NOT_READY n2; 25..45 API_DOWN",
+            "nodes=3; 15..55 GOSSIP_BLOCKED n1; 18..24 NOT_READY n2; 25..45 API_DOWN",
             Limits.DEFAULT,
             noMovesUntil(55)),
     OUTAGES_THAT_TEACH_NOTHING(

@@ -11,6 +11,7 @@ import dev.metallbj.crd.bgp.BgpObjects;
 import dev.metallbj.crd.bgp.BgpParser;
 import dev.metallbj.crd.bgp.ParsedBgp;
 import dev.metallbj.election.NodeView;
+import dev.metallbj.election.ReadinessTracker;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.runtime.http.Health;
 import dev.metallbj.runtime.kubernetes.events.EventRecorder;
@@ -101,6 +102,7 @@ public final class BgpAnnouncer implements ClusterListener {
     private final RouteLossReporter routeLosses;
     private final SuccessorCheck successorCheck;
     private final LocalDelay localDelay;
+    private final ReadinessTracker readiness;
     private final Optional<Health.Condition> starting;
     private final SharedIpTable sharedIps;
     private final GatewayFilter gateways;
@@ -112,6 +114,7 @@ public final class BgpAnnouncer implements ClusterListener {
     private Optional<RouteRules> rules = Optional.empty();
 
     private boolean retryDue;
+    private long readinessDue = ReadinessTracker.NEVER;
     private OptionalLong sharedIpsDue = OptionalLong.empty();
     private volatile Optional<Set<String>> advertisedPools = Optional.empty();
     private volatile Optional<SessionLoop> sessions = Optional.empty();
@@ -140,6 +143,7 @@ public final class BgpAnnouncer implements ClusterListener {
                 settings.node(), thread, table, others, cluster, reports::group, shared.metrics());
         successorCheck = new SuccessorCheck(shared.client(), settings.namespace(), settings.pod(), settings.node());
         localDelay = new LocalDelay(settings.localDelay());
+        readiness = new ReadinessTracker(settings.bootDelay());
         sharedIps = new SharedIpTable(settings.node());
         gateways = new GatewayFilter(settings.node(), cluster);
         // A speaker that is already ready stays ready when the first peer is created.
@@ -225,6 +229,7 @@ public final class BgpAnnouncer implements ClusterListener {
             caches.objects().ifPresentOrElse(this::configure, this::retryLater);
             routeLosses.nodesChanged();
             followGateways();
+            followReadiness();
         }
         if (rules.isEmpty()) {
             changedServices.clear();
@@ -244,6 +249,16 @@ public final class BgpAnnouncer implements ClusterListener {
         } else {
             scheduleReconcile();
         }
+    }
+
+    private void followReadiness() {
+        long now = System.nanoTime();
+        readiness.follow(cluster.notReadyNodes(), cluster.hasBeenReady(), now);
+        long next = readiness.nextDue(now);
+        if (next != ReadinessTracker.NEVER && next != readinessDue) {
+            schedule(Duration.ofNanos(next - now), this::clusterChanged);
+        }
+        readinessDue = next;
     }
 
     private void followGateways() {
@@ -290,6 +305,9 @@ public final class BgpAnnouncer implements ClusterListener {
             usesGracefulRestart = next.config().peers().stream().anyMatch(Peer::gracefulRestart);
             updateWorkingPeers();
             changedServices.addAll(table.services());
+            cluster.forEachService(changedServices::add);
+        } else if (node.networkUnavailable()) {
+            // Its routes also depend on the other nodes.
             cluster.forEachService(changedServices::add);
         }
     }
@@ -338,7 +356,8 @@ public final class BgpAnnouncer implements ClusterListener {
         Optional<Announce> before = table.get(service);
         Lookup lookup = cluster.service(service);
         RouteDecision decision = switch (lookup) {
-            case Lookup.Present(ServiceView view) -> sharedIps.restrict(currentRules.decide(view, before));
+            case Lookup.Present(ServiceView view) ->
+                sharedIps.restrict(currentRules.decide(view, before, sharedIps::hasAvailableNode));
             case Lookup.Absent(String reason) -> new Withhold(reason);
         };
         decision = gateways.restrict(service, decision);
@@ -376,14 +395,19 @@ public final class BgpAnnouncer implements ClusterListener {
                     sessionReporter,
                     BgpAnnouncer::haltAfterLoopFailure));
         }
-        // After a reboot, the speaker can start before kube-proxy.
-        boolean depreferred =
-                settings.depreferCordoned() && currentRules.node().unschedulable() || !cluster.hasBeenReady();
+        boolean depreferred = settings.depreferCordoned() && currentRules.node().unschedulable() || mayNotForward();
         sessions.ifPresent(loop ->
                 loop.apply(new SessionLoop.Plan(peers, changes, depreferred, defaultRouterId(currentRules.node()))));
         if (peers.isEmpty()) {
             sessions = Optional.empty();
         }
+    }
+
+    /** Routers move traffic at every change of the preference, so only a settled Ready condition counts (behaviour 5.12). */
+    private boolean mayNotForward() {
+        return !cluster.hasBeenReady()
+                || readiness.isBooting(System.nanoTime())
+                || readiness.hasSettledAsNotReady(settings.node());
     }
 
     /** Exits, so that routers drop the routes that are no longer maintained. The kubelet restarts the speaker. */

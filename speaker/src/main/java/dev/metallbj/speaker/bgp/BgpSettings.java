@@ -10,6 +10,7 @@ import java.time.Duration;
  * @param depreferCordoned whether a cordoned node advertises at the lowest preference
  * @param drainTime the time at shutdown between lowering the preference of the routes and withdrawing them
  * @param localDelay the time between the first local endpoint of a {@code Local} Service and its route
+ * @param bootDelay {@code --boot-delay} if the machine has just booted, otherwise zero
  */
 public record BgpSettings(
         String node,
@@ -18,4 +19,5 @@ public record BgpSettings(
         boolean ignoreExcludeLabel,
         boolean depreferCordoned,
         Duration drainTime,
-        Duration localDelay) {}
+        Duration localDelay,
+        Duration bootDelay) {}

@@ -9,11 +9,12 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads the kernel parameters and routes of this process's network namespace. Thread-safe. */
+/** Reads the kernel parameters and routes of this process's network namespace, and the uptime. Thread-safe. */
 public final class ProcReader {
     /** The mount point of procfs. */
     public static final Path PROC = Path.of("/proc");
@@ -49,6 +50,17 @@ public final class ProcReader {
     public Gateways gateways() {
         KernelRoutes routes = routes();
         return new Gateways(routes.firstGateways(), routes.nextHops());
+    }
+
+    /** Returns the whole seconds since the machine booted; empty if they cannot be read. */
+    public Optional<Duration> uptime() {
+        try {
+            return lines("uptime").stream()
+                    .findFirst()
+                    .map(line -> Duration.ofSeconds(Long.parseLong(line.split("\\.", -1)[0])));
+        } catch (NumberFormatException _) {
+            return Optional.empty();
+        }
     }
 
     private List<String> lines(String file) {

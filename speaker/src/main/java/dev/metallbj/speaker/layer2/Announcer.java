@@ -2,7 +2,6 @@ package dev.metallbj.speaker.layer2;
 
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.Pool;
-import dev.metallbj.election.NodeSnapshot;
 import dev.metallbj.speaker.layer2.listen.CaptureFilter;
 import dev.metallbj.speaker.layer2.members.Fence;
 import dev.metallbj.speaker.layer2.members.GossipAddress;
@@ -137,7 +136,12 @@ public final class Announcer {
         this.carrier = new GossipCarrier(around.gossip(), around.carrier());
         this.gossipAddress = new GossipAddress(settings.gossipAddress(), log);
         this.speakers = new LiveSpeakers(
-                settings.node(), settings.ignoreExcludeLabel(), settings.newestRules(), around.cluster(), log);
+                settings.node(),
+                settings.ignoreExcludeLabel(),
+                settings.newestRules(),
+                settings.bootDelay(),
+                around.cluster(),
+                log);
         this.unreadyMembers = new UnreadyMemberTracker(settings.node());
 
         AnnouncerComponents components = AnnouncerComponents.of(
@@ -212,7 +216,8 @@ public final class Announcer {
                 planner.failedInterfaces(),
                 carrier.interfaceName(),
                 dependencies.cluster().config(),
-                !dependencies.cluster().hasBeenReady());
+                !dependencies.cluster().hasBeenReady(),
+                speakers.isBooting(now));
         OptionalLong begun = decide(before);
         long written = dependencies.nanoTime().getAsLong();
         boolean isOpen = fence.isOpen(written);
@@ -353,15 +358,12 @@ public final class Announcer {
     }
 
     private void queueChangedServices(IterationInputs before) {
-        if (dependencies.inbox().takeClusterChanged()
-                || !started
-                || nodesChanged
-                || inputs.now() >= speakers.nextRuleCheck()) {
+        boolean hasChanged = dependencies.inbox().takeClusterChanged() || !started || nodesChanged;
+        if (speakers.followReadiness(hasChanged, inputs.group(), planner::lacksHoldingsOf, inputs.now())) {
             started = true;
             nodesChanged = false;
-            NodeSnapshot nodes = speakers.snapshot(inputs.group(), ownMetadata.visible(), leaving, inputs.now());
             planner.follow(
-                    nodes, speakers.withoutFailures(nodes, inputs.group(), ownMetadata.visible()), inputs.group());
+                    speakers.views(inputs.group(), ownMetadata.visible(), leaving, inputs.now()), inputs.group());
             unreadyMembers
                     .follow(inputs.group(), dependencies.cluster()::isReady)
                     .ifPresent(names -> log.report(new Notice.UnreadyMembers(names)));
@@ -484,12 +486,14 @@ public final class Announcer {
 
     private long nextIteration() {
         long now = inputs.now();
-        long next = Math.min(now + MAX_IDLE_TIME, started && !withdrawn ? due.nextDue(now) : Long.MAX_VALUE);
+        long next = Math.min(
+                now + MAX_IDLE_TIME,
+                started && !withdrawn ? Math.min(due.nextDue(now), speakers.nextDue()) : Long.MAX_VALUE);
         if (!publisher.hasFirstRounds()) {
             next = Math.min(next, log.nextDue());
         }
         next = Math.min(next, Math.min(inputs.retryAt(), publisher.nextDue(now)));
         next = Math.min(next, Math.min(planner.nextDue(now), services.nextDue()));
-        return Math.max(now, Math.min(next, Math.min(nextIdleLog, speakers.nextRuleCheck())));
+        return Math.max(now, Math.min(next, nextIdleLog));
     }
 }

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param standIn {@code --stand-in}: how long to stand in for a speaker whose node is up; zero turns it off
  * @param sendsProbes {@code --layer2-probes}: whether to send any frame that MetalLB does not send
  * @param failoverTime {@code --failover-time}
+ * @param bootDelay {@code --boot-delay} if the machine has just booted, otherwise zero
  * @param newestRules the highest rule set that this speaker supports. It is {@link RuleNegotiation#NEWEST} except in
  *     mixed-version tests
  */
@@ -28,4 +29,5 @@ public record AnnouncerSettings(
         Duration standIn,
         boolean sendsProbes,
         Duration failoverTime,
+        Duration bootDelay,
         int newestRules) {}

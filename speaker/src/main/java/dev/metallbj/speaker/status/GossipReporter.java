@@ -1,5 +1,6 @@
 package dev.metallbj.speaker.status;
 
+import dev.metallbj.election.RuleSet;
 import dev.metallbj.runtime.report.BatchedWrites;
 import dev.metallbj.runtime.report.ElectionReport;
 import dev.metallbj.runtime.report.ElectionReport.UsableInterface;
@@ -131,7 +132,7 @@ public final class GossipReporter {
                         own.rulesInUse(),
                         ignoreExcludeLabel,
                         port,
-                        own.starting(),
+                        own.isStartingUnder(RuleSet.of(own.rulesInUse())),
                         !own.truncated(),
                         interfaces(own),
                         isReporter ? Map.copyOf(deadSince) : Map.of(),

@@ -109,6 +109,7 @@ public final class AnnouncerFixture implements OpenLinks, ServiceEvents, Announc
                         STAND_IN_LIMIT,
                         true,
                         FailoverTime.DEFAULT,
+                        Duration.ZERO,
                         RuleNegotiation.NEWEST),
                 now);
     }

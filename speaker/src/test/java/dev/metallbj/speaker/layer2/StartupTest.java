@@ -40,7 +40,7 @@ class StartupTest {
         bench.iterate();
 
         assertEquals(
-                new Takeovers(false, 4_500, true),
+                new Takeovers(false, 4_500, true, false),
                 bench.gossip.initialMetadata.orElseThrow().takeovers());
     }
 

@@ -120,7 +120,7 @@ class FailoverTimeTest {
                             false,
                             Set.of(),
                             MemberMeta.StandInState.NONE,
-                            new MemberMeta.Takeovers(false, written, false));
+                            new MemberMeta.Takeovers(false, written, false, false));
                     assertEquals(
                             Duration.ofMillis(read),
                             FailoverTime.of(MemberMetaCodec.decode(MemberMetaCodec.encode(meta))

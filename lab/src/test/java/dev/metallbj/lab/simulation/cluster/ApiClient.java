@@ -4,7 +4,13 @@ import dev.metallbj.config.Config;
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpRange;
+import dev.metallbj.config.LabelSelector;
+import dev.metallbj.config.LabelSelector.Operator;
+import dev.metallbj.config.LabelSelector.Requirement;
+import dev.metallbj.config.Layer2Advertisement;
+import dev.metallbj.config.Layer2Advertisement.PreferredNodes;
 import dev.metallbj.config.Pool;
+import dev.metallbj.election.NodeView;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.election.ServiceView.TrafficPolicy;
 import dev.metallbj.runtime.report.Move;
@@ -34,6 +40,24 @@ public final class ApiClient {
         cluster.setConfig(new Config(
                 List.of(new Pool("pool", Map.of(), List.of(range), true, false, Optional.empty())),
                 cluster.config().advertisements()));
+    }
+
+    /** Names the node in the advertisement's {@code preferredNodeSelectors}. Call it before the speakers start. */
+    public void prefer(String node) {
+        cluster.editNode(
+                cluster.node(node),
+                view -> new NodeView(node, Map.of("preferred", "true"), false, false, view.addresses()));
+        LabelSelector selector = new LabelSelector(List.of(new Requirement("preferred", Operator.IN, Set.of("true"))));
+        cluster.setConfig(new Config(
+                cluster.config().pools(),
+                List.of(new Layer2Advertisement(
+                        "all",
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(new PreferredNodes(1, selector))))));
     }
 
     /** Creates or replaces a Service without a home node, with ready Pods on these nodes. */

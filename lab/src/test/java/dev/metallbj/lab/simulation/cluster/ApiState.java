@@ -18,7 +18,9 @@ import java.util.TreeMap;
  * @param services by namespace/name
  */
 public record ApiState(
-        long revision, long countedRevision, SortedMap<String, NodeView> nodes,
+        long revision,
+        long countedRevision,
+        SortedMap<String, NodeView> nodes,
         Set<String> readyNodes,
         Set<String> readySpeakers,
         SortedMap<String, String> containers,
@@ -37,7 +39,7 @@ public record ApiState(
         return Objects.requireNonNull(services.get(key)).view();
     }
 
-    /** Whether these objects allow the node to announce the Service. A cordon only lowers a node's rank. */
+    /** Whether MetalLB's rules allow the node to announce the Service. A cordon only lowers a node's rank. */
     public boolean isEligible(String node, String service) {
         return services.containsKey(service)
                 && !node(node).isExcludedByLabel()
@@ -47,12 +49,20 @@ public record ApiState(
     }
 
     ApiState withNode(NodeView node) {
-        return new ApiState(revision + 1, revision + 1, with(nodes, node.name(), node), readyNodes, readySpeakers, containers, services);
+        return new ApiState(
+                revision + 1,
+                revision + 1,
+                with(nodes, node.name(), node),
+                readyNodes,
+                readySpeakers,
+                containers,
+                services);
     }
 
     ApiState withReadiness(Set<String> newNodes, Set<String> newSpeakers) {
         return new ApiState(
-                newNodes.equals(readyNodes) ? revision : revision + 1, newNodes.equals(readyNodes) ? countedRevision : revision + 1,
+                newNodes.equals(readyNodes) ? revision : revision + 1,
+                newNodes.equals(readyNodes) ? countedRevision : revision + 1,
                 nodes,
                 newNodes,
                 newSpeakers,
@@ -61,7 +71,14 @@ public record ApiState(
     }
 
     ApiState withContainer(String node, String status) {
-        return new ApiState( revision+1, countedRevision, nodes, readyNodes, readySpeakers, with(containers, node, status), services);
+        return new ApiState(
+                revision + 1,
+                countedRevision,
+                nodes,
+                readyNodes,
+                readySpeakers,
+                with(containers, node, status),
+                services);
     }
 
     /** A change that affects no election, such as that of an unrelated EndpointSlice. */
@@ -85,7 +102,8 @@ public record ApiState(
     }
 
     private ApiState with(String key, Service service) {
-        return new ApiState(revision + 1, revision + 1, nodes, readyNodes, readySpeakers, containers, with(services, key, service));
+        return new ApiState(
+                revision + 1, revision + 1, nodes, readyNodes, readySpeakers, containers, with(services, key, service));
     }
 
     private static <T> SortedMap<String, T> with(SortedMap<String, T> map, String key, T value) {

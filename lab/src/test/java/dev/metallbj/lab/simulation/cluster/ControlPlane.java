@@ -38,7 +38,9 @@ public final class ControlPlane {
     ControlPlane(Cluster cluster) {
         this.cluster = cluster;
         cluster.scheduler().every(SYNC_INTERVAL, this::sync);
-        if (!cluster.layout().has(Layout.Option.IDLE)) {cluster.scheduler().every(UNRELATED_CHANGE_INTERVAL, this::makeUnrelatedChange);}
+        if (!cluster.layout().has(Layout.Option.IDLE)) {
+            cluster.scheduler().every(UNRELATED_CHANGE_INTERVAL, this::makeUnrelatedChange);
+        }
     }
 
     /** The nodes of the Service's Pods. Changes to the list appear in the API with the next sync. */
@@ -75,7 +77,7 @@ public final class ControlPlane {
     Endpoints endpoints(String service) {
         Set<String> serving = new TreeSet<>(pods(service));
         serving.retainAll(cluster.api().state().readyNodes());
-serving.removeIf(node -> cluster.node(node).awaitsPlugin());
+        serving.removeIf(node -> cluster.node(node).awaitsPlugin());
         Set<String> ready = new TreeSet<>(serving);
         terminatingPods(service).forEach(ready::remove);
         return new Endpoints(!serving.isEmpty(), serving, ready);
@@ -99,7 +101,7 @@ serving.removeIf(node -> cluster.node(node).awaitsPlugin());
                 continue;
             }
             readyNodes.add(node.name());
-lastReadyAt.put(node.name(), cluster.scheduler().now());
+            lastReadyAt.put(node.name(), cluster.scheduler().now());
             if (node.sendsHeartbeats()
                     ? hasReadySpeaker(node)
                     : api.state().readySpeakers().contains(node.name())) {
@@ -122,7 +124,6 @@ lastReadyAt.put(node.name(), cluster.scheduler().now());
         });
     }
 
-    
     private void makeUnrelatedChange() {
         ApiServer api = cluster.api();
         if (api.isRunning()) {

@@ -2,6 +2,7 @@ package dev.metallbj.lab.simulation.cluster;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
+import dev.metallbj.election.ReadinessTracker;
 import dev.metallbj.lab.simulation.network.Frame;
 import dev.metallbj.lab.simulation.network.FrameRule;
 import dev.metallbj.lab.simulation.network.Kernel;
@@ -9,9 +10,11 @@ import dev.metallbj.lab.simulation.network.Network;
 import dev.metallbj.lab.simulation.network.Port;
 import dev.metallbj.lab.simulation.time.Scheduler;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 
@@ -33,8 +36,9 @@ public final class Node {
         PAUSED,
         NOT_FORWARDING,
         PLUGIN_PENDING,
-/** The kubelet and kube-proxy. */
-AGENTS_STOPPED, KERNEL_CHECKS_LOST,
+        /** The kubelet and kube-proxy. */
+        AGENTS_STOPPED,
+        KERNEL_CHECKS_LOST,
         NOT_READY
     }
 
@@ -49,6 +53,7 @@ AGENTS_STOPPED, KERNEL_CHECKS_LOST,
     private Optional<SimulatedSpeaker> speaker = Optional.empty();
     private int newestRules;
     private ApiState proxyView = ApiState.EMPTY;
+    private OptionalLong bootedAt = OptionalLong.empty();
     private long speakerStartedAt;
     private long speakerExitedAt;
     private int speakerStarts;
@@ -140,7 +145,8 @@ AGENTS_STOPPED, KERNEL_CHECKS_LOST,
     }
 
     void syncProxy() {
-        if (sendsHeartbeats()) { proxyView = cluster.api().state();
+        if (sendsHeartbeats()) {
+            proxyView = cluster.api().state();
         }
     }
 
@@ -152,6 +158,7 @@ AGENTS_STOPPED, KERNEL_CHECKS_LOST,
 
         return () -> {
             restorePower.run();
+            bootedAt = OptionalLong.of(cluster.scheduler().now());
             cables.forEach(Runnable::run);
             cluster.scheduler().after(bootTime, restoreStack);
         };
@@ -165,6 +172,12 @@ AGENTS_STOPPED, KERNEL_CHECKS_LOST,
             restorePower.run();
             cluster.scheduler().after(bootTime + pluginDelay, startPlugin);
         };
+    }
+
+    boolean hasJustBooted() {
+        return bootedAt.isPresent()
+                && ReadinessTracker.hasJustBooted(
+                        Duration.ofNanos(cluster.scheduler().now() - bootedAt.getAsLong()));
     }
 
     /** Whether the kubelet runs, but can start no Pod outside the host network yet. */

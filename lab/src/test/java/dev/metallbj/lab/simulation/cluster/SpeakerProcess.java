@@ -1,6 +1,7 @@
 package dev.metallbj.lab.simulation.cluster;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.election.ReadinessTracker;
 import dev.metallbj.lab.simulation.network.Frame;
 import dev.metallbj.lab.simulation.network.Port;
 import dev.metallbj.lab.simulation.time.Alarm;
@@ -122,6 +123,7 @@ final class SpeakerProcess implements SimulatedSpeaker {
                         standIn,
                         true,
                         failoverTime,
+                        node.hasJustBooted() ? ReadinessTracker.DEFAULT_BOOT_DELAY : Duration.ZERO,
                         newestRules),
                 new AnnouncerDependencies(
                         cache,

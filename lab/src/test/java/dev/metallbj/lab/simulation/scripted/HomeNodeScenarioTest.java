@@ -127,7 +127,7 @@ class HomeNodeScenarioTest {
         script.end("REBOOT n1");
         script.runIdle(60_000);
         script.end("REBOOT n2");
-        script.settle(5_000);
+        script.settle(Script.BOOT_DELAY + 5_000);
         assertEquals(before, script.owners());
 
         script.runIdle(130_000);
@@ -145,7 +145,7 @@ class HomeNodeScenarioTest {
         int moved = script.owners().indexOf("n3");
         String service = serviceOn("n3");
         script.begin("CONTROLLER_DOWN");
-        script.during(1_500, "REBOOT n2");
+        script.during(1_500, "CABLE n2 eth0");
         script.settle(5_000);
         script.api().setHome(service, "n2");
         script.run(2_000);

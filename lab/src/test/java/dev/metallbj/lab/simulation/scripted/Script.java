@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
+import dev.metallbj.election.ReadinessTracker;
 import dev.metallbj.election.ServiceView.TrafficPolicy;
 import dev.metallbj.lab.simulation.cluster.ApiClient;
 import dev.metallbj.lab.simulation.cluster.Cluster;
@@ -27,6 +28,9 @@ import java.util.SplittableRandom;
  * {@link Plan}. Times are in milliseconds. A logged error fails the test. Not thread-safe.
  */
 final class Script {
+    /** How long a node that has booted and is Ready takes no IP from another node. */
+    static final long BOOT_DELAY = ReadinessTracker.DEFAULT_BOOT_DELAY.toMillis();
+
     private static final int FIRST_SERVICE_HOST = 120;
     private static final int IDLE_SAMPLE_INTERVAL = 50;
 
@@ -123,7 +127,8 @@ final class Script {
     }
 
     void assertMovesPerIpAtMost(int limit) {
-        recorder.moves().forEach((ip, moves) -> assertTrue(moves.size() <= limit, () -> ip + ": " + moves));
+        recorder.moves()
+                .forEach((ip, moves) -> assertTrue(moves.size() <= limit, () -> ip + ": " + moves + "\n" + timeline));
     }
 
     void assertOutageAtMost(long millis) {

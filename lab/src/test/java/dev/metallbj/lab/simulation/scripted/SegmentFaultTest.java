@@ -163,6 +163,8 @@ class SegmentFaultTest {
         script.run(60_000, 5);
         assertEquals(0, script.countOwnedBy("n2"));
         script.end("NOT_READY n2");
+        script.runIdle(Script.BOOT_DELAY);
+        assertEquals(0, script.countOwnedBy("n2"));
         script.run(3_000);
         assertEquals(before, script.countOwnedBy("n2"));
         script.assertOutageAtMost(0);

@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Finds the nodes that the configuration allows to advertise a Service. Unlike {@link RouteRules}, it covers all nodes,
@@ -36,12 +37,20 @@ public record AdvertisingNodes(
 
     /** Returns the sorted names of the nodes that have a peer for one of these advertisements. */
     List<String> of(Collection<Advertisement> selected) {
+        return advertising(selected).map(NodeView::name).sorted().toList();
+    }
+
+    /** Returns whether a node without the {@code NetworkUnavailable} condition can advertise and serve all Services. */
+    boolean hasAvailableNode(Collection<Advertisement> selected, List<ServiceView> services) {
+        return advertising(selected)
+                .anyMatch(node -> !node.networkUnavailable()
+                        && services.stream().allMatch(service -> service.canServeFrom(node.name())));
+    }
+
+    private Stream<NodeView> advertising(Collection<Advertisement> selected) {
         return nodes.stream()
-                .filter(node -> !node.networkUnavailable() && (ignoreExcludeLabel || !node.isExcludedByLabel()))
-                .filter(node -> selected.stream().anyMatch(advertisement -> advertises(node, advertisement)))
-                .map(NodeView::name)
-                .sorted()
-                .toList();
+                .filter(node -> ignoreExcludeLabel || !node.isExcludedByLabel())
+                .filter(node -> selected.stream().anyMatch(advertisement -> advertises(node, advertisement)));
     }
 
     private boolean advertises(NodeView node, Advertisement advertisement) {

@@ -29,12 +29,16 @@ public record RouteRules(Config pools, BgpConfig config, NodeView node, boolean 
      *
      * @param before the Service's current announcement. It survives the deletion of its pool, because the Service keeps
      *     its IPs while a pool is replaced.
+     * @param hasAvailableNode tests whether a node without {@code NetworkUnavailable} can serve the Service. If none can, the
+     *     condition is ignored, because a network plugin also sets it during a harmless restart.
      */
-    public RouteDecision decide(ServiceView service, Optional<Announce> before) {
+    public RouteDecision decide(
+            ServiceView service, Optional<Announce> before, Predicate<ServiceView> hasAvailableNode) {
         Pool pool = pools.poolOf(service.ips(), service.assignedFrom()).orElse(null);
         if (pool != null) {
             return decide(
                     service,
+                    hasAvailableNode,
                     pool.name(),
                     advertisement -> advertisement.pools().contains(pool.name())
                             && service.ips().stream().allMatch(ip -> fits(advertisement, pool, ip)));
@@ -44,7 +48,8 @@ public record RouteRules(Config pools, BgpConfig config, NodeView node, boolean 
         }
         List<String> kept =
                 before.get().advertisements().stream().map(Advertisement::name).toList();
-        return decide(service, before.get().pool(), advertisement -> kept.contains(advertisement.name()));
+        return decide(
+                service, hasAvailableNode, before.get().pool(), advertisement -> kept.contains(advertisement.name()));
     }
 
     /** An aggregate that is larger than the IP's entry would attract traffic for addresses outside the pool. */
@@ -58,7 +63,11 @@ public record RouteRules(Config pools, BgpConfig config, NodeView node, boolean 
         return entries.isEmpty() || !entries.stream().allMatch(advertisement::exceeds);
     }
 
-    private RouteDecision decide(ServiceView service, String pool, Predicate<Advertisement> isOfPool) {
+    private RouteDecision decide(
+            ServiceView service,
+            Predicate<ServiceView> hasAvailableNode,
+            String pool,
+            Predicate<Advertisement> isOfPool) {
         List<Advertisement> matching = new ArrayList<>(config.advertisements());
         matching.removeIf(isOfPool.negate());
         if (matching.isEmpty()) {
@@ -69,7 +78,7 @@ public record RouteRules(Config pools, BgpConfig config, NodeView node, boolean 
         if (matching.isEmpty()) {
             return new Withhold("noMatchingAdvertisement");
         }
-        if (node.networkUnavailable()) {
+        if (node.networkUnavailable() && hasAvailableNode.test(service)) {
             return new Withhold("nodeNetworkUnavailable");
         }
         if (!ignoreExcludeLabel && node.isExcludedByLabel()) {

@@ -52,6 +52,7 @@ final class SharedIpRoute {
     private final Map<String, Sharer> sharers = new HashMap<>();
     private Set<String> selected = Set.of();
     private Verdict verdict = Verdict.ADVERTISE;
+    private boolean hasAvailableNode = true;
     private long holdEnd = NEVER;
 
     /** When each Service that is left out gets its Warning; {@link #NEVER} once that time has passed. */
@@ -77,6 +78,11 @@ final class SharedIpRoute {
 
     Verdict verdict() {
         return verdict;
+    }
+
+    /** See {@link AdvertisingNodes#hasAvailableNode}; it applies to the selected Services. */
+    boolean hasAvailableNode() {
+        return hasAvailableNode;
     }
 
     /** Returns whether any of the Services needs a local endpoint. */
@@ -106,6 +112,7 @@ final class SharedIpRoute {
         List<String> nodes = services.isEmpty() ? List.of() : eligible.of(advertisements);
         List<ServiceView> chosen = select(services, nodes, now);
         selected = chosen.stream().map(ServiceView::key).collect(Collectors.toSet());
+        hasAvailableNode = chosen.isEmpty() || eligible.hasAvailableNode(advertisements, chosen);
         if (!serves(node, chosen)) {
             verdict = Verdict.WITHHOLD;
         } else {

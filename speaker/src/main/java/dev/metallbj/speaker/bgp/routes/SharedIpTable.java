@@ -15,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Restricts the route of a shared IP to the nodes that can serve its Services. Services without a sharing key cost
@@ -72,15 +73,16 @@ public final class SharedIpTable {
     /**
      * Processes the changes since the last call, and the timers.
      *
-     * @param again receives the Services for which {@link #restrict} has a new result
+     * @param again receives the Services for which {@link #restrict} or {@link #hasAvailableNode} has a new result
      * @param warnings receives the Service and the message of each Warning that this speaker has to emit
      */
     public void evaluate(long now, Consumer<String> again, BiConsumer<String, String> warnings) {
         withTimer.stream().filter(route -> route.nextDue() <= now).forEach(changed::add);
         for (SharedIpRoute route : changed) {
             Verdict before = route.verdict();
+            boolean hadAvailableNode = route.hasAvailableNode();
             route.evaluate(eligible.orElseThrow(), now, warnings);
-            if (route.verdict() != before) {
+            if (route.verdict() != before || route.hasAvailableNode() != hadAvailableNode) {
                 route.services().forEach(again);
             }
             if (route.nextDue() == SharedIpRoute.NEVER) {
@@ -102,10 +104,8 @@ public final class SharedIpTable {
         if (!(decision instanceof Announce announce) || byIp.isEmpty()) {
             return decision;
         }
-        List<Verdict> verdicts = announce.ips().stream()
-                .flatMap(ip -> Optional.ofNullable(byIp.get(ip)).stream())
-                .map(SharedIpRoute::verdict)
-                .toList();
+        List<Verdict> verdicts =
+                routesOf(announce.ips()).map(SharedIpRoute::verdict).toList();
         if (verdicts.contains(Verdict.WITHHOLD)) {
             return WITHHELD;
         }
@@ -114,12 +114,20 @@ public final class SharedIpTable {
                 : announce;
     }
 
+    /** Returns whether a node without {@code NetworkUnavailable} can serve the Service, and those that share its IPs. */
+    public boolean hasAvailableNode(ServiceView service) {
+        AdvertisingNodes nodes = eligible.orElseThrow();
+        return nodes.hasAvailableNode(nodes.advertisementsOf(service), List.of(service))
+                && routesOf(service.ips()).allMatch(SharedIpRoute::hasAvailableNode);
+    }
+
+    private Stream<SharedIpRoute> routesOf(List<IpAddress> ips) {
+        return ips.stream().flatMap(ip -> Optional.ofNullable(byIp.get(ip)).stream());
+    }
+
     /** Returns whether the Service, or another one with the same IP, needs a local endpoint. */
     public boolean needsLocalEndpoint(ServiceView service) {
         return service.trafficPolicy() == ServiceView.TrafficPolicy.LOCAL
-                || service.sharesIp()
-                        && service.ips().stream()
-                                .flatMap(ip -> Optional.ofNullable(byIp.get(ip)).stream())
-                                .anyMatch(SharedIpRoute::hasLocalService);
+                || service.sharesIp() && routesOf(service.ips()).anyMatch(SharedIpRoute::hasLocalService);
     }
 }

@@ -5,13 +5,16 @@ import dev.metallbj.election.Members;
 import dev.metallbj.election.NodeReachability;
 import dev.metallbj.election.NodeReachability.ReachableInterface;
 import dev.metallbj.election.NodeSnapshot;
+import dev.metallbj.election.ReadinessTracker;
 import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.speaker.layer2.ownership.ClusterView;
+import dev.metallbj.speaker.layer2.ownership.ElectionViews;
 import dev.metallbj.speaker.layer2.telemetry.AnnouncementLog;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -23,6 +26,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Determines which speakers are live and which rule set they use for elections. Owned by the announcer's loop thread.
@@ -36,6 +41,12 @@ public final class LiveSpeakers {
     private final ClusterView cluster;
     private final AnnouncementLog log;
     private final RuleNegotiation negotiation;
+    private final ReadinessTracker readiness;
+    private long readinessDue = ReadinessTracker.NEVER;
+
+    /** The live speakers of NotReady nodes with which this one cannot exchange holdings. */
+    private Set<String> unresponsive = Set.of();
+
     private RuleNegotiation.NegotiatedRules rules = RuleNegotiation.OFF;
 
     /** The live MetalLB speakers, as last logged. */
@@ -54,14 +65,43 @@ public final class LiveSpeakers {
      *
      * @param ignoreExcludeLabel {@code --ignore-exclude-lb}
      * @param newestRules the highest rule set that this speaker supports
+     * @param bootDelay see {@link ReadinessTracker}
      */
     public LiveSpeakers(
-            String node, boolean ignoreExcludeLabel, int newestRules, ClusterView cluster, AnnouncementLog log) {
+            String node,
+            boolean ignoreExcludeLabel,
+            int newestRules,
+            Duration bootDelay,
+            ClusterView cluster,
+            AnnouncementLog log) {
         this.node = node;
         this.ignoreExcludeLabel = ignoreExcludeLabel;
         this.negotiation = new RuleNegotiation(newestRules);
+        this.readiness = new ReadinessTracker(bootDelay);
         this.cluster = cluster;
         this.log = log;
+    }
+
+    /**
+     * Follows the Nodes' Ready conditions. Call it in every loop iteration, before {@link #views}.
+     *
+     * @param haveNodesChanged whether a Node may have changed since the last call
+     * @param lacksHoldings tests whether only the election applies to a speaker (behaviour 7.1)
+     * @return whether the views may have changed
+     */
+    public boolean followReadiness(
+            boolean haveNodesChanged, GroupSnapshot group, Predicate<String> lacksHoldings, long now) {
+        boolean isDue = haveNodesChanged || now >= nextDue();
+        if (isDue) {
+            readiness.follow(cluster.notReadyNodes(), cluster.hasBeenReady(), now);
+            readinessDue = readiness.nextDue(now);
+        }
+        Set<String> before = unresponsive;
+        Set<String> notReady = readiness.recentlyNotReady();
+        unresponsive = notReady.isEmpty()
+                ? notReady
+                : notReady.stream().filter(group::isLive).filter(lacksHoldings).collect(Collectors.toSet());
+        return isDue || !unresponsive.equals(before);
     }
 
     /**
@@ -70,7 +110,26 @@ public final class LiveSpeakers {
      * @param own this speaker's metadata
      * @param leaving whether this node is no longer a candidate
      */
-    public NodeSnapshot snapshot(GroupSnapshot group, MemberMeta own, boolean leaving, long now) {
+    public ElectionViews views(GroupSnapshot group, MemberMeta own, boolean leaving, long now) {
+        NodeSnapshot current =
+                snapshot(group, own, leaving, now).withNotReady(responsive(readiness.recentlyNotReady()));
+        return new ElectionViews(
+                current,
+                withoutFailures(current, group, own),
+                current.withoutDoubts(responsive(readiness.lastinglyNotReady())));
+    }
+
+    /** An unresponsive speaker may have read neither its Node's condition nor a takeover, so both nodes would announce. */
+    private Set<String> responsive(Set<String> nodes) {
+        return nodes.stream().filter(name -> !unresponsive.contains(name)).collect(Collectors.toSet());
+    }
+
+    /** See {@link ReadinessTracker#isBooting}. */
+    public boolean isBooting(long now) {
+        return readiness.isBooting(now);
+    }
+
+    private NodeSnapshot snapshot(GroupSnapshot group, MemberMeta own, boolean leaving, long now) {
         if (group.phase() == Phase.OFF) {
             rules = RuleNegotiation.OFF;
             Members present = cluster.members();
@@ -92,8 +151,7 @@ public final class LiveSpeakers {
                 .withReach(reach(group, own, rules.rules().reportsHoldings()));
     }
 
-    /** Returns a copy of the last {@link #snapshot} in which no interface has failed. */
-    public NodeSnapshot withoutFailures(NodeSnapshot snapshot, GroupSnapshot group, MemberMeta own) {
+    private NodeSnapshot withoutFailures(NodeSnapshot snapshot, GroupSnapshot group, MemberMeta own) {
         boolean hasFailures =
                 own.hasFailedInterface() || group.peers().values().stream().anyMatch(Peer::hasFailedInterface);
         return hasFailures ? snapshot.withReach(reach(group, own, false)) : snapshot;
@@ -101,13 +159,16 @@ public final class LiveSpeakers {
 
     private Map<String, NodeReachability> reach(GroupSnapshot group, MemberMeta own, boolean countsFailures) {
         Map<String, NodeReachability> reach = new HashMap<>();
-        NodeReachability unimpaired = MetadataConverter.reach(own, false);
+        NodeReachability unimpaired = MetadataConverter.reach(own, rules.rules(), false);
         // What no other speaker can learn about this one must not affect the ranking.
-        reach.put(node, group.hasLive() ? MetadataConverter.reach(own, countsFailures) : unimpaired.started());
+        reach.put(
+                node,
+                group.hasLive() ? MetadataConverter.reach(own, rules.rules(), countsFailures) : unimpaired.started());
         pastInterfaces.keySet().retainAll(group.peers().keySet());
         group.peers()
                 .forEach((other, peer) -> peer.meta().ifPresent(meta -> {
-                    NodeReachability last = MetadataConverter.reach(meta, countsFailures && peer.isLive());
+                    NodeReachability last =
+                            MetadataConverter.reach(meta, rules.rules(), countsFailures && peer.isLive());
                     var past = pastInterfaces.computeIfAbsent(other, _ -> new LinkedHashMap<>());
                     last.interfaces().forEach(each -> remember(each, past, unimpaired));
                     reach.put(other, peer.isLive() ? last : lostReach(last, past.values(), unimpaired));
@@ -154,9 +215,9 @@ public final class LiveSpeakers {
         return rules.number();
     }
 
-    /** Returns when the rule set may change without a membership change, in monotonic nanoseconds. */
-    public long nextRuleCheck() {
-        return rules.recheckAt();
+    /** Returns when the {@link #views} may change although their inputs do not, in monotonic nanoseconds. */
+    public long nextDue() {
+        return Math.min(rules.recheckAt(), readinessDue);
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.metallbj.speaker.layer2.members;
 
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.election.NodeReachability;
+import dev.metallbj.election.RuleSet;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
 import dev.metallbj.speaker.membership.meta.MemberMeta.Reach;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ final class MetadataConverter {
      *
      * @param countsFailures whether to leave out its failed interfaces
      */
-    static NodeReachability reach(MemberMeta meta, boolean countsFailures) {
+    static NodeReachability reach(MemberMeta meta, RuleSet rules, boolean countsFailures) {
         boolean isWhole = !meta.truncated();
         List<NodeReachability.ReachableInterface> places =
                 new ArrayList<>(meta.interfaces().size());
@@ -38,13 +39,14 @@ final class MetadataConverter {
                     .ifPresent(there -> places.add(
                             new NodeReachability.ReachableInterface(one.name(), there.families(), there.networks())));
         }
-        return new NodeReachability(meta.starting(), isWhole, places);
+        return new NodeReachability(meta.isStartingUnder(rules), isWhole, places);
     }
 
     /** Returns whether both values give the same election results under any one rule set. */
     static boolean areEquivalent(MemberMeta one, MemberMeta other) {
         return one.truncated() == other.truncated()
                 && one.starting() == other.starting()
+                && one.takeovers().isBooting() == other.takeovers().isBooting()
                 && one.absence().isReplaced() == other.absence().isReplaced()
                 && one.takeovers().isLeaving() == other.takeovers().isLeaving()
                 && one.servicesFirst().equals(other.servicesFirst())

@@ -51,6 +51,7 @@ public final class OwnMetadataPublisher {
     private List<String> omitted = List.of();
     private Set<String> failed = Set.of();
     private boolean starting = true;
+    private boolean booting;
     private StandInState absence = StandInState.NONE;
     private boolean isLeaving;
     private GatewayDigests gateways = GatewayDigests.NONE;
@@ -75,6 +76,7 @@ public final class OwnMetadataPublisher {
      * @param gossipInterface the name of the interface that has the gossip address; empty if it is not known
      * @param config the pools and advertisements, which decide the interfaces to list if not all fit
      * @param isStarting whether its Node has not been Ready since this speaker started
+     * @param isBooting whether the node has just booted
      * @return whether election results may change
      */
     public boolean update(
@@ -83,13 +85,15 @@ public final class OwnMetadataPublisher {
             Set<String> failedInterfaces,
             String gossipInterface,
             Config config,
-            boolean isStarting) {
+            boolean isStarting,
+            boolean isBooting) {
         if (open.equals(known)
                 && failedInterfaces.equals(failed)
                 && addresses.equals(local)
                 && gossipInterface.equals(knownGossipInterface)
                 && config.equals(knownConfig)
-                && isStarting == starting) {
+                && isStarting == starting
+                && isBooting == booting) {
             return false;
         }
         known = open;
@@ -98,6 +102,7 @@ public final class OwnMetadataPublisher {
         knownGossipInterface = gossipInterface;
         knownConfig = config;
         starting = isStarting;
+        booting = isBooting;
         // The interfaces that are open for at least one family, by index.
         Map<Integer, Link> any = new TreeMap<>();
         for (IpFamily family : IpFamily.values()) {
@@ -209,7 +214,7 @@ public final class OwnMetadataPublisher {
                 starting,
                 servicesFirst,
                 absence,
-                new MemberMeta.Takeovers(isLeaving, failoverTime.gossiped(), failoverTime.isStarting()),
+                new MemberMeta.Takeovers(isLeaving, failoverTime.gossiped(), failoverTime.isStarting(), booting),
                 gateways);
     }
 

@@ -4,7 +4,6 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.Decision;
 import dev.metallbj.election.Election;
 import dev.metallbj.election.Interfaces;
-import dev.metallbj.election.Members;
 import dev.metallbj.election.NodeSnapshot;
 import dev.metallbj.election.RuleSet;
 import dev.metallbj.election.ServiceView;
@@ -14,6 +13,7 @@ import dev.metallbj.speaker.layer2.plan.Coverage;
 import dev.metallbj.speaker.layer2.probe.OpenInterfaces;
 import dev.metallbj.speaker.layer2.probe.Segments;
 import dev.metallbj.speaker.layer2.standin.StandIn;
+import dev.metallbj.speaker.layer2.sync.Knowledge;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
@@ -74,8 +74,7 @@ public final class AnnouncementPlanner {
     private final NewEndpointDelay newEndpoints = new NewEndpointDelay();
     private final NodeAddressPrecedence servicesFirst;
 
-    private NodeSnapshot nodes = new NodeSnapshot(List.of(), Members.EVERY_NODE, false, RuleSet.CLASSIC);
-    private NodeSnapshot withoutFailures = nodes;
+    private ElectionViews nodes = ElectionViews.NONE;
     private Network network = Network.NONE;
     private Set<String> speakerNodes = Set.of();
     private Set<String> predecessors = Set.of();
@@ -95,14 +94,10 @@ public final class AnnouncementPlanner {
         this.servicesFirst = new NodeAddressPrecedence(table.sharers);
     }
 
-    /**
-     * Uses these nodes and members from the next evaluation on.
-     *
-     * @param unimpaired the same snapshot, as if no interface had failed
-     */
-    public void follow(NodeSnapshot current, NodeSnapshot unimpaired, GroupSnapshot group) {
-        nodes = current;
-        withoutFailures = unimpaired;
+    /** Uses these nodes and members from the next evaluation on. */
+    public void follow(ElectionViews views, GroupSnapshot group) {
+        nodes = views;
+        NodeSnapshot current = views.current();
         servicesFirst.follow(current.addressesOfNodes(), group);
         followNodes();
         foreign.gateways.follow(
@@ -120,8 +115,7 @@ public final class AnnouncementPlanner {
     }
 
     private void followNodes() {
-        elections.follow(
-                nodes.withServicesFirst(servicesFirst.all()), withoutFailures.withServicesFirst(servicesFirst.all()));
+        elections.follow(nodes.withServicesFirst(servicesFirst.all()));
     }
 
     /**
@@ -244,6 +238,11 @@ public final class AnnouncementPlanner {
      */
     public void reportHoldings(boolean isEvaluated, long now, BiConsumer<String, HoldingReport> out) {
         context.sync.send(isEvaluated, isEvaluated && isSettled(), now, out);
+    }
+
+    /** Returns whether the speaker's holdings are neither known nor expected. */
+    public boolean lacksHoldingsOf(String speaker) {
+        return context.sync.knowledge(speaker) == Knowledge.NONE;
     }
 
     /** Returns this node's interfaces that have carrier, but pass nothing. */

@@ -7,7 +7,9 @@ import dev.metallbj.election.ServiceView;
 import dev.metallbj.speaker.layer2.standin.KubeletView;
 import dev.metallbj.speaker.membership.SpeakerPod;
 import java.util.Collection;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * The cached state of the cluster. The announcer looks up objects by key after each notification, so it needs no copy
@@ -44,11 +46,15 @@ public interface ClusterView extends KubeletView {
     /** Returns all nodes. */
     Collection<NodeView> nodes();
 
-    /**
-     * Returns whether this speaker's Node has been Ready since the speaker started, which shows that its network plugin
-     * and kube-proxy run. Once true, it stays true: a node keeps working if it only loses the API server or its kubelet
-     * restarts.
-     */
+    /** Returns the names of the nodes that Kubernetes reports as NotReady. */
+    default Set<String> notReadyNodes() {
+        return nodes().stream()
+                .map(NodeView::name)
+                .filter(name -> !isReady(name))
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns whether this speaker's Node has been Ready since the speaker started. Once true, it stays true. */
     boolean hasBeenReady();
 
     /**

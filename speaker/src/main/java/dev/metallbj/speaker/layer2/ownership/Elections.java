@@ -28,12 +28,12 @@ final class Elections {
     private final Map<Set<String>, NodeSnapshot> withExtraMembers = new HashMap<>();
 
     private final Map<Set<String>, NodeSnapshot> withOnlyMembers = new HashMap<>();
+    private final Map<Set<String>, NodeSnapshot> withoutDoubts = new HashMap<>();
 
     // Nearly all Services have the same placement as the previous one, and can share the object.
     private Optional<Placement> lastPlacement = Optional.empty();
-    private NodeSnapshot snapshot = new NodeSnapshot(List.of(), Members.EVERY_NODE, false, RuleSet.CLASSIC);
-
-    private NodeSnapshot withoutFailures = snapshot;
+    private ElectionViews views = ElectionViews.NONE;
+    private NodeSnapshot snapshot = views.current();
     private NodeSnapshot byApi = snapshot;
 
     // Every Service keeps a reference, so the object is replaced only when the nodes change.
@@ -43,22 +43,18 @@ final class Elections {
         this.cluster = cluster;
     }
 
-    /** Uses the snapshot from the next election on. */
-    void follow(NodeSnapshot current) {
-        follow(current, current);
-    }
-
-    /** @param unimpaired the same snapshot, as if no interface had failed */
-    void follow(NodeSnapshot current, NodeSnapshot unimpaired) {
-        snapshot = current;
-        withoutFailures = unimpaired;
-        byApi = current.withMembers(Members.EVERY_NODE)
+    /** Uses these views from the next election on. */
+    void follow(ElectionViews latest) {
+        views = latest;
+        snapshot = latest.current();
+        byApi = snapshot.withMembers(Members.EVERY_NODE)
                 .withInterfacesUp(Map.of())
                 .withReach(Map.of());
         withExtraMembers.clear();
         withOnlyMembers.clear();
-        if (!nodes.equals(current.nodeNames())) {
-            nodes = current.nodeNames();
+        withoutDoubts.clear();
+        if (!nodes.equals(snapshot.nodeNames())) {
+            nodes = snapshot.nodeNames();
         }
     }
 
@@ -99,17 +95,27 @@ final class Elections {
      * @param alsoLive the nodes that count as live whatever gossip reports
      */
     Decision decide(ServiceState service, ServiceView view, Set<String> alsoLive) {
-        return decideWith(with(alsoLive), service, view);
+        return decideWith(with(alsoLive, snapshot, withExtraMembers), service, view);
+    }
+
+    /** Returns whether {@link #decideWithoutDoubts} can differ from {@link #decide}. */
+    boolean hasDoubts() {
+        return views.withoutDoubts().isPresent();
+    }
+
+    /** Like {@link #decide}, but only what justifies a move lowers a node's rank. */
+    Decision decideWithoutDoubts(ServiceState service, ServiceView view, Set<String> alsoLive) {
+        return decideWith(with(alsoLive, views.withoutDoubts().orElse(snapshot), withoutDoubts), service, view);
     }
 
     /** Ranks only the given nodes. */
     Decision decideAmong(ServiceState service, ServiceView view, Set<String> live) {
-        return decideWith(cached(withOnlyMembers, live, () -> Members.of(live)), service, view);
+        return decideWith(cached(withOnlyMembers, live, () -> snapshot.withMembers(Members.of(live))), service, view);
     }
 
     /** Ranks the nodes as if no interface had failed. */
     Decision decideWithoutFailures(ServiceState service, ServiceView view) {
-        return decideWith(withoutFailures, service, view);
+        return decideWith(views.withoutFailures(), service, view);
     }
 
     /** Ranks the nodes by their API objects alone, as if every speaker and interface were up. */
@@ -135,24 +141,25 @@ final class Elections {
                 .orElse(Interfaces.NONE);
     }
 
-    private NodeSnapshot with(Set<String> alsoLive) {
+    private NodeSnapshot with(Set<String> alsoLive, NodeSnapshot base, Map<Set<String>, NodeSnapshot> cache) {
         if (alsoLive.stream().allMatch(this::isLive)) {
-            return snapshot;
+            return base;
         }
-        return cached(withExtraMembers, alsoLive, () -> {
-            Members members = snapshot.members();
+        return cached(cache, alsoLive, () -> {
+            Members members = base.members();
             for (String node : alsoLive) {
                 members = members.with(node);
             }
-            return members;
+            return base.withMembers(members);
         });
     }
 
-    private NodeSnapshot cached(Map<Set<String>, NodeSnapshot> cache, Set<String> key, Supplier<Members> members) {
+    private static NodeSnapshot cached(
+            Map<Set<String>, NodeSnapshot> cache, Set<String> key, Supplier<NodeSnapshot> factory) {
         if (cache.size() >= MAX_CACHED_SNAPSHOTS && !cache.containsKey(key)) {
             cache.clear();
         }
-        return cache.computeIfAbsent(key, _ -> snapshot.withMembers(members.get()));
+        return cache.computeIfAbsent(key, _ -> factory.get());
     }
 
     // An IP whose pool is deleted keeps its last advertisements until the status drops it (behaviour 6.8).

@@ -299,8 +299,10 @@ final class OwnershipRules {
     private Step stay(Held held, Optional<String> standsInFor, Tenure tenure) {
         boolean isFirst = first.equals(self);
         boolean isProvisional = tenure == Tenure.INITIAL && held.holding().isProvisional();
+        // Only a doubt about its node can outrank such an owner. As KEPT, its holding would be a provisional one.
+        boolean isElected = isFirst || tenure == Tenure.INITIAL && standsInFor.isEmpty();
         Holding holding =
-                holding(held, isFirst && !isProvisional ? Standing.ELECTED : Standing.KEPT, standsInFor, tenure);
+                holding(held, isElected && !isProvisional ? Standing.ELECTED : Standing.KEPT, standsInFor, tenure);
         Step step = Step.to(
                 new Announcing(holding, situation.home()),
                 isFirst ? "this node ranks first" : "nothing asks for a move");

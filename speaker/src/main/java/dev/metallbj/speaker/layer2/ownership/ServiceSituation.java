@@ -46,7 +46,7 @@ final class ServiceSituation implements Situation {
         this.provenMembers = proven.isEmpty()
                 ? proven
                 : sides.equal().stream().filter(context.proofs::hasSameView).collect(Collectors.toSet());
-        Decision elected = proven.isEmpty() ? ownSide : electWithProofs();
+        Decision elected = proven.isEmpty() ? ownSide : electWithProofs(ownSide);
         if (elected instanceof Decision.Unannounced && service.isHeld()) {
             // A speaker that is cut off or has an older view does not take over, so this one continues to reply.
             elected = context.elections.decide(service, view, context.proofs.audible(now));
@@ -66,12 +66,14 @@ final class ServiceSituation implements Situation {
         return nodes.isEmpty() || !nodes.stream().allMatch(context.proofs::isOutOfReach);
     }
 
-    private Decision electWithProofs() {
+    private Decision electWithProofs(Decision ownSide) {
         if (!sides.better().isEmpty()
                 && context.elections.decideAmong(service, view, sides.better()) instanceof Decision.Announce others) {
             return others;
         }
-        return context.elections.decide(service, view, provenMembers);
+        // Proven speakers exchange neither metadata nor holdings, so they could not agree on a doubt or keep an IP
+        // despite one.
+        return provenMembers.isEmpty() ? ownSide : context.elections.decideWithoutDoubts(service, view, provenMembers);
     }
 
     private boolean needsStandIn() {
@@ -216,13 +218,17 @@ final class ServiceSituation implements Situation {
 
     @Override
     public boolean hasFailed(String node) {
-        return !isMember(node) || hasFailedInterface(node) || hasLostInterface(node);
+        return !isMember(node) || hasFailedInterface(node) || hasLostRankByFault(node);
     }
 
-    /** The API objects still elect such a node, so only the interfaces that it gossips can have lowered its rank. */
-    private boolean hasLostInterface(String node) {
+    /** If the API objects still elect the node, only the interfaces that it gossips can have lowered its rank. */
+    private boolean hasLostRankByFault(String node) {
         return context.group.meta(node).filter(meta -> !meta.starting()).isPresent()
-                && context.elections.decideByApi(service, view).winnerIfAny().equals(Optional.of(node));
+                && (!context.cluster.isReady(node)
+                        || context.elections
+                                .decideByApi(service, view)
+                                .winnerIfAny()
+                                .equals(Optional.of(node)));
     }
 
     @Override
@@ -239,7 +245,12 @@ final class ServiceSituation implements Situation {
     public boolean keeps(String node, Tenure tenure) {
         Set<String> members = new HashSet<>(provenMembers);
         members.add(node);
-        return keeps(node, tenure, counted -> context.elections.decide(service, counted, members));
+        return keeps(node, tenure, counted -> context.elections.decide(service, counted, members))
+                || context.elections.hasDoubts()
+                        && keeps(
+                                node,
+                                tenure,
+                                counted -> context.elections.decideWithoutDoubts(service, counted, members));
     }
 
     private boolean keeps(String node, Tenure tenure, Function<ServiceView, Decision> election) {

@@ -3,6 +3,7 @@ package dev.metallbj.speaker.membership.meta;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.NetworkDigest;
+import dev.metallbj.election.RuleSet;
 import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -45,9 +46,11 @@ public record MemberMeta(
      * @param isLeaving whether it is exiting, and stays a member only to learn when its IPs have been taken over
      * @param failoverMillis how long it may be silent before it is declared dead; 0 for the default
      * @param isBusyStarting whether it has not finished its startup work, and may respond slowly
+     * @param isBooting whether its node has just booted. Rule set 7 ranks that like {@link MemberMeta#starting}; older ones
+     *     must not, because they would move the IPs that the node already has
      */
-    public record Takeovers(boolean isLeaving, long failoverMillis, boolean isBusyStarting) {
-        public static final Takeovers NONE = new Takeovers(false, 0, false);
+    public record Takeovers(boolean isLeaving, long failoverMillis, boolean isBusyStarting, boolean isBooting) {
+        public static final Takeovers NONE = new Takeovers(false, 0, false, false);
     }
 
     /**
@@ -146,6 +149,11 @@ public record MemberMeta(
     /** Returns whether the speaker sends and accepts {@link HoldingReport}s, which it does from rule set 5 on. */
     public boolean reportsHoldings() {
         return newestRules >= FIRST_RULE_SET_WITH_HOLDINGS;
+    }
+
+    /** Returns whether the node ranks as starting under these rules. */
+    public boolean isStartingUnder(RuleSet rules) {
+        return starting || takeovers.isBooting && rules.ranksByForwarding();
     }
 
     /** Returns whether the speaker reports any failed interface. */

@@ -51,6 +51,7 @@ public final class MemberMetaCodec {
     private static final int TAG_FAILOVER_TIME = 11;
     private static final int TAG_NEXT_HOPS = 12;
     private static final int TAG_CLAIMED_BY_ROUTER = 13;
+    private static final int TAG_BOOTING = 14;
 
     private static final int FLAG_ANNOUNCED_ALONE = 1;
     private static final int FLAG_TRUNCATED = 2;
@@ -119,6 +120,10 @@ public final class MemberMetaCodec {
         int end = writeStandsIn(
                 buffer, HEADER_LENGTH + FLAGS_FIELD_LENGTH, meta.absence().standsInFor());
         end = writeNumber(buffer, end, TAG_FAILOVER_TIME, meta.takeovers().failoverMillis());
+        if (meta.takeovers().isBooting()) {
+            buffer[end] = TAG_BOOTING;
+            end += FIELD_HEADER_LENGTH;
+        }
         boolean truncated = meta.truncated();
         List<Interface> listed = new ArrayList<>(meta.interfaces().size());
         for (Interface entry : meta.interfaces()) {
@@ -303,6 +308,7 @@ public final class MemberMetaCodec {
         private boolean replaced;
         private boolean isLeaving;
         private boolean isBusyStarting;
+        private boolean isBooting;
         private long failoverMillis;
         private final Map<Integer, IpAddress> addresses = new HashMap<>();
         private final Set<Integer> failed = new HashSet<>();
@@ -342,7 +348,7 @@ public final class MemberMetaCodec {
                     starting,
                     servicesFirst,
                     new StandInState(replaced, standsInFor),
-                    new MemberMeta.Takeovers(isLeaving, failoverMillis, isBusyStarting),
+                    new MemberMeta.Takeovers(isLeaving, failoverMillis, isBusyStarting, isBooting),
                     new MemberMeta.GatewayDigests(nextHops, claimedByRouter));
         }
 
@@ -359,6 +365,8 @@ public final class MemberMetaCodec {
                 replaced |= (bytes[at] & FLAG_REPLACED) != 0;
                 isLeaving |= (bytes[at] & FLAG_LEAVING) != 0;
                 isBusyStarting |= (bytes[at] & FLAG_BUSY_STARTING) != 0;
+            } else if (tag == TAG_BOOTING) {
+                isBooting = true;
             } else if (tag == TAG_FAILOVER_TIME && length >= Long.BYTES) {
                 failoverMillis = ByteBuffer.wrap(bytes).getLong(at);
             } else if (tag == TAG_FAILED && length > 0) {

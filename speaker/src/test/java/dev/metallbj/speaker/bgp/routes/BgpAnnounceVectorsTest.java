@@ -97,7 +97,8 @@ class BgpAnnounceVectorsTest {
                     + service.path("name").asText();
             String expected = expect.path("services").path(key).asText();
             if (!expected.equals("conflictingAdvertisements")) {
-                RouteDecision decision = rules.decide(view(service), Optional.empty());
+                // MetalLB withdraws for NetworkUnavailable as if another node could always serve.
+                RouteDecision decision = rules.decide(view(service), Optional.empty(), _ -> true);
                 assertEquals(
                         expected,
                         decision instanceof RouteDecision.Withhold(String reason) ? reason : "announce",

@@ -40,6 +40,7 @@ class RouteRulesTest {
     private final RouteTable table = new RouteTable();
     private NodeView node = new NodeView("worker", Map.of("rack", "a"), false, false);
     private boolean ignoreExcludeLabel;
+    private boolean hasAvailableNode = true;
     private Optional<IpAddress> uncarried = Optional.empty();
     private TrafficPolicy policy = TrafficPolicy.CLUSTER;
     private Endpoints endpoints = new Endpoints(true, Set.of("elsewhere"));
@@ -73,6 +74,15 @@ class RouteRulesTest {
         node = new NodeView("worker", Map.of(NodeView.EXCLUDE_LABEL, ""), false, false);
         assertEquals("nodeLabeledExcludeBalancers", decide(IPV4));
         ignoreExcludeLabel = true;
+        assertEquals("announce", decide(IPV4));
+    }
+
+    @Test
+    void anUnavailableNodeAnnouncesWhatNoOtherNodeCanServe() {
+        advertisement("edge", "");
+        node = new NodeView("worker", Map.of(), true, false);
+        assertEquals("nodeNetworkUnavailable", decide(IPV4));
+        hasAvailableNode = false;
         assertEquals("announce", decide(IPV4));
     }
 
@@ -231,7 +241,7 @@ class RouteRulesTest {
                 Stream.of(ips).map(IpAddress::parse).toList(),
                 endpoints);
         RouteRules rules = new RouteRules(pools, parsed.config(), node, ignoreExcludeLabel);
-        RouteDecision decision = rules.decide(service.withAssignedFrom("lan"), Optional.empty());
+        RouteDecision decision = rules.decide(service.withAssignedFrom("lan"), Optional.empty(), _ -> hasAvailableNode);
         uncarried =
                 decision instanceof RouteDecision.Announce announce ? rules.uncarriedIp(announce) : Optional.empty();
         table.configure(parsed.config());

@@ -117,7 +117,7 @@ class RouteTableTest {
                 List.of(IpAddress.parse(ip)),
                 new Endpoints(true, Set.of()));
         return new RouteRules(pools, config, new NodeView("node", Map.of(), false, false), false)
-                .decide(service, table.get("one"));
+                .decide(service, table.get("one"), _ -> true);
     }
 
     private static Advertisement advertisement(String name, int localPref) {

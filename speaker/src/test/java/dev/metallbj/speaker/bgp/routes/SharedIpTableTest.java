@@ -47,6 +47,7 @@ class SharedIpTableTest {
     /** The decisions of each node by Service. As in a speaker, only a notification updates them. */
     private final Map<String, Map<String, RouteDecision>> decisions = new TreeMap<>();
 
+    private Set<String> unavailable = Set.of();
     private long now;
 
     @BeforeEach
@@ -56,6 +57,20 @@ class SharedIpTableTest {
             decisions.put(node, new HashMap<>());
         }
         configure(NODES, List.of(), List.of(), List.of());
+    }
+
+    @Test
+    void anUnavailableNodeAdvertisesOnlyWhileNoOtherNodeServesAllServices() {
+        unavailable = Set.of("n1");
+        configure(NODES, List.of(), List.of(), List.of());
+        local("web", "n1");
+        assertEquals(List.of("n1"), advertising());
+        local("web", "n1", "n2");
+        assertEquals(List.of("n2"), advertising());
+        local("mail", "n1", "n3");
+        assertEquals(List.of("n1"), advertising());
+        local("mail", "n1", "n2");
+        assertEquals(List.of("n2"), advertising());
     }
 
     @Test
@@ -207,7 +222,9 @@ class SharedIpTableTest {
             table.evaluate(now, due::add, (service, message) -> warnings.add(node + " " + service + ": " + message));
             for (String service : due) {
                 ServiceView view = services.get(service);
-                RouteDecision alone = view != null && view.canServeFrom(node)
+                RouteDecision alone = view != null
+                                && view.canServeFrom(node)
+                                && !(unavailable.contains(node) && table.hasAvailableNode(view))
                         ? new Announce("pool", view.ips(), List.of(), List.of("router"), false)
                         : new RouteDecision.Withhold("noLocalEndpoints");
                 decisionsOf(node).put(service, table.restrict(alone));
@@ -222,7 +239,7 @@ class SharedIpTableTest {
                 List.of(new Advertisement("all", Set.of("pool"), nodes, selected, Set.of(), 32, 128, 0, List.of())),
                 Map.of("router", peerNodes),
                 up.stream()
-                        .map(name -> new NodeView(name, Map.of("name", name), false, false))
+                        .map(name -> new NodeView(name, Map.of("name", name), unavailable.contains(name), false))
                         .collect(Collectors.toSet()),
                 false);
         tables.values().forEach(table -> table.configure(eligible));

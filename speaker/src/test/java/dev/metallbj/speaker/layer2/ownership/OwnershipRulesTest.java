@@ -265,11 +265,20 @@ final class OwnershipRulesTest {
     }
 
     @Test
+    void anIpThatHasFailedOverIsReportedAsKept() {
+        Holding holding = new Holding(Standing.ELECTED, Tenure.FAILED_OVER, 0, Optional.empty());
+        state = new Announcing(holding, Optional.empty());
+        situation.ranking = OTHER_FIRST;
+        situation.keeping.add(SELF);
+        assertEquals(Standing.KEPT, stepToHolding().standing());
+    }
+
+    @Test
     void anOwnerKeepsIpsThatNeedNotMoveOnlyIfTheFirstNodeKnowsThat() {
         step();
         situation.ranking = OTHER_FIRST;
         situation.keeping.add(SELF);
-        assertEquals(Standing.KEPT, stepToHolding().standing());
+        assertEquals(Standing.ELECTED, stepToHolding().standing(), "a first owner's holding is not provisional");
 
         situation.knowledge.put(OTHER, Knowledge.NONE);
         assertReleaseEndsAfter(Duration.ofMillis(150));

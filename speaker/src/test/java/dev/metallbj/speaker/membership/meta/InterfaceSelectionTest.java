@@ -68,7 +68,7 @@ class InterfaceSelectionTest {
                 false,
                 Set.of(),
                 new StandInState(true, standsInFor),
-                new MemberMeta.Takeovers(false, 2_000, false));
+                new MemberMeta.Takeovers(false, 2_000, false, false));
         return MemberMetaCodec.decode(MemberMetaCodec.encode(meta)).orElseThrow();
     }
 

@@ -83,7 +83,19 @@ final class MemberMetaCodecTest {
                                 false,
                                 Set.of(),
                                 StandInState.NONE,
-                                new MemberMeta.Takeovers(false, 0x506, false))),
+                                new MemberMeta.Takeovers(false, 0x506, false, false))),
+                Arguments.of(
+                        "6d6c6a 01 07 07  01 01 00  0e 00",
+                        new MemberMeta(
+                                7,
+                                7,
+                                false,
+                                List.of(),
+                                false,
+                                false,
+                                Set.of(),
+                                MemberMeta.StandInState.NONE,
+                                new MemberMeta.Takeovers(false, 0, false, true))),
                 Arguments.of(
                         "6d6c6a 01 05 05  01 01 40  02 0a 02005e005301 65746830  02 0a 02005e005301 65746831  0a 01 01",
                         new MemberMeta(
@@ -95,7 +107,7 @@ final class MemberMetaCodecTest {
                                 false,
                                 Set.of(),
                                 StandInState.NONE,
-                                new MemberMeta.Takeovers(true, 0, false))),
+                                new MemberMeta.Takeovers(true, 0, false, false))),
                 Arguments.of(
                         "6d6c6a 01 06 06  01 01 02  02 0a 02005e005301 65746830  08 05 00 c6336407"
                                 + "  03 0b 03 18 c6336400 c0 b1a5822a",

@@ -122,7 +122,10 @@ final class MemberMetaFuzzTest {
                 servicesFirst,
                 random.nextBoolean() ? StandInState.NONE : absence(),
                 new MemberMeta.Takeovers(
-                        random.nextBoolean(), random.nextBoolean() ? 0 : random.nextLong(), random.nextBoolean()));
+                        random.nextBoolean(),
+                        random.nextBoolean() ? 0 : random.nextLong(),
+                        random.nextBoolean(),
+                        random.nextBoolean()));
     }
 
     private Optional<IpAddress> address() {
