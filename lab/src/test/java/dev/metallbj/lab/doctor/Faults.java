@@ -455,14 +455,13 @@ final class Faults {
                         .takes("node-c")
                         .mentions("node-c", "still has ready endpoints")
                         .fix(c -> c.node("node-c").host().plugIn()),
-                error("network-unavailable", "no-eligible-node")
+                warning("network-unavailable", "node-down")
                         .cause(c -> {
                             c.advertiseFrom("node-a");
                             c.node("node-a").setCondition("NetworkUnavailable", "True");
                         })
-                        .impact(OUTAGE)
-                        .mentions("node-a", "NetworkUnavailable")
-                        .notInMetric()
+                        .mentions("Node node-a has the condition NetworkUnavailable, but still announces")
+                        .suggests("network plugin")
                         .fix(c -> c.node("node-a").setCondition("NetworkUnavailable", "False"))
                         .cleanup(FaultCluster::restoreConfiguration),
                 error("crashing-speaker", "speaker-not-ready")

@@ -99,6 +99,8 @@ final class NodeChecks {
             if (!node.view().unschedulable() || !withEndpoints.isEmpty()) {
                 addNodeDown(context, node.name(), state, withEndpoints);
             }
+        } else if (state == State.RUNNING && node.view().networkUnavailable()) {
+            checkUnavailableNetwork(context, node.name());
         } else if (state == State.RUNNING
                 && !hasReported
                 && !context.metalLbNodes.contains(node.name())
@@ -109,28 +111,18 @@ final class NodeChecks {
         }
     }
 
-    /** The node keeps its IPs, although it may no longer follow the changes of their endpoints. */
+    /** The node keeps the IPs that no Ready node can serve, although it may no longer follow their endpoints. */
     private static void checkUnreadyAnnouncer(CheckContext context, NodeInfo node) {
         String name = node.name();
-        List<ServiceInfo> routed = context.snapshot.services().stream()
-                .filter(service -> context.bgp.sentRoutes(service).stream()
-                        .anyMatch(route -> route.node().equals(name)))
-                .toList();
+        List<ServiceInfo> routed = routedFrom(context, name);
         if (node.view().unschedulable() && routed.isEmpty()) {
             return;
         }
-        Stream<ServiceInfo> announced = context.snapshot.services().stream()
-                .filter(service ->
-                        context.snapshot.onDemand().announcements().getOrDefault(service.key(), List.of()).stream()
-                                .max(Comparator.comparing(Announcement::since))
-                                .filter(newest -> newest.node().equals(name))
-                                .isPresent());
-        long ips = Stream.concat(announced, routed.stream())
-                .flatMap(service -> service.addresses().stream())
-                .distinct()
-                .count();
+        long ips = countAnnouncedIps(context, name, routed);
         String text = "Node " + name + " is NotReady, but its speaker runs and "
-                + (ips == 0 ? "can still announce IPs" : "still announces " + Phrases.count(ips, "IP"))
+                + (ips == 0
+                        ? "can still announce the IPs that no Ready node can serve"
+                        : "still announces " + Phrases.count(ips, "IP"))
                 + ". If its kube-proxy has stopped or lost the API server, requests fail once a Service's Pods are replaced";
         String fix =
                 "repair the node, or cordon it, which moves its layer 2 IPs and breaks their connections: `kubectl cordon "
@@ -140,6 +132,37 @@ final class NodeChecks {
                                 : ". A speaker without the API server keeps its BGP routes, so shut down its sessions on the router");
         context.add(Cause.warning(ProblemCode.NODE_DOWN, ObjectName.node(name), text)
                 .fix(fix));
+    }
+
+    /** Such a node announces only what no other node can serve, so nothing else shows that requests may fail. */
+    private static void checkUnavailableNetwork(CheckContext context, String node) {
+        long ips = countAnnouncedIps(context, node, routedFrom(context, node));
+        if (ips > 0) {
+            String text = "Node " + node + " has the condition NetworkUnavailable, but still announces "
+                    + Phrases.count(ips, "IP") + ". Requests may fail, unless its network plugin is only restarting";
+            context.add(Cause.warning(ProblemCode.NODE_DOWN, ObjectName.node(node), text)
+                    .fix("repair the node's network plugin: `kubectl describe node " + node + "`"));
+        }
+    }
+
+    private static List<ServiceInfo> routedFrom(CheckContext context, String node) {
+        return context.snapshot.services().stream()
+                .filter(service -> context.bgp.sentRoutes(service).stream()
+                        .anyMatch(route -> route.node().equals(node)))
+                .toList();
+    }
+
+    private static long countAnnouncedIps(CheckContext context, String node, List<ServiceInfo> routed) {
+        Stream<ServiceInfo> announced = context.snapshot.services().stream()
+                .filter(service ->
+                        context.snapshot.onDemand().announcements().getOrDefault(service.key(), List.of()).stream()
+                                .max(Comparator.comparing(Announcement::since))
+                                .filter(newest -> newest.node().equals(node))
+                                .isPresent());
+        return Stream.concat(announced, routed.stream())
+                .flatMap(service -> service.addresses().stream())
+                .distinct()
+                .count();
     }
 
     /** Adds one problem for all speakers that have failed in the same way. */

@@ -10,6 +10,7 @@ import dev.metallbj.controller.status.snapshot.SpeakerReport.Settings;
 import dev.metallbj.election.Decision;
 import dev.metallbj.election.Election;
 import dev.metallbj.election.Endpoints;
+import dev.metallbj.election.Forwarding;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.election.Members;
 import dev.metallbj.election.NodeOrder;
@@ -17,7 +18,6 @@ import dev.metallbj.election.NodeReachability;
 import dev.metallbj.election.NodeSnapshot;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.election.Placement;
-import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.election.RuleSet;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.election.ServiceView.TrafficPolicy;
@@ -62,6 +62,7 @@ public final class ElectionModel {
         this.evacuated = evacuated;
         List<NodeView> views = new ArrayList<>();
         Set<String> members = new HashSet<>();
+        Set<String> notReady = new HashSet<>();
         snapshot.nodes().forEach((name, node) -> {
             NodeView view = node.view();
             boolean isCordoned = view.unschedulable() || name.equals(evacuated);
@@ -69,10 +70,13 @@ public final class ElectionModel {
             if ((health.hasLiveSpeaker(name) || assumedLive.contains(name)) && !(isDead && name.equals(evacuated))) {
                 members.add(name);
             }
+            if (!node.isReady()) {
+                notReady.add(name);
+            }
         });
         Map<String, SpeakerReport> reports = new HashMap<>(health.runningReports());
         assumedLive.forEach(node -> reports.put(node, snapshot.report(node)));
-        nodes = withReports(views, Members.of(members), reports, health);
+        nodes = withReports(views, Members.of(members), reports, health).withNotReady(notReady);
         for (ServiceInfo service : snapshot.services()) {
             if (service.sharesIp() && !service.addresses().isEmpty()) {
                 bySharedIp
@@ -98,8 +102,8 @@ public final class ElectionModel {
             }
         });
         int ruleSet = health.settings().mapToInt(Settings::ruleSet).min().orElse(UNREPORTED_RULE_SET);
-        RuleSet rules = new RuleNegotiation(ruleSet).decide(0, 0, Map.of()).rules();
-        return new NodeSnapshot(views, members, health.ignoresExcludeLabel(), rules)
+
+        return new NodeSnapshot(views, members, health.ignoresExcludeLabel(), RuleSet.of(ruleSet))
                 .withInterfacesUp(up)
                 .withReach(reach);
     }
@@ -107,6 +111,11 @@ public final class ElectionModel {
     /** Returns false if no speaker reports its settings, so that the defaults are assumed. */
     public boolean hasReportedSettings() {
         return health.settings().findAny().isPresent();
+    }
+
+    /** Returns how the node ranks by its ability to forward. */
+    public Forwarding forwarding(String node) {
+        return nodes.node(node).map(nodes::forwarding).orElse(Forwarding.EXPECTED);
     }
 
     public RuleSet rules() {

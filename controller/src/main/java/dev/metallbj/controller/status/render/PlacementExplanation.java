@@ -11,6 +11,7 @@ import dev.metallbj.controller.status.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.status.snapshot.ServiceInfo;
 import dev.metallbj.election.Decision;
 import dev.metallbj.election.Endpoints;
+import dev.metallbj.election.Forwarding;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.election.SharedIp;
 import java.util.ArrayList;
@@ -105,6 +106,9 @@ final class PlacementExplanation {
                 && decision.ranking().indexOf(actual) > 0) {
             return actual + " announces the IP away from its home node " + winner + ", as after a failover";
         }
+        if (decision.ranking().indexOf(actual) > 0 && election.forwarding(actual) == Forwarding.STARTING) {
+            return actual + " has just booted, and keeps the IP that it already has; " + winner + " is next";
+        }
         if (!actual.isEmpty() && !actual.equals(winner)) {
             return !diagnosis.nodes().hasLiveSpeaker(actual)
                     ? actual + " keeps the IP while its speaker restarts; " + winner + " is next"
@@ -135,6 +139,10 @@ final class PlacementExplanation {
         if (election.rules().readyEndpointsFirst() && ready.contains(winner) && !ready.contains(node)) {
             return ", but its Pods are terminating";
         }
+        Forwarding forwarding = election.forwarding(node);
+        if (forwarding.compareTo(election.forwarding(winner)) > 0) {
+            return ", but it " + forwarding.text();
+        }
         if (view(node).unschedulable() && !view(winner).unschedulable()) {
             return ", but it is cordoned";
         }
@@ -145,7 +153,7 @@ final class PlacementExplanation {
         if (shared.countServed(node) < shared.countServed(winner)) {
             return ", but it can serve fewer of the Services that share the IP";
         }
-        return hasHomes ? ", but it has no interface in the IP's subnet, or it has not been Ready yet" : "";
+        return hasHomes ? ", but it has no interface in the IP's subnet" : "";
     }
 
     private int weight(String node) {

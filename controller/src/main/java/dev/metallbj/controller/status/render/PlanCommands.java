@@ -120,6 +120,9 @@ public final class PlanCommands {
         if (winner.isEmpty() || winner.equals(node)) {
             return "";
         }
+        if (election.forwarding(node).compareTo(election.forwarding(winner)) > 0) {
+            return "the node " + election.forwarding(node).text();
+        }
         return election.rules().homes()
                 ? "other election rules take precedence, and they prefer " + winner
                 : "the rule set in use does not support home nodes";
