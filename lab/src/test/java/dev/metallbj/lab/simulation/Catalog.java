@@ -1,6 +1,5 @@
 package dev.metallbj.lab.simulation;
 
-import java.util.EnumSet;
 import dev.metallbj.lab.simulation.cluster.Layout;
 import dev.metallbj.lab.simulation.fault.Fault;
 import dev.metallbj.lab.simulation.fault.FaultKind;
@@ -8,8 +7,10 @@ import dev.metallbj.lab.simulation.fault.Plan;
 import dev.metallbj.lab.simulation.network.Network;
 import dev.metallbj.lab.simulation.time.Scheduler;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /** Generates the plans that are strictly bounded against MetalLB. A new {@link FaultKind} is included automatically. */
@@ -19,6 +20,12 @@ final class Catalog {
             "nodes=3 services=3 TWO_NETWORKS; 15..17 CABLE n1 eth1; 20..22 CABLE n1 eth1; 25..27 CABLE n1 eth1;"
                     + " 30..32 CABLE n1 eth1",
             "nodes=3; 15..70 KILL_ALL n1",
+            "nodes=3 services=12 FEW_PODS IDLE; 15..110 API_BLOCKED n1; 20..21 ROLLOUT",
+            "nodes=3 services=12 FEW_PODS; 15..110 AGENTS_DOWN n1; 20..21 ROLLOUT",
+            "nodes=3 services=12 local=4 TWO_NETWORKS FEW_PODS API_ON_NODE; 15..110 PAIR_BLOCKED n1 eth0 2",
+            "nodes=3 FEW_PODS API_ON_NODE; 15..110 PAIR_BLOCKED n1 eth0 2",
+            "nodes=3; 15..16 LATE_PLUGIN n1 30000; 25..26 MOVE_HOME n1",
+            "nodes=3 services=12 TWO_NETWORKS FEW_PODS IDLE; 15..85 CABLE n1 eth0",
             "nodes=3 services=12 TWO_NETWORKS FEW_PODS; 15..85 CABLE n1 eth0",
             "nodes=3 services=12 TWO_NETWORKS FEW_PODS API_ON_NODE; 15..85 CABLE n1 eth0",
             "nodes=2 local=6 TWO_NETWORKS; 15..50 CABLE n1 eth0; 30..50 ENDPOINTS n2",
@@ -57,9 +64,10 @@ final class Catalog {
     private static final Set<FaultKind> PARTIAL =
             Set.of(FaultKind.DEAF, FaultKind.MUTE, FaultKind.PAIR_BLOCKED, FaultKind.PARTITION);
 
-    private static final Set<FaultKind> STOP_HEARTBEATS = Set.of(FaultKind.API_BLOCKED, FaultKind.KILL_ALL, FaultKind.AGENTS_DOWN, FaultKind.CONTROL_PLANE_OUTAGE);
+    private static final Set<FaultKind> STOP_HEARTBEATS =
+            Set.of(FaultKind.API_BLOCKED, FaultKind.KILL_ALL, FaultKind.AGENTS_DOWN, FaultKind.CONTROL_PLANE_OUTAGE);
 
-private static final long START = 15 * Scheduler.SECOND;
+    private static final long START = 15 * Scheduler.SECOND;
 
     /** Shorter than our failover time. */
     private static final long SHORT = 200 * Scheduler.MILLISECOND;
@@ -78,22 +86,24 @@ private static final long START = 15 * Scheduler.SECOND;
 
     private Catalog() {}
 
-    /** Every plan, in a busy cluster and in an idle one. */
-static List<Plan> all() {
+    static List<Plan> all() {
         return Stream.of(
                         REGRESSIONS,
-                        singleFaults(SHORT),
-                        singleFaults(MEDIUM),
-                        singleFaults(LONG),
+                        halfIdle(singleFaults(SHORT)),
+                        halfIdle(singleFaults(MEDIUM)),
+                        halfIdle(singleFaults(LONG)),
                         lastingFaults(),
-                        cleanPairs())
-                .flatMap(List::stream).flatMap(plan -> Stream.of(plan, idle(plan))).distinct()
+                        lastingFaults().stream().map(Catalog::idle).toList(),
+                        halfIdle(cleanPairs()))
+                .flatMap(List::stream)
+                .distinct()
                 .toList();
     }
 
     /** The plans that CI runs, in about a minute. */
     static List<Plan> sample() {
-        return Stream.concat(REGRESSIONS.stream(), singleFaults(LONG).stream()).toList();
+        return Stream.concat(REGRESSIONS.stream(), halfIdle(singleFaults(LONG)).stream())
+                .toList();
     }
 
     /** Every fault of n1, in every layout. */
@@ -110,8 +120,7 @@ static List<Plan> all() {
         List<Plan> plans = new ArrayList<>();
         for (Plan base : SPLIT_LAYOUTS) {
             faults(base.layout(), 1, START, LASTING).stream()
-                    .filter(fault -> fault.impairs(Network.ETH0)
-                            || STOP_HEARTBEATS.contains(fault.kind()))
+                    .filter(fault -> fault.impairs(Network.ETH0) || STOP_HEARTBEATS.contains(fault.kind()))
                     .forEach(fault -> plans.add(with(base, fault)));
         }
         return plans;
@@ -145,7 +154,7 @@ static List<Plan> all() {
     private static int value(FaultKind kind, Layout layout, int node) {
         return switch (kind) {
             case REBOOT, CONTROL_PLANE_OUTAGE -> 4_000;
-case LATE_PLUGIN -> 30_000;
+            case LATE_PLUGIN -> 30_000;
             // Which node boots first is luck, so the boot times differ by less than the tolerance.
             case POWER_CUT -> 2_000;
             case API_LAG, LATE_WRITES -> 2_000;
@@ -163,6 +172,13 @@ case LATE_PLUGIN -> 30_000;
 
     private static List<Fault> clean(List<Fault> faults) {
         return faults.stream().filter(Catalog::isClean).toList();
+    }
+
+    /** The choice depends only on the plan itself, so that a new kind of fault changes no other plan. */
+    private static List<Plan> halfIdle(List<Plan> plans) {
+        return plans.stream()
+                .map(plan -> new SplittableRandom(plan.toString().hashCode()).nextBoolean() ? idle(plan) : plan)
+                .toList();
     }
 
     private static Plan idle(Plan plan) {

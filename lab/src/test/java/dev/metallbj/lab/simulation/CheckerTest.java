@@ -91,6 +91,31 @@ class CheckerTest {
         assertFalse(summary.failures().isEmpty());
     }
 
+    /** Neither speaker reaches the API server, so no invariant demands a move. */
+    @Test
+    void anOutageThatNoSpeakerCanNoticeCountsAsDowntime() {
+        Outcome outcome =
+                History.runRandom(Plan.parse("nodes=2 services=8 TWO_NETWORKS FEW_PODS; 15..45 SWITCH_STALL eth0"));
+        assertEquals(List.of(Invariant.DOWNTIME, Invariant.LONG_OUTAGE), outcome.invariants());
+    }
+
+    @Test
+    void speakersThatLeaveIpsOnANodeWithStaleRulesFail() {
+        Outcome outcome = History.runRandom(
+                Plan.parse("nodes=3 older=3 rules=6 FEW_PODS; 15..110 AGENTS_DOWN n1; 20..21 ROLLOUT"));
+        assertEquals(List.of(Invariant.AVAILABLE), outcome.invariants());
+    }
+
+    @Test
+    void anAcceptedFailureExcusesOnlyItsOwnInvariants() {
+        Plan plan = AcceptedFailures.plans().getFirst();
+        Outcome known = History.runStrict(plan);
+        assertTrue(known.violation().isPresent());
+        assertFalse(AcceptedFailures.hasNewViolation(known));
+        List<Violation> other = List.of(new Violation(Invariant.SETTLED, "a new fault"));
+        assertTrue(AcceptedFailures.hasNewViolation(new Outcome(plan, 0, other, known.timeline(), known.comparison())));
+    }
+
     private static Comparison compare(String actual, String expected) {
         List<IpRecord> records = new ArrayList<>();
         History.run(

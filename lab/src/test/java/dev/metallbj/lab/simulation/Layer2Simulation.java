@@ -94,14 +94,15 @@ public final class Layer2Simulation {
                 .filter(plan -> filter.matcher(plan.toString()).find())
                 .toList();
         long failures = 0;
+        long violating = 0;
         for (Plan plan : plans) {
             Outcome outcome = History.runStrict(plan);
-            if (outcome.violation().isPresent()) {
-                failures++;
-                System.out.println("  " + outcome.headline());
-            }
+            printIfUnexpected(outcome);
+            violating += outcome.violation().isPresent() ? 1 : 0;
+            failures += AcceptedFailures.hasNewViolation(outcome) ? 1 : 0;
         }
-        System.out.println(plans.size() + " plans in the catalog, " + failures + " failed");
+        System.out.println(plans.size() + " plans in the catalog, " + (violating - failures) + " accepted failures, "
+                + failures + " new ones");
         return failures;
     }
 
@@ -114,13 +115,23 @@ public final class Layer2Simulation {
         long count = number("count", seconds > 0 ? Long.MAX_VALUE : Summary.FULL_SAMPLE);
         List<FaultKind> kinds = kinds();
         for (long seed = first; seed - first < count && System.nanoTime() - start < timeLimit; seed++) {
-            summary.add(History.runRandom(RandomPlan.of(seed, kinds)));
+            Outcome outcome = History.runRandom(RandomPlan.of(seed, kinds));
+            printIfUnexpected(outcome);
+            summary.add(outcome);
             if ((seed - first + 1) % PROGRESS_INTERVAL == 0) {
                 System.out.println(summary.totals() + " so far");
             }
         }
         System.out.println(summary.report());
         return summary.failures().size();
+    }
+
+    private static void printIfUnexpected(Outcome outcome) {
+        if (AcceptedFailures.hasNewViolation(outcome)) {
+            System.out.println("  " + outcome.headline());
+        } else if (AcceptedFailures.isOutdated(outcome)) {
+            System.out.println("  Better than in accepted-failures.txt: " + outcome.headline());
+        }
     }
 
     private static List<FaultKind> kinds() {

@@ -51,9 +51,14 @@ record Outcome(Plan plan, long duration, List<Violation> violations, Timeline ti
         return smallest;
     }
 
+    /** All violated invariants, in the order of their declaration. */
+    List<Invariant> invariants() {
+        return violations.stream().map(Violation::invariant).sorted().toList();
+    }
+
     /** The violation and the plan, in two lines. */
     String headline() {
-        return violation().map(Violation::toString).orElse("passed") + "\n    PLAN='" + plan + "'";
+        return violation().map(Violation::toString).orElse("passed") + " " + invariants() + "\n    PLAN='" + plan + "'";
     }
 
     @Override

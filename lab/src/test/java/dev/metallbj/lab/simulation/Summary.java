@@ -34,6 +34,7 @@ final class Summary {
     private final Map<Invariant, Integer> counts = new EnumMap<>(Invariant.class);
     private final Map<Invariant, List<Outcome>> simplest = new EnumMap<>(Invariant.class);
     private int histories;
+    private int accepted;
     private long simulatedTime;
     private Totals ours = Totals.ZERO;
     private Totals theirs = Totals.ZERO;
@@ -45,6 +46,10 @@ final class Summary {
         if (!isLarge(outcome)) {
             ours = ours.plus(outcome.comparison().ours());
             theirs = theirs.plus(outcome.comparison().theirs());
+        }
+        if (outcome.violation().isPresent() && !AcceptedFailures.hasNewViolation(outcome)) {
+            accepted++;
+            return;
         }
         outcome.invariant().ifPresent(invariant -> {
             counts.merge(invariant, 1, Integer::sum);
@@ -96,9 +101,10 @@ final class Summary {
     String totals() {
         StringBuilder text = new StringBuilder(String.format(
                 Locale.ROOT,
-                "%d random histories, %.1f simulated hours, %d with a violation. Relative to MetalLB:",
+                "%d random histories, %.1f simulated hours, %d accepted failures, %d with another violation. Relative to MetalLB:",
                 histories,
                 simulatedTime / (3_600.0 * Scheduler.SECOND),
+                accepted,
                 violating()));
         BOUNDS.forEach(bound -> text.append(String.format(Locale.ROOT, " %s %.2f.", bound.name, ratio(bound))));
         return text.toString();

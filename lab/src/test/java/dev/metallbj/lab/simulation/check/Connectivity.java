@@ -68,7 +68,8 @@ final class Connectivity {
     }
 
     private static boolean isCurrent(Cluster cluster, Node node) {
-        return node.reachesApi() || node.proxyView().countedRevision() == cluster.api().state().countedRevision();
+        return node.reachesApi()
+                || node.proxyView().countedRevision() == cluster.api().state().countedRevision();
     }
 
     /** Whether the node reaches neither the API server nor another speaker, while another node reaches the API server. */

@@ -17,9 +17,9 @@ public record Limits(long available, long unique, long correctCaches) {
     static final long SPLIT_CLUSTER_NETWORK = 7 * Scheduler.SECOND;
 
     /** How long a Node may be NotReady before its stale forwarding rules count against {@code available}. */
-static final long NOT_READY = 25 * Scheduler.SECOND;
+    static final long NOT_READY = 25 * Scheduler.SECOND;
 
-public static final Limits DEFAULT = new Limits(5 * Scheduler.SECOND, 3 * Scheduler.SECOND, 5 * Scheduler.SECOND);
+    public static final Limits DEFAULT = new Limits(5 * Scheduler.SECOND, 3 * Scheduler.SECOND, 5 * Scheduler.SECOND);
 
     /** For a dead uplink with carrier, and for two owners while gossip is blocked. */
     public static final Limits THREE_SECONDS =

@@ -13,7 +13,6 @@ import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Which nodes announce one IP on the clients' segment at one moment, and whether that serves the clients. */
@@ -40,7 +39,8 @@ public final class Observation {
     private final List<Reply> replies = new ArrayList<>(2);
     private final List<Node> reporters = new ArrayList<>(2);
 
-    Observation(Cluster cluster, String service, IpAddress ip, Standard standard) { this.standard = standard;
+    Observation(Cluster cluster, String service, IpAddress ip, Standard standard) {
+        this.standard = standard;
         this.cluster = cluster;
         this.service = service;
         this.ip = ip;
@@ -154,9 +154,16 @@ public final class Observation {
     /** A speaker with an outdated view cannot know that an endpoint is gone, whether or not it is a stand-in. */
     private boolean reachesPod(Node node, String key) {
         return reachesListedPod(node, key, node.proxyView())
-                || (excusesStaleRules(node) && replies.stream()
-                        .anyMatch(reply -> reply.receiver.equals(node)
-                                && reachesListedPod(node, key, reply.node.speaker().orElseThrow().view())));
+                || (excusesStaleRules(node)
+                        && replies.stream()
+                                .anyMatch(reply -> reply.receiver.equals(node)
+                                        && reachesListedPod(
+                                                node,
+                                                key,
+                                                reply.node
+                                                        .speaker()
+                                                        .orElseThrow()
+                                                        .view())));
     }
 
     private boolean reachesListedPod(Node node, String key, ApiState view) {

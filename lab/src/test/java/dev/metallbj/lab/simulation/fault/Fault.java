@@ -23,9 +23,8 @@ public record Fault(long start, long end, FaultKind kind, int node, Network netw
     static final long FOREVER = Long.MAX_VALUE / 2;
     static final int ALL_NODES = 0;
 
-/** The time that a node with {@link FaultKind#LATE_PLUGIN} needs until its speaker starts. */
-static final long BOOT_TIME = 4 * Scheduler.SECOND;
-
+    /** The time that a node with {@link FaultKind#LATE_PLUGIN} needs until its speaker starts. */
+    static final long BOOT_TIME = 4 * Scheduler.SECOND;
 
     private static final int NANOSECOND_DIGITS = 9;
 
@@ -70,11 +69,12 @@ static final long BOOT_TIME = 4 * Scheduler.SECOND;
 
     /** When the fault is over, including the time to boot. */
     public long recovery() {
-        return end + switch (kind) {
-            case REBOOT, POWER_CUT, CONTROL_PLANE_OUTAGE -> value * Scheduler.MILLISECOND;
-            case LATE_PLUGIN -> BOOT_TIME + value * Scheduler.MILLISECOND;
-            default -> 0;
-        };
+        return end
+                + switch (kind) {
+                    case REBOOT, POWER_CUT, CONTROL_PLANE_OUTAGE -> value * Scheduler.MILLISECOND;
+                    case LATE_PLUGIN -> BOOT_TIME + value * Scheduler.MILLISECOND;
+                    default -> 0;
+                };
     }
 
     /** Whether the fault applies to the node with this number, out of that many nodes. */

@@ -99,8 +99,8 @@ public final class FaultInjector {
             case REPLACE -> node.replaceSpeaker();
             case REBOOT -> node.powerOff(time);
             case LATE_PLUGIN -> node.powerOff(Fault.BOOT_TIME, time);
-case AGENTS_DOWN -> node.stopAgents();
-case KILL_ALL -> node.killAll();
+            case AGENTS_DOWN -> node.stopAgents();
+            case KILL_ALL -> node.killAll();
             case FREEZE ->
                 all(List.of(isolate(node), node.pauseSpeaker(), cluster.api().stopIfOn(node)));
             case CABLE -> port.disconnect();
@@ -131,10 +131,12 @@ case KILL_ALL -> node.killAll();
             case SWITCH_OFF -> each(segment.ports(), Port::disconnect);
             case POWER_CUT -> cutPower(time);
             case API_DOWN -> cluster.api().stop();
-            case CONTROL_PLANE_OUTAGE -> each(cluster.nodes(), one -> {
-                Runnable reconnect = block(one.managementPort(), Set.of(Traffic.API));
-                return () -> scheduler.after(time * one.number() / cluster.nodes().size(), reconnect);
-            });
+            case CONTROL_PLANE_OUTAGE ->
+                each(cluster.nodes(), one -> {
+                    Runnable reconnect = block(one.managementPort(), Set.of(Traffic.API));
+                    return () -> scheduler.after(
+                            time * one.number() / cluster.nodes().size(), reconnect);
+                });
             case ROLLOUT -> {
                 cluster.controlPlane().rollOut();
                 yield () -> {};
@@ -190,7 +192,8 @@ case KILL_ALL -> node.killAll();
                 node,
                 view -> new NodeView(
                         view.name(),
-                        kind == FaultKind.LABEL ? labels : view.labels(), kind == FaultKind.PLUGIN_RESTART ? isSet : view.networkUnavailable(),
+                        kind == FaultKind.LABEL ? labels : view.labels(),
+                        kind == FaultKind.PLUGIN_RESTART ? isSet : view.networkUnavailable(),
                         kind == FaultKind.CORDON ? isSet : view.unschedulable(),
                         view.addresses()));
     }

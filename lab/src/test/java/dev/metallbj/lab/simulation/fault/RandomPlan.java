@@ -141,7 +141,7 @@ public final class RandomPlan {
     private int value(FaultKind kind, int node) {
         return switch (kind) {
             case LATE_PLUGIN -> random.nextInt(1_000, 30_000);
-case REBOOT, POWER_CUT, CONTROL_PLANE_OUTAGE -> random.nextInt(1_000, 8_000);
+            case REBOOT, POWER_CUT, CONTROL_PLANE_OUTAGE -> random.nextInt(1_000, 8_000);
             case API_LAG, LATE_WRITES -> random.nextInt(200, 5_000);
             case DELAY -> random.nextInt(1, 21);
             case SLOW -> random.nextInt(50, 151);
