@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.lab.cluster.product.Installation;
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.run.Await;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -14,13 +13,14 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Cuts the node of a Service's only Pod off from the other nodes and the API server, with a firewall that passes ARP
- * and the client's traffic. The client must reach the Pod throughout, also after Kubernetes has marked it unready.
+ * Cuts a node off from the other nodes and the API server, with a firewall that passes ARP and the client's traffic. The
+ * client must reach the Service's only Pod on either side, also after Kubernetes has marked it unready.
  */
 @NeedsCluster
 @Tag("slow")
@@ -32,6 +32,8 @@ class SplitClusterNetworkE2eIT {
               chain out { type filter hook postrouting priority 0; oifname eth0 ip daddr != CLIENT drop; }
             }
             """;
+
+    private static final String REPAIR = "delete table ip split\n";
 
     /** Longer than the speakers need to react to a change in the API that only some of them have read. */
     private static final Duration WATCH_PERIOD = Duration.ofSeconds(12);
@@ -69,15 +71,7 @@ class SplitClusterNetworkE2eIT {
     @ParameterizedTest(name = "the speakers notice the split first: {0}")
     @ValueSource(booleans = {true, false})
     void theOnlyPodStaysReachableOnANodeThatIsCutOff(boolean staysReady) {
-        cluster.awaitReady(node);
-        assertTrue(Await.until(TIMEOUT, this::isEndpointReady), "the endpoint is ready");
-        assertTrue(Await.until(TIMEOUT, () -> installation.isReady("speaker", node)), "the speaker is ready");
-        installation.kubectl(
-                "annotate", "--overwrite", "service", Installation.SERVICE, "metallb.io/home=" + node.name());
-        installation.awaitAnnouncer(ip, node, TIMEOUT);
-        installation.get(ip);
-
-        nft(FIREWALL.replace("CLIENT", cluster.client().host().addresses().v4()));
+        moveIpToAndCutOff(node);
         try {
             if (staysReady) {
                 installation.kubectl("label", "node", node.name(), "example.com/changed=true");
@@ -94,8 +88,34 @@ class SplitClusterNetworkE2eIT {
                     () -> "the endpoint is still ready");
             assertReachable("while the endpoint is unready", () -> {});
         } finally {
-            nft("delete table ip split\n");
+            nft(node, REPAIR);
         }
+    }
+
+    /** No object changes until Kubernetes marks the Node as NotReady. */
+    @Test
+    void inAnIdleClusterTheIpLeavesANodeThatIsCutOffFromTheOnlyPod() {
+        ClusterNode other = cluster.nodes().stream()
+                .filter(each -> !each.equals(node))
+                .findFirst()
+                .orElseThrow();
+        moveIpToAndCutOff(other);
+        try {
+            assertTrue(Await.until(TIMEOUT, () -> !cluster.isReady(other)), "the node is NotReady");
+            Await.require(REQUEST_INTERVAL, WATCH_PERIOD, () -> request().equals(node.name()), this::request);
+            assertReachable("after the move", () -> {});
+        } finally {
+            nft(other, REPAIR);
+        }
+    }
+
+    private void moveIpToAndCutOff(ClusterNode announcer) {
+        installation.awaitReadySpeakers();
+        assertTrue(Await.until(TIMEOUT, this::isEndpointReady), "the endpoint is ready");
+        installation.moveTo(ip, announcer);
+        nft(
+                announcer,
+                FIREWALL.replace("CLIENT", cluster.client().host().addresses().v4()));
     }
 
     private void assertReachable(String when, Runnable meanwhile) {
@@ -107,14 +127,8 @@ class SplitClusterNetworkE2eIT {
         }
     }
 
-    /** Returns the node of the Pod that responds to a client without a cached MAC address, or the error. */
     private String request() {
-        cluster.client().flushNeighbors();
-        try {
-            return cluster.client().http(ip, Installation.PORT).body().strip();
-        } catch (IOException e) {
-            return e + "; ARP replies: " + cluster.client().resolve(ip);
-        }
+        return installation.getOnce(ip);
     }
 
     private void renewLease() {
@@ -144,8 +158,8 @@ class SplitClusterNetworkE2eIT {
                         endpoint -> Boolean.TRUE.equals(endpoint.getConditions().getReady()));
     }
 
-    private void nft(String rules) {
+    private static void nft(ClusterNode target, String rules) {
         Commands.runWithInput(
-                rules, "ip", "netns", "exec", node.host().namespace().name(), "nft", "-f", "-");
+                rules, "ip", "netns", "exec", target.host().namespace().name(), "nft", "-f", "-");
     }
 }

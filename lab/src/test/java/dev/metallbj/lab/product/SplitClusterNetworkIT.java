@@ -89,10 +89,9 @@ class SplitClusterNetworkIT {
         lab.segment().cutFromNodes(first.host());
         others.forEach(node -> lab.segment().cutFromControlPlane(node.host()));
         assertStayHome(ipsOf(others.getFirst()), WATCH_PERIOD);
-        makeUnrelatedChange();
-        cluster.await("the client reaches a Pod", ips, REACTION_TIME, this::reachesPod);
-
+        // The cluster is idle, so this is the first change after the cut.
         markNotReady(others);
+        cluster.await("the client reaches a Pod", ips, REACTION_TIME, this::reachesPod);
         assertReachPods();
     }
 
@@ -156,7 +155,7 @@ class SplitClusterNetworkIT {
         });
     }
 
-    /** Objects change all the time in a real cluster, which shows a speaker that its view is outdated. */
+    /** Objects change all the time in a busy cluster, which shows a speaker that its view is outdated. */
     private void makeUnrelatedChange() {
         others.getLast().label("example.com/changed-at", Long.toString(System.currentTimeMillis()));
     }

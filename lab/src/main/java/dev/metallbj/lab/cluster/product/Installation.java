@@ -164,6 +164,31 @@ public final class Installation {
                 TIMEOUT, "a response from http://" + ip + "/", () -> tryGet(ip), body -> body.startsWith("node-"));
     }
 
+    /** Returns the node of the Pod that responds to a client without a cached MAC address, or the error. */
+    public String getOnce(String ip) {
+        cluster.client().flushNeighbors();
+        try {
+            return cluster.client().http(ip, PORT).body().strip();
+        } catch (IOException e) {
+            return e + "; ARP replies: " + cluster.client().resolve(ip);
+        }
+    }
+
+    /** Makes the node the home of the sample Service, and waits until it serves the Service's IP. */
+    public void moveTo(String ip, ClusterNode node) {
+        kubectl("annotate", "--overwrite", "service", SERVICE, "metallb.io/home=" + node.name());
+        awaitAnnouncer(ip, node, TIMEOUT);
+        get(ip);
+    }
+
+    /** Waits until every node and its speaker Pod are ready. */
+    public void awaitReadySpeakers() {
+        for (ClusterNode node : cluster.nodes()) {
+            cluster.awaitReady(node);
+            Check.await(TIMEOUT, "a ready speaker on " + node, () -> isReady("speaker", node), ready -> ready);
+        }
+    }
+
     /**
      * A connection made before kube-proxy knows the IP stays in conntrack without a Pod for minutes. It uses its own
      * source ports, because a long-lived connection that reused its port would fail to open.
