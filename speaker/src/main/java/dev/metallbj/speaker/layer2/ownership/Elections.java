@@ -29,6 +29,7 @@ final class Elections {
 
     private final Map<Set<String>, NodeSnapshot> withOnlyMembers = new HashMap<>();
     private final Map<Set<String>, NodeSnapshot> withoutDoubts = new HashMap<>();
+    private final Map<Set<String>, NodeSnapshot> withoutDoubtsAmong = new HashMap<>();
 
     // Nearly all Services have the same placement as the previous one, and can share the object.
     private Optional<Placement> lastPlacement = Optional.empty();
@@ -53,6 +54,7 @@ final class Elections {
         withExtraMembers.clear();
         withOnlyMembers.clear();
         withoutDoubts.clear();
+        withoutDoubtsAmong.clear();
         if (!nodes.equals(snapshot.nodeNames())) {
             nodes = snapshot.nodeNames();
         }
@@ -106,6 +108,12 @@ final class Elections {
     /** Like {@link #decide}, but only what justifies a move lowers a node's rank. */
     Decision decideWithoutDoubts(ServiceState service, ServiceView view, Set<String> alsoLive) {
         return decideWith(with(alsoLive, views.withoutDoubts().orElse(snapshot), withoutDoubts), service, view);
+    }
+
+    /** Like {@link #decideWithoutDoubts}, for only the given nodes. */
+    Decision decideWithoutDoubtsAmong(ServiceState service, ServiceView view, Set<String> live) {
+        NodeSnapshot base = views.withoutDoubts().orElse(snapshot);
+        return decideWith(cached(withoutDoubtsAmong, live, () -> base.withMembers(Members.of(live))), service, view);
     }
 
     /** Ranks only the given nodes. */

@@ -246,11 +246,14 @@ final class ServiceSituation implements Situation {
         Set<String> members = new HashSet<>(provenMembers);
         members.add(node);
         return keeps(node, tenure, counted -> context.elections.decide(service, counted, members))
-                || context.elections.hasDoubts()
-                        && keeps(
-                                node,
-                                tenure,
-                                counted -> context.elections.decideWithoutDoubts(service, counted, members));
+                || context.elections.hasDoubts() && losesOnlyByDoubt(node, tenure, members);
+    }
+
+    /** Only the winner would get the IPs, so it does not matter how a third node would rank without doubts. */
+    private boolean losesOnlyByDoubt(String node, Tenure tenure, Set<String> members) {
+        Set<String> pair = new HashSet<>(Set.of(node));
+        context.elections.decide(service, view, members).winnerIfAny().ifPresent(pair::add);
+        return keeps(node, tenure, counted -> context.elections.decideWithoutDoubtsAmong(service, counted, pair));
     }
 
     private boolean keeps(String node, Tenure tenure, Function<ServiceView, Decision> election) {
