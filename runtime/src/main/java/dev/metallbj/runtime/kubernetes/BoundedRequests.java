@@ -85,7 +85,7 @@ public final class BoundedRequests {
         /** Also clears the interrupt, which must not affect the thread's later work. */
         synchronized void cancel() {
             cancelled = true;
-            timer.cancel(true);
+            timer.complete(null); // Unlike cancel(), this creates no exception.
             if (fired) {
                 Thread.interrupted();
             }

@@ -77,7 +77,7 @@ public final class TimedExchange implements AsyncBody {
 
     private volatile Future<?> pending = CompletableFuture.completedFuture(null);
     private volatile @Nullable AsyncBody source;
-    private volatile Future<?> timer = CompletableFuture.completedFuture(null);
+    private volatile CompletableFuture<Void> timer = CompletableFuture.completedFuture(null);
 
     /** Whether the consumer is waiting for data. The time that it spends on earlier data does not count as idle. */
     private volatile boolean waiting;
@@ -105,19 +105,19 @@ public final class TimedExchange implements AsyncBody {
         this.reader = reader;
         var _ = done.whenComplete((_, _) -> {
             this.consumer = null;
-            timer.cancel(true);
+            timer.complete(null);
         });
     }
 
     /** Sends the request. The result completes when the response headers arrive, or fails after {@code timeout}. */
     CompletableFuture<HttpResponse<AsyncBody>> start(Duration timeout, Sender sender) {
         // This does not wait for the reader thread, so it also cancels a request that is still queued there.
-        Future<?> deadline = schedule(Runnable::run, timeout.toNanos(), () -> {
+        CompletableFuture<Void> deadline = schedule(Runnable::run, timeout.toNanos(), () -> {
             if (source == null) {
                 fail(new HttpTimeoutException("the API server did not respond within " + seconds(timeout)));
             }
         });
-        var _ = response.whenComplete((_, _) -> deadline.cancel(true));
+        var _ = response.whenComplete((_, _) -> deadline.complete(null));
         send(sender);
         return response;
     }
@@ -266,7 +266,8 @@ public final class TimedExchange implements AsyncBody {
         });
     }
 
-    private static Future<?> schedule(Executor executor, long delayNanos, Runnable task) {
+    /** Completing the result stops the timer. Cancelling it would too, but creates two exceptions. */
+    private static CompletableFuture<Void> schedule(Executor executor, long delayNanos, Runnable task) {
         return Utils.schedule(executor, task, delayNanos, TimeUnit.NANOSECONDS);
     }
 
