@@ -217,7 +217,7 @@ public final class Clients {
     /** Registers only the classes in use, instead of scanning the class path for all Kubernetes models. */
     static KubernetesSerialization serialization() {
         ObjectMapper mapper = new ObjectMapper().registerModule(new StringDeduplicationModule());
-        KubernetesSerialization serialization = new KubernetesSerialization(mapper, false);
+        KubernetesSerialization serialization = new JsonSerialization(mapper);
         WATCHED_TYPES.forEach(serialization::registerKubernetesResource);
         return serialization;
     }

@@ -1,11 +1,10 @@
 package dev.metallbj.runtime.kubernetes.filter;
 
-import java.io.ByteArrayOutputStream;
+import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
@@ -31,7 +30,7 @@ final class MetadataFilter {
     static final int MAP_LIMIT = 32 * 1024;
 
     private static final byte[] METADATA = "metadata".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] METALLB_PREFIX = "metallb.".getBytes(StandardCharsets.US_ASCII);
+    private static final String METALLB_PREFIX = "metallb.";
     private static final Set<String> DROPPED_FIELDS = Set.of("managedFields", "ownerReferences");
     private static final Set<String> DROPPED_FIELDS_EXCEPT_OWNERS = Set.of("managedFields");
 
@@ -71,7 +70,8 @@ final class MetadataFilter {
     private boolean wroteMember;
     private boolean wroteMetadataMember;
     private int mapBytes;
-    private final ByteArrayOutputStream name = new ByteArrayOutputStream(64);
+    /** One character for each byte. */
+    private final StringBuilder name = new StringBuilder();
 
     private final JsonValueScanner value = new JsonValueScanner();
     private Action action = Action.KEPT;
@@ -80,7 +80,8 @@ final class MetadataFilter {
     /** The digest of the omitted part of a long value. */
     private Optional<MessageDigest> omitted = Optional.empty();
 
-    private ByteArrayOutputStream output = new ByteArrayOutputStream(0);
+    /** A ByteArrayOutputStream would take a lock for each byte. */
+    private ByteArrayBuilder output = new ByteArrayBuilder(0);
 
     private MetadataFilter(int objectDepth) {
         this.objectDepth = objectDepth;
@@ -115,7 +116,7 @@ final class MetadataFilter {
             begin = 0;
         }
         int end = begin + buffer.remaining();
-        output = new ByteArrayOutputStream(buffer.remaining());
+        output = new ByteArrayBuilder(buffer.remaining());
         int at = begin;
         while (at < end) {
             at = state == State.OUTSIDE ? copyUntilMetadata(bytes, at, end) : at + consume(bytes[at]);
@@ -189,7 +190,7 @@ final class MetadataFilter {
         switch (state) {
             case MEMBERS -> {
                 if (next == '"') {
-                    name.reset();
+                    name.setLength(0);
                     state = State.NAME;
                 } else if (next == '}') {
                     closeMap();
@@ -200,7 +201,7 @@ final class MetadataFilter {
                 if (next == '"') {
                     state = State.COLON;
                 } else {
-                    name.write(next);
+                    name.append((char) Byte.toUnsignedInt(next));
                 }
             }
             case COLON -> {
@@ -264,7 +265,7 @@ final class MetadataFilter {
     }
 
     private boolean opensMap() {
-        String member = name.toString(StandardCharsets.UTF_8);
+        String member = name.toString();
         if (!map.isEmpty() || !member.equals("labels") && !member.equals("annotations")) {
             return false;
         }
@@ -281,19 +282,13 @@ final class MetadataFilter {
     private Action action(byte first) {
         boolean annotation = map.equals("annotations");
         if (map.isEmpty()
-                ? droppedFields.contains(name.toString(StandardCharsets.UTF_8))
-                : mapBytes > MAP_LIMIT || annotation && !isMetallbAnnotation()) {
+                ? droppedFields.contains(name.toString())
+                : mapBytes > MAP_LIMIT || annotation && !name.toString().startsWith(METALLB_PREFIX)) {
             return Action.DROPPED;
         }
-        mapBytes += name.size();
+        mapBytes += name.length();
         writeName();
         return annotation && first == '"' ? Action.SHORTENED : Action.KEPT;
-    }
-
-    private boolean isMetallbAnnotation() {
-        byte[] bytes = name.toByteArray();
-        return bytes.length >= METALLB_PREFIX.length
-                && Arrays.equals(bytes, 0, METALLB_PREFIX.length, METALLB_PREFIX, 0, METALLB_PREFIX.length);
     }
 
     private void writeName() {
@@ -302,8 +297,7 @@ final class MetadataFilter {
         }
         wroteMember = true;
         output.write('"');
-        byte[] bytes = name.toByteArray();
-        output.write(bytes, 0, bytes.length);
+        output.write(name.toString().getBytes(StandardCharsets.ISO_8859_1));
         output.write('"');
         output.write(':');
     }
