@@ -11,6 +11,7 @@ import dev.metallbj.runtime.cli.UsageException;
 import dev.metallbj.runtime.http.Health;
 import dev.metallbj.runtime.http.HealthHttp;
 import dev.metallbj.runtime.http.MetricsHttp;
+import dev.metallbj.runtime.jvm.HeapAfterDeletions;
 import dev.metallbj.runtime.jvm.JvmSetup;
 import dev.metallbj.runtime.kubernetes.Clients;
 import dev.metallbj.runtime.kubernetes.events.EventRecorder;
@@ -47,10 +48,10 @@ import dev.metallbj.speaker.status.GossipReporter;
 import dev.metallbj.speaker.status.StatusReporter;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -61,6 +62,7 @@ import org.slf4j.LoggerFactory;
 /** The speaker's entry point. It parses the flags, connects the components and runs them until SIGTERM. */
 public final class Speaker {
     private static final Logger LOG = LoggerFactory.getLogger(Speaker.class);
+    private static final Duration HEAP_CHECK_INTERVAL = Duration.ofSeconds(30);
     private static final String COMPONENT = "metallb-speaker";
 
     /**
@@ -167,7 +169,11 @@ public final class Speaker {
             speaker.loop.awaitReady();
             // The first election does not need the node checks, so they do not compete with it for CPU time.
             dataPath.start();
-            new CountDownLatch(1).await(); // Runs until SIGTERM.
+            HeapAfterDeletions heap = new HeapAfterDeletions(System::gc);
+            while (true) { // Runs until SIGTERM.
+                heap.collectIfShrunk(speaker.cluster.countServices());
+                Thread.sleep(HEAP_CHECK_INTERVAL);
+            }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

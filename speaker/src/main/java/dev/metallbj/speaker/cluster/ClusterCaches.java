@@ -360,6 +360,11 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
         return nodes.isUp(name);
     }
 
+    /** Returns the number of cached Services. Thread-safe. */
+    public int countServices() {
+        return services.size();
+    }
+
     /** Returns the number of {@link #speakerPods} whose Node is up. Thread-safe. */
     public int countSpeakersOnUpNodes() {
         return (int)
