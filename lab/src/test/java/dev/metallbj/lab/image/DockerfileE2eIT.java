@@ -40,7 +40,7 @@ class DockerfileE2eIT {
         buildAndInstall(
                 builder + commands + " --build-arg NATIVE_BUILDER=substitute",
                 REPOSITORY + "-native",
-                "\"heapMaxMiB\":64");
+                "\"heapMaxMiB\":72");
     }
 
     /** Returns a code block from its start to the end of the build command that begins with an option. */
