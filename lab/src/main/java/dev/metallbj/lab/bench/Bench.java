@@ -77,7 +77,7 @@ public final class Bench {
                     new StatusPageBenchmark()),
             BenchmarkDefinition.of(
                     "burst",
-                    "memory with 10,000 announced Services within 100Mi, and after deleting them",
+                    "CPU time and memory with 10,000 announced Services within 100Mi, and after deleting them",
                     new BurstBenchmark()),
             BenchmarkDefinition.of("heap", "heap usage per Service", new RetainedHeapBenchmark()),
             BenchmarkDefinition.of(

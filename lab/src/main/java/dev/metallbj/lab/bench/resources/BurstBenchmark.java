@@ -20,15 +20,16 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Measures anonymous memory with a limit of 100Mi, after one speaker has announced many new Services and written their
- * statuses, and again after they are deleted. The benchmark fails if a component exits.
+ * Measures both components with a limit of 100Mi, while one speaker announces many new Services and writes their
+ * statuses, and then while they are deleted. The benchmark fails if a component exits.
  */
 public final class BurstBenchmark implements Measurement {
     private static final int MILLI_CPU = 2_000;
     private static final double MIB = 1 << 20;
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
-    private static final Duration SETTLE_TIME = Duration.ofSeconds(30);
+    private static final Duration SETTLE_TIME = Duration.ofMinutes(2);
+    private static final String STATUSES = "servicel2statuses";
 
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
@@ -39,21 +40,31 @@ public final class BurstBenchmark implements Measurement {
             List<ComponentProcess> components = List.of(
                     lab.startController(List.of(), Map.of(), limits(lab, "controller")),
                     lab.startSpeaker(lab.nodes().getFirst(), List.of(), Map.of(), limits(lab, "speaker")));
-            Await.require(
-                    POLL_INTERVAL,
-                    TIMEOUT,
-                    () -> {
-                        components.forEach(BurstBenchmark::requireAlive);
-                        return lab.apiServer().requests().writes("servicel2statuses", "status") >= count;
-                    },
-                    () -> "the speaker has not written all statuses");
-            rows.accept(row(MarkdownTable.number(count) + " Services with statuses", components));
+            awaitWrites(lab, components, "status", count);
+            components.forEach(
+                    component -> rows.accept(row(component, MarkdownTable.number(count) + " statuses written")));
 
             progress.step("deleting the Services");
+            long creations = lab.apiServer().requests().writes(STATUSES, "");
             services.deleteAll();
             Await.pause(SETTLE_TIME);
-            rows.accept(row("after deleting them", components));
+            components.forEach(component -> rows.accept(row(component, "Services deleted")));
+
+            progress.step("waiting until the statuses are deleted");
+            awaitWrites(lab, components, "", creations + count);
+            components.forEach(component -> rows.accept(row(component, "statuses deleted")));
         }
+    }
+
+    private static void awaitWrites(Lab lab, List<ComponentProcess> components, String subresource, long count) {
+        Await.require(
+                POLL_INTERVAL,
+                TIMEOUT,
+                () -> {
+                    components.forEach(BurstBenchmark::requireAlive);
+                    return lab.apiServer().requests().writes(STATUSES, subresource) >= count;
+                },
+                () -> "the speaker has not updated all statuses");
     }
 
     private static Optional<Cgroup> limits(Lab lab, String name) {
@@ -67,12 +78,18 @@ public final class BurstBenchmark implements Measurement {
         }
     }
 
-    private static Row row(String subject, List<ComponentProcess> components) {
-        components.forEach(BurstBenchmark::requireAlive);
-        return Row.of(subject, memory("controller", components.getFirst()), memory("speaker", components.getLast()));
-    }
-
-    private static Measure memory(String name, ComponentProcess component) {
-        return Measure.of(name, ProcessUsage.of(component.process().pid()).anonymousBytes() / MIB, "MiB");
+    /** Both times count from the start of the process. The garbage collection time is the sum of its pauses. */
+    private static Row row(ComponentProcess component, String phase) {
+        requireAlive(component);
+        ProcessUsage usage = ProcessUsage.of(component.process().pid());
+        double pauses = component.metrics().series().entrySet().stream()
+                .filter(series -> series.getKey().startsWith("jvm_gc_collection_seconds_total"))
+                .mapToDouble(Map.Entry::getValue)
+                .sum();
+        return Row.of(
+                component.process().name() + ", " + phase,
+                Measure.of("CPU", usage.cpu().toNanos() / 1e9, "s"),
+                Measure.of("garbage collection", pauses, "s"),
+                Measure.of("anonymous", usage.anonymousBytes() / MIB, "MiB"));
     }
 }
