@@ -44,16 +44,18 @@ final class BgpAct implements Act {
             demo.awaitReady();
             return IP + " is assigned, and the router has no route to it yet";
         });
-        runner.step("Create a BGPPeer with a typo in peerASN", () -> {
+        runner.step("Create a BGPPeer with BFD (3 x 100 ms) and a typo in peerASN", () -> {
+            objects.apply("BFDProfile", "fast", "receiveInterval: 100, transmitInterval: 100");
             objects.apply(
-                    "BGPPeer", router.toString(), "myASN: 64512, peerASN: 64531, peerAddress: " + router.address());
+                    "BGPPeer",
+                    router.toString(),
+                    "bfdProfile: fast, myASN: 64512, peerASN: 64531, peerAddress: " + router.address());
             runner.print(demo.speaker(lab.node("node-a"))
                     .awaitLog(line -> line.event().equals("sessionRefused"), TIMEOUT)
                     .message());
             return "the speaker reports the error and a suggested fix";
         });
-        runner.step("Correct the BGPPeer and enable BFD (3 x 100 ms)", () -> {
-            objects.apply("BFDProfile", "fast", "receiveInterval: 100, transmitInterval: 100");
+        runner.step("Correct the BGPPeer", () -> {
             objects.peer(router, "bfdProfile: fast");
             awaitNodes(client, 3);
             Check.await(TIMEOUT, "three BFD sessions", router::bfdSessionsUp, up -> up == 3);
