@@ -736,7 +736,6 @@ final class Faults {
                 "speakerVersion", ConditionStatus.TRUE, null, "2026-01-01T00:00:00Z", "Reported", version);
         StatusPatch.write(
                 cluster.lab.kubernetes(),
-                ConfigurationState.class,
                 cluster.lab.kubernetes().resource(state).create(),
                 new ConfigurationState.Status(ConfigurationState.Result.VALID, "", List.of(condition)));
     }

@@ -65,8 +65,7 @@ class PoolReloadIT {
                 int before = read.get();
 
                 double updates = updates(metrics);
-                StatusPatch.write(
-                        server.client(), IPAddressPool.class, pool(server), IPAddressPool.Status.of(1, 0, 15, 0));
+                StatusPatch.write(server.client(), pool(server), IPAddressPool.Status.of(1, 0, 15, 0));
                 assertTrue(Await.until(TIMEOUT, () -> updates(metrics) > updates));
                 assertEquals(16, caches.config().pools().getFirst().size());
                 assertEquals(before, read.get());

@@ -186,12 +186,12 @@ public final class ConfigurationReport {
         }
 
         /** Replaces all conditions, because only this component writes the object. */
-        private ConfigurationState patch(KubernetesClient writer, ConfigurationState object) {
+        private String patch(KubernetesClient writer, ConfigurationState object) {
             Map<String, Object> status = new HashMap<>();
             status.put("result", verdict.result());
             status.put("errorSummary", verdict.summary().isEmpty() ? null : verdict.summary());
             status.put("conditions", verdict.conditions(object.getStatus(), clock.instant()));
-            return StatusPatch.write(writer, ConfigurationState.class, object, status);
+            return StatusPatch.write(writer, object, status);
         }
     }
 }

@@ -77,6 +77,17 @@ class BoundedRequestsTest {
     }
 
     @Test
+    void aMergePatchHasTheTimeoutOfTheDerivedClient() {
+        // Outside send(), no interrupt can end the request.
+        KubernetesClient bounded = new BoundedRequests(client, LIMIT).send(derived -> derived);
+
+        String cause = Causes.line(assertThrows(
+                KubernetesClientException.class, () -> DirectRequests.mergePatch(bounded, "api/v1/nodes/a", Map.of())));
+
+        assertTrue(cause.contains("did not respond within 0.5 s"), cause);
+    }
+
+    @Test
     void doesNotRetryAFailure() throws InterruptedException {
         for (String status : List.of("500 Internal Server Error", "429 Too Many Requests", "401 Unauthorized")) {
             received.set(0);

@@ -1,6 +1,7 @@
 package dev.metallbj.speaker.status;
 
 import dev.metallbj.crd.ServiceL2Status;
+import dev.metallbj.runtime.kubernetes.DirectRequests;
 import dev.metallbj.runtime.kubernetes.Failure;
 import dev.metallbj.runtime.kubernetes.informer.Change;
 import dev.metallbj.runtime.kubernetes.informer.Informers;
@@ -13,8 +14,6 @@ import dev.metallbj.runtime.report.WritePermission;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -66,6 +65,7 @@ class StatusSynchronizer<T extends StatusDigest> {
 
     private final Context context;
     private final Class<T> type;
+    private final String path;
     private final Supplier<Owners> owners;
     private final BatchedWrites writes;
     private final Map<String, Supplier<Content>> desired = new ConcurrentHashMap<>();
@@ -82,6 +82,7 @@ class StatusSynchronizer<T extends StatusDigest> {
     StatusSynchronizer(Context context, Class<T> type, Supplier<Owners> owners) {
         this.context = context;
         this.type = type;
+        this.path = DirectRequests.path(type, context.namespace());
         this.owners = owners;
         this.writes = new BatchedWrites(HasMetadata.getKind(type), context.machine(), this::nextBatch);
     }
@@ -96,6 +97,8 @@ class StatusSynchronizer<T extends StatusDigest> {
         if (started.compareAndSet(false, true)) {
             Executor thread = context.machine().owner();
             thread.execute(() -> {
+                // Otherwise each watch event would be read into maps first, and then converted.
+                context.client().getKubernetesSerialization().registerKubernetesResource(type);
                 Informers informers = new Informers(context.client());
                 String selector = ServiceL2Status.NODE_LABEL + "=" + nodeLabel(context.node());
                 cache = Optional.of(
@@ -140,7 +143,7 @@ class StatusSynchronizer<T extends StatusDigest> {
     /** Deletes an object. It is not an error if the object does not exist. */
     final void delete(KubernetesClient client, String name) {
         try {
-            client.raw(path() + "/" + name, "DELETE", null);
+            client.raw("/" + path + "/" + name, "DELETE", null);
         } catch (KubernetesClientException e) {
             if (Failure.of(e) != Failure.GONE) {
                 throw e;
@@ -215,11 +218,6 @@ class StatusSynchronizer<T extends StatusDigest> {
                 .toList();
     }
 
-    private String path() {
-        return "/apis/" + HasMetadata.getApiVersion(type) + "/namespaces/" + context.namespace() + "/"
-                + HasMetadata.getPlural(type);
-    }
-
     /** Sends the requests of one plan. */
     private final class ObjectWrite implements BatchedWrites.Write {
         private final String name;
@@ -260,7 +258,7 @@ class StatusSynchronizer<T extends StatusDigest> {
                     .map(kept -> plan.writesMetadata() ? patchMetadata(client, kept.name(), content) : kept)
                     .orElseGet(() -> create(client, content));
             if (!object.hasStatus(content)) {
-                StatusPatch.write(client, type, object, content.status());
+                StatusPatch.write(client, object, content.status());
             }
         }
 
@@ -276,7 +274,7 @@ class StatusSynchronizer<T extends StatusDigest> {
                     "metadata",
                     metadata);
             try {
-                return client.getKubernetesSerialization().unmarshal(client.raw(path(), "POST", object), type);
+                return client.getKubernetesSerialization().unmarshal(client.raw("/" + path, "POST", object), type);
             } catch (KubernetesClientException e) {
                 if (Failure.of(e) != Failure.CONFLICT) {
                     throw e;
@@ -287,16 +285,9 @@ class StatusSynchronizer<T extends StatusDigest> {
         }
 
         private T patchMetadata(KubernetesClient client, String actual, Content content) {
-            var json = client.getKubernetesSerialization();
-            // Given only a name, the client would read the object before it patches it.
-            T reference = json.convertValue(
-                    Map.of("metadata", Map.of("namespace", context.namespace(), "name", actual)), type);
-            return client.resources(type)
-                    .inNamespace(context.namespace())
-                    .resource(reference)
-                    .patch(
-                            PatchContext.of(PatchType.JSON_MERGE),
-                            json.asJson(Map.of("metadata", metadata(actual, content, true))));
+            Object patch = Map.of("metadata", metadata(actual, content, true));
+            return client.getKubernetesSerialization()
+                    .unmarshal(DirectRequests.mergePatch(client, path + "/" + actual, patch), type);
         }
 
         private Map<String, Object> metadata(String actual, Content content, boolean isPatch) {

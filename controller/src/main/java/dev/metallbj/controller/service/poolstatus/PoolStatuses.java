@@ -72,8 +72,7 @@ final class PoolStatuses {
 
         @Override
         public boolean send(WritePermission term) {
-            return term.write(client -> StatusPatch.write(client, IPAddressPool.class, pool, status))
-                    .isPresent();
+            return term.write(client -> StatusPatch.write(client, pool, status)).isPresent();
         }
     }
 }

@@ -1,13 +1,11 @@
 package dev.metallbj.runtime.kubernetes.events;
 
 import dev.metallbj.runtime.kubernetes.Causes;
+import dev.metallbj.runtime.kubernetes.DirectRequests;
 import dev.metallbj.runtime.kubernetes.Failure;
 import dev.metallbj.text.Truncation;
-import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -122,16 +120,10 @@ final class EventWriter {
     /** Increments the count of an earlier Event. Returns false if that Event no longer exists. */
     private boolean incrementCount(PendingEvent event, Written before) {
         int count = before.count() + 1;
-        String patch = "{\"count\":" + count + ",\"lastTimestamp\":\"" + SECONDS.format(event.at()) + "\"}";
+        String path = "api/v1/namespaces/" + namespace(event) + "/events/" + before.name();
         try {
-            // Given only a name, fabric8 would first read the object.
-            client.resource(new EventBuilder()
-                            .withNewMetadata()
-                            .withNamespace(namespace(event))
-                            .withName(before.name())
-                            .endMetadata()
-                            .build())
-                    .patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+            DirectRequests.mergePatch(
+                    client, path, Map.of("count", count, "lastTimestamp", SECONDS.format(event.at())));
         } catch (KubernetesClientException e) {
             if (Failure.of(e) == Failure.GONE) {
                 return false;
