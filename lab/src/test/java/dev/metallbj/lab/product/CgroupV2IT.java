@@ -102,7 +102,7 @@ class CgroupV2IT {
                 kill $controller && wait $controller
                 kill $speaker && wait $speaker
                 grep -qx 'oom_kill 0' $pods/controller/memory.events && grep -qx 'oom_kill 0' $pods/speaker/memory.events
-                """.formatted(ProjectFiles.isNative() ? 67 : 51, ProjectFiles.isNative() ? 67 : 43));
+                """.formatted(ProjectFiles.isNative() ? 75 : 51, ProjectFiles.isNative() ? 75 : 43));
     }
 
     private static void apply(String namespace, String file) {
