@@ -29,7 +29,6 @@ public final class DirectRequests {
 
     /** Reads an object or a list, with the client's request timeout. */
     public static <T> T get(KubernetesClient client, String path, Class<T> type) {
-
         return parse(client, send(client, newRequest(client, path, defaultTimeout(client))), type);
     }
 
