@@ -9,7 +9,6 @@ import dev.metallbj.runtime.kubernetes.DirectRequests;
 import dev.metallbj.runtime.kubernetes.Failure;
 import dev.metallbj.runtime.kubernetes.events.ObjectRef;
 import dev.metallbj.runtime.kubernetes.model.Service;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
@@ -72,8 +71,7 @@ public record LeftoverPool(ObjectRef pool, boolean isInUse) {
     }
 
     private static List<AddressPool> list(KubernetesClient client, String namespace) {
-        String path =
-                "apis/" + HasMetadata.getApiVersion(AddressPool.class) + "/namespaces/" + namespace + "/addresspools";
+        String path = DirectRequests.path(AddressPool.class, namespace);
         try {
             return DirectRequests.get(client, path, AddressPool.Items.class).items();
         } catch (KubernetesClientException e) {
