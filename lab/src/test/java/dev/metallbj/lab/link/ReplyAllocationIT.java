@@ -67,7 +67,8 @@ class ReplyAllocationIT {
         Host node = segment.addNode("a", 0, List.of("eth0"));
         client = new ClientHost(segment.addClient("client", 0), run);
         Metrics metrics = new Metrics();
-        Announcements announced = Announcements.of(List.of(announced(metrics, IPV4), announced(metrics, IPV6)), 0);
+        Announcements announced = Announcements.of(
+                List.of(announced(metrics, IPV4), announced(metrics, IPV6)), Announcements.Validity.at(0));
         monitor = new LinkMonitor(InterfaceExcludes.defaults(), () -> {});
         captures = new Captures(new CaptureDependencies(
                 () -> announced,

@@ -3,7 +3,6 @@ package dev.metallbj.speaker.layer2;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.layer2.listen.CaptureFilter;
 import dev.metallbj.speaker.layer2.table.AddressTable.Change;
-import dev.metallbj.speaker.layer2.table.Announcement;
 import dev.metallbj.speaker.layer2.table.Announcements;
 import dev.metallbj.speaker.layer2.table.Announcements.Validity;
 import java.time.Duration;
@@ -64,7 +63,7 @@ final class AnnouncementPublisher {
      * @param now the timestamp of the published snapshot, in monotonic nanoseconds
      */
     void apply(IterationResult result, ServiceQueue due, IterationInputs inputs, long now) {
-        Announcements next = nextSnapshot(!result.changes().isEmpty(), inputs, now);
+        Announcements next = nextSnapshot(result.changes(), inputs, now);
         if (restartsBursts && due.isEmpty() && !components.context().sync().isRefreshing()) {
             // Only now is it known which IPs have returned to this node, and which stay where they have moved.
             restartsBursts = false;
@@ -89,26 +88,23 @@ final class AnnouncementPublisher {
 
     /** Publishes the final state when the speaker exits. */
     void stop(IterationInputs inputs, long now) {
-        published.set(nextSnapshot(true, inputs, now));
+        published.set(nextSnapshot(components.table().takeChanges(), inputs, now));
     }
 
-    private Announcements nextSnapshot(boolean changed, IterationInputs inputs, long now) {
+    private Announcements nextSnapshot(List<Change> changes, IterationInputs inputs, long now) {
         if (now - resumedAt >= BUFFER_DRAIN_TIME) {
             notBefore = Long.MIN_VALUE;
         }
-        Validity validity = new Validity(now, notBefore, inputs.closedInterface());
         Set<IpAddress> watched = components.listener().watched();
-        if (!changed && filter.watches(watched)) {
-            return published.get().with(validity);
-        }
-        List<Announcement> announced = components.table().announcements();
         // The filter must pass replies before the first probe is sent.
-        filter.watch(announced, watched);
+        filter.watch(changes, watched);
         dependencies
                 .inbox()
                 .wakeFor(ip -> watched.contains(ip) || published.get().watches(ip));
-        dependencies.open().joinGroups(announced);
-        return Announcements.of(announced, validity);
+        if (changes.stream().anyMatch(change -> !change.ip().isV4())) {
+            dependencies.open().joinGroups(components.table().announcements());
+        }
+        return components.table().snapshot(new Validity(now, notBefore, inputs.closedInterface()));
     }
 
     private void claim(List<Change> changes, Announcements current, ServiceQueue due, IterationInputs inputs) {

@@ -349,7 +349,7 @@ public final class Announcer {
             dependencies.cluster().forEachService(due::add);
             planner.forEachService(due::add);
         }
-        // A late reply delays another speaker's takeover. Changes stay in large batches, because publishing is slow.
+        // A late reply delays another speaker's takeover. Changes stay in batches, as joining IPv6 groups is slow.
         due.take(this::decide, () -> dependencies.inbox().hasUpdates() && !table.hasChanges());
         planner.tick(inputs.now(), due::add);
         services.tick(inputs.now());

@@ -222,6 +222,7 @@ class AnnouncerTest {
         bench.cluster.services.remove("default/web");
         bench.serviceChanged("web");
         assertFalse(bench.announces(WEB_IP));
+        assertEquals(List.of(), bench.watched);
     }
 
     @Test

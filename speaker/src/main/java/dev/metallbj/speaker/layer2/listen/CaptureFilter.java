@@ -8,8 +8,10 @@ import dev.metallbj.speaker.layer2.ownership.ClusterView;
 import dev.metallbj.speaker.layer2.packet.LivenessProbe;
 import dev.metallbj.speaker.layer2.send.OpenLinks;
 import dev.metallbj.speaker.layer2.table.AddressTable;
-import dev.metallbj.speaker.layer2.table.Announcement;
+import dev.metallbj.speaker.layer2.table.AddressTable.Change;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -26,6 +28,9 @@ public final class CaptureFilter {
     private final ClusterView cluster;
     private final OpenLinks open;
     private final AddressTable table;
+    /** The announced IPs that no pool of {@link #config} contains. */
+    private final Set<IpAddress> outsidePools = new HashSet<>();
+
     private Config config = Config.EMPTY;
     private Set<IpAddress> probedIps = Set.of();
     private boolean hasIpv6;
@@ -42,20 +47,32 @@ public final class CaptureFilter {
      */
     public void followPools() {
         if (!cluster.config().equals(config)) {
-            watch(table.announcements(), probedIps);
+            config = cluster.config();
+            outsidePools.clear();
+            // An IP that is released and then held again is not reported as a change.
+            table.recentAddresses().filter(ip -> config.poolOf(ip).isEmpty()).forEach(outsidePools::add);
+            apply();
         }
     }
 
-    /** Returns whether the filter already watches exactly these probed IPs. */
-    public boolean watches(Set<IpAddress> present) {
-        return probedIps.equals(present);
+    /** Updates the filter for the table's changes and for the IPs that are being probed. */
+    public void watch(List<Change> changes, Set<IpAddress> probed) {
+        if (changes.isEmpty() && probed.equals(probedIps)) {
+            return;
+        }
+        // The Services may have been evaluated with a newer configuration.
+        followPools();
+        changes.stream()
+                .map(Change::ip)
+                .filter(ip -> config.poolOf(ip).isEmpty())
+                .forEach(outsidePools::add);
+        outsidePools.removeIf(ip -> table.announcement(ip).isEmpty());
+        probedIps = probed;
+        apply();
     }
 
-    /** Updates the filter for the announced and the probed IPs. */
-    public void watch(List<Announcement> announced, Set<IpAddress> present) {
-        config = cluster.config();
-        probedIps = present;
-        List<Cidr> blocks = blocks(config, announced, present);
+    private void apply() {
+        List<Cidr> blocks = blocks(config, outsidePools, probedIps);
         if (config.hasInvalidPools()) {
             // A malformed entry may be the only one of its family, and its IPs are still announced.
             blocks.add(IPV6_PLACEHOLDER);
@@ -73,12 +90,12 @@ public final class CaptureFilter {
     }
 
     /** Returns the CIDR blocks in a fixed order, so that equal input gives equal lists. */
-    public static List<Cidr> blocks(Config config, List<Announcement> announced, Set<IpAddress> asked) {
+    public static List<Cidr> blocks(Config config, Collection<IpAddress> announced, Set<IpAddress> asked) {
         List<Cidr> blocks = new ArrayList<>();
         config.pools().forEach(pool -> pool.ranges().forEach(range -> blocks.addAll(range.cidrs())));
         Stream<IpAddress> probed = asked.stream()
                 .filter(ip -> blocks.stream().noneMatch(block -> block.base().family() == ip.family()));
-        blocks.addAll(Stream.concat(announced.stream().map(Announcement::ip), probed)
+        blocks.addAll(Stream.concat(announced.stream(), probed)
                 .filter(ip -> config.poolOf(ip).isEmpty())
                 .distinct()
                 .sorted()

@@ -2,6 +2,7 @@ package dev.metallbj.speaker.layer2.table;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.Interfaces;
+import dev.metallbj.speaker.layer2.packet.IpMap;
 import dev.metallbj.speaker.layer2.standin.StandIn;
 import dev.metallbj.speaker.layer2.telemetry.AddressCounters;
 import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Tracks which Services hold each IP. A shared IP is announced as long as any Service holds it, on the interfaces of
@@ -68,6 +70,8 @@ public final class AddressTable {
     private final AnnounceMetrics metrics;
     private final Map<IpAddress, Entry> entries = new HashMap<>();
     private final Map<IpAddress, EntryState> before = new LinkedHashMap<>();
+    /** The announcements of all entries, in a form that other threads can read. */
+    private IpMap<Announcement> byIp = IpMap.empty();
 
     public AddressTable(AnnounceMetrics metrics) {
         this.metrics = metrics;
@@ -108,6 +112,7 @@ public final class AddressTable {
         metrics.withdrawn(service, ip, was == null ? Optional.empty() : was.nodeIfOther());
         if (holders.isEmpty()) {
             entries.remove(ip);
+            byIp = byIp.without(ip);
             metrics.forget(ip);
         }
     }
@@ -135,6 +140,11 @@ public final class AddressTable {
         return !before.isEmpty();
     }
 
+    /** Returns an immutable snapshot, in constant time. */
+    public Announcements snapshot(Announcements.Validity validity) {
+        return new Announcements(byIp, validity);
+    }
+
     /** Returns the announcement of every held IP. */
     public List<Announcement> announcements() {
         return entries.values().stream().map(entry -> entry.announcement).toList();
@@ -143,6 +153,11 @@ public final class AddressTable {
     /** Returns every held IP. */
     public List<IpAddress> addresses() {
         return List.copyOf(entries.keySet());
+    }
+
+    /** Returns the IPs that have been held since the last call of {@link #takeChanges}, possibly with duplicates. */
+    public Stream<IpAddress> recentAddresses() {
+        return Stream.concat(entries.keySet().stream(), before.keySet().stream());
     }
 
     /** Returns the IP's announcement, if it is held. */
@@ -176,5 +191,6 @@ public final class AddressTable {
             standIn = standIn.or(holder::standIn);
         }
         entry.announcement = new Announcement(ip, union, owned, entry.counters, standIn);
+        byIp = byIp.with(ip, entry.announcement);
     }
 }

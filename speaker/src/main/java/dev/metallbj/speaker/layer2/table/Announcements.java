@@ -10,8 +10,6 @@ import dev.metallbj.speaker.layer2.packet.IpMap;
 import dev.metallbj.speaker.layer2.telemetry.AddressCounters;
 import dev.metallbj.speaker.membership.PauseDetector;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 
 /** An immutable snapshot of the IPs that this node replies for. Lookups do not allocate. */
@@ -24,7 +22,7 @@ public final class Announcements implements AnnouncedAddresses {
 
     private final Validity validity;
 
-    private Announcements(IpMap<Announcement> byIp, Validity validity) {
+    Announcements(IpMap<Announcement> byIp, Validity validity) {
         this.byIp = byIp;
         this.validity = validity;
     }
@@ -51,31 +49,16 @@ public final class Announcements implements AnnouncedAddresses {
      * @param turnNanos as in {@link #iterationNanos}
      */
     public static Announcements none(long turnNanos) {
-        return new Announcements(new IpMap<>(Map.of()), Validity.at(turnNanos));
+        return new Announcements(IpMap.empty(), Validity.at(turnNanos));
     }
 
-    /**
-     * Returns a snapshot that never expires, for callers such as benchmarks that have captures but no loop.
-     *
-     * @param announced the announcements, one per IP
-     * @param turnNanos as in {@link #iterationNanos}
-     */
-    public static Announcements of(Collection<Announcement> announced, long turnNanos) {
-        return of(announced, Validity.at(turnNanos));
-    }
-
-    /** Returns a snapshot of the announcements, which must have distinct IPs. */
+    /** Returns a snapshot of the announcements, for callers that have captures but no {@link AddressTable}. */
     public static Announcements of(Collection<Announcement> announced, Validity validity) {
-        Map<IpAddress, Announcement> byIp = HashMap.newHashMap(announced.size());
+        IpMap<Announcement> byIp = IpMap.empty();
         for (Announcement announcement : announced) {
-            byIp.put(announcement.ip(), announcement);
+            byIp = byIp.with(announcement.ip(), announcement);
         }
-        return new Announcements(new IpMap<>(byIp), validity);
-    }
-
-    /** Returns a snapshot with the same content and a later validity. */
-    public Announcements with(Validity later) {
-        return new Announcements(byIp, later);
+        return new Announcements(byIp, validity);
     }
 
     /** Returns the time of the loop's last iteration, in monotonic nanoseconds. */

@@ -265,7 +265,7 @@ class FrameHandlerTest {
 
     @Test
     void doesNotReplyToAFrameCapturedBeforeAPauseEnded() throws IOException {
-        announced = AnnouncementsFactory.notBefore(announced, 5_000);
+        announced = AnnouncementsFactory.notBefore(5_000, metrics, ANNOUNCED);
         captured = 4_999;
         handler.accept(request(ANNOUNCED), () -> captured);
         assertEquals(List.of(), replies);

@@ -5,24 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.metallbj.config.IpAddress;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** A snapshot for tests; an address with no interface names is announced on all. */
 final class FakeAnnouncedAddresses implements AnnouncedAddresses {
-    static final FakeAnnouncedAddresses NOTHING = new FakeAnnouncedAddresses(Map.of());
+    static final FakeAnnouncedAddresses NOTHING = new FakeAnnouncedAddresses(IpMap.empty());
 
     private static final Set<String> NOWHERE = Set.of("-");
 
-    private final Map<IpAddress, Set<String>> entries;
     private final IpMap<Set<String>> byIp;
 
-    private FakeAnnouncedAddresses(Map<IpAddress, Set<String>> entries) {
-        this.entries = entries;
-        this.byIp = new IpMap<>(entries);
+    private FakeAnnouncedAddresses(IpMap<Set<String>> byIp) {
+        this.byIp = byIp;
     }
 
     static FakeAnnouncedAddresses on(String ip, String... interfaceNames) {
@@ -44,9 +40,10 @@ final class FakeAnnouncedAddresses implements AnnouncedAddresses {
     }
 
     FakeAnnouncedAddresses and(String ip, String... interfaceNames) {
-        Map<IpAddress, Set<String>> more = new HashMap<>(entries);
-        more.merge(IpAddress.parse(ip), Set.of(interfaceNames), FakeAnnouncedAddresses::union);
-        return new FakeAnnouncedAddresses(more);
+        IpAddress address = IpAddress.parse(ip);
+        Set<String> names = Set.of(interfaceNames);
+        Set<String> earlier = byIp.getOrDefault(address.high(), address.low(), names);
+        return new FakeAnnouncedAddresses(byIp.with(address, union(earlier, names)));
     }
 
     private static Set<String> union(Set<String> a, Set<String> b) {

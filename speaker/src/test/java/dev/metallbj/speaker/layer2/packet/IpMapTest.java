@@ -10,9 +10,12 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 final class IpMapTest {
+    /** Enough for absent keys to share buckets and halves with present ones. */
+    private static final int ADDRESSES = 20_000;
+
     @Test
     void anEmptyMapHasNothing() {
-        IpMap<String> map = new IpMap<>(Map.of());
+        IpMap<String> map = IpMap.empty();
         assertEquals(0, map.size());
         assertFalse(map.contains(0, 0));
         assertEquals("none", map.getOrDefault(-1, -1, "none"));
@@ -20,7 +23,7 @@ final class IpMapTest {
 
     @Test
     void theUnspecifiedAddressIsAKeyLikeAnyOther() {
-        IpMap<String> map = new IpMap<>(Map.of(new IpAddress(0, 0), "zero"));
+        IpMap<String> map = IpMap.<String>empty().with(new IpAddress(0, 0), "zero");
         assertEquals("zero", map.getOrDefault(0, 0, "none"));
         assertFalse(map.contains(0, 1));
         assertFalse(map.contains(1, 0));
@@ -28,12 +31,11 @@ final class IpMapTest {
 
     @Test
     void findsAllIpv4AddressesOfAPoolAndNoOthers() {
-        Map<IpAddress, Integer> pool = new HashMap<>();
+        IpMap<Integer> map = IpMap.empty();
         int first = IpAddress.parse("198.51.100.0").v4Bits();
         for (int i = 0; i < 256; i++) {
-            pool.put(IpAddress.ofV4(first + i), i);
+            map = map.with(IpAddress.ofV4(first + i), i);
         }
-        IpMap<Integer> map = new IpMap<>(pool);
 
         for (int i = -256; i < 512; i++) {
             assertEquals(i >= 0 && i < 256 ? i : -1, map.getOrDefault(0, IpMap.lowOfIpv4(first + i), -1));
@@ -45,26 +47,36 @@ final class IpMapTest {
     }
 
     @Test
-    void agreesWithAHashMapAtEverySize() {
+    void everyVersionAgreesWithAHashMapDespiteLaterChanges() {
         Random random = new Random(7);
-        for (int size = 1; size < 200; size++) {
-            Map<IpAddress, Integer> expected = new HashMap<>();
-            while (expected.size() < size) {
-                expected.put(address(random, size), expected.size());
+        Map<IpAddress, Integer> current = new HashMap<>();
+        IpMap<Integer> map = IpMap.empty();
+        Map<IpMap<Integer>, Map<IpAddress, Integer>> versions = new HashMap<>();
+        for (int step = 1; step <= 1 << 16; step++) {
+            IpAddress ip = address(random.nextInt(ADDRESSES));
+            if (random.nextInt(3) == 0) {
+                current.remove(ip);
+                map = map.without(ip);
+            } else {
+                current.put(ip, step);
+                map = map.with(ip, step);
             }
-            IpMap<Integer> map = new IpMap<>(expected);
-            assertEquals(size, map.size());
-            expected.forEach((ip, value) -> assertEquals(value, map.getOrDefault(ip.high(), ip.low(), -1)));
-            for (int i = 0; i < 200; i++) {
-                IpAddress ip = address(random, size);
-                assertEquals(expected.containsKey(ip), map.contains(ip.high(), ip.low()));
-                assertEquals(expected.getOrDefault(ip, -1), map.getOrDefault(ip.high(), ip.low(), -1));
+            if (Integer.bitCount(step) == 1) {
+                versions.put(map, new HashMap<>(current));
             }
         }
+
+        versions.forEach((version, expected) -> {
+            assertEquals(expected.size(), version.size());
+            for (int i = 0; i < ADDRESSES; i++) {
+                IpAddress ip = address(i);
+                assertEquals(expected.containsKey(ip), version.contains(ip.high(), ip.low()));
+                assertEquals(expected.getOrDefault(ip, -1), version.getOrDefault(ip.high(), ip.low(), -1));
+            }
+        });
     }
 
-    // Uses a small range, so that absent keys share slots and halves with present ones.
-    private static IpAddress address(Random random, int size) {
-        return new IpAddress(0x2001_0db8_0000_0000L + random.nextInt(4), random.nextInt(2 * size));
+    private static IpAddress address(int index) {
+        return new IpAddress(0x2001_0db8_0000_0000L + index % 4, index / 4);
     }
 }

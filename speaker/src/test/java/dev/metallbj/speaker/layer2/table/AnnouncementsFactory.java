@@ -14,17 +14,17 @@ public final class AnnouncementsFactory {
 
     /** Announces the IPs on every interface, with counters registered in the given metrics. */
     public static Announcements addresses(Metrics metrics, String... ips) {
+        return notBefore(Long.MIN_VALUE, metrics, ips);
+    }
+
+    /** Announces the IPs only for frames captured at or after the given wall clock time. */
+    public static Announcements notBefore(long millis, Metrics metrics, String... ips) {
         AnnounceMetrics families = new AnnounceMetrics(metrics, "node-1");
         List<Announcement> announced = new ArrayList<>();
         for (String text : Arrays.asList(ips)) {
             IpAddress ip = IpAddress.parse(text);
             announced.add(new Announcement(ip, Interfaces.ALL, true, families.counters(ip)));
         }
-        return Announcements.of(announced, Announcements.Validity.at(0));
-    }
-
-    /** Returns a copy that applies only to frames captured at or after the given wall clock time. */
-    public static Announcements notBefore(Announcements announced, long millis) {
-        return announced.with(new Announcements.Validity(0, millis, ""));
+        return Announcements.of(announced, new Announcements.Validity(0, millis, ""));
     }
 }
