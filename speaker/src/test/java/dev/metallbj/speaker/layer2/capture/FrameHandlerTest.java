@@ -265,7 +265,7 @@ class FrameHandlerTest {
 
     @Test
     void doesNotReplyToAFrameCapturedBeforeAPauseEnded() throws IOException {
-        announced = AnnouncementsFactory.notBefore(5_000, metrics, ANNOUNCED);
+        announced = AnnouncementsFactory.notBefore(5_000, new Metrics(), ANNOUNCED);
         captured = 4_999;
         handler.accept(request(ANNOUNCED), () -> captured);
         assertEquals(List.of(), replies);
