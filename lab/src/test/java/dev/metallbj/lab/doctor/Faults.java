@@ -462,6 +462,7 @@ final class Faults {
                         })
                         .mentions("Node node-a has the condition NetworkUnavailable, but still announces")
                         .suggests("network plugin")
+                        .perService(Fault.TIME_PER_STATUS, Fault.TIME_PER_STATUS)
                         .notInMetric()
                         .fix(c -> c.node("node-a").setCondition("NetworkUnavailable", "False"))
                         .cleanup(FaultCluster::restoreConfiguration),
