@@ -1,5 +1,6 @@
 package dev.metallbj.lab.link;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -79,6 +81,11 @@ class LinkMonitorIT {
                 inside.ip("link", "del", name);
             }
         }
+        // The tests share the monitor, which may still be recovering from a flood.
+        changes.await(
+                "only eth0 is left",
+                System.nanoTime(),
+                () -> monitor.links().all().size() == 1);
     }
 
     @Test
@@ -218,6 +225,38 @@ class LinkMonitorIT {
         }
         changes.await("the thread has ended", System.nanoTime(), () -> linkThreads() == threads);
         inside.ip("link", "del", "group", GROUP);
+    }
+
+    @Test
+    void noticesDeletionsBeforeAndDuringTheRecoveryFromAnOverflow() throws IOException {
+        // The monitor stops after each update, until the test lets it continue. The first update is from start().
+        Semaphore resume = new Semaphore(1);
+        try (LinkMonitor slow = new LinkMonitor(InterfaceExcludes.defaults(), resume::acquireUninterruptibly)) {
+            inside.call(() -> {
+                slow.start();
+                return slow;
+            });
+            Predicate<String> known = name -> slow.links().byName(name).isPresent();
+            changes.apply("the first change", () -> known.test("net1"), "link add net1 type veth peer name veth1");
+            List<String> flood = manyPairs();
+            // These fit into the socket, but not into the first batch that the monitor reads.
+            flood.addAll(40, List.of("link add net2 type veth peer name veth2", "link add bridge1 type bridge"));
+            flood.addAll(List.of("link del group " + GROUP, "link del net2"));
+            long dropsBefore = drops();
+            inside.ipBatch(flood);
+            assertTrue(drops() > dropsBefore, "the flood is too small for the socket: nothing was lost");
+
+            resume.release();
+            changes.await("the recovery has begun", System.nanoTime(), () -> known.test("bridge1"));
+            inside.ip("link", "del", "net1");
+            resume.release(PAIRS);
+
+            assertAll(
+                    () -> changes.await("deleted before the recovery", System.nanoTime(), () -> !known.test("net2")),
+                    () -> changes.await("deleted during the recovery", System.nanoTime(), () -> !known.test("net1")));
+        } finally {
+            resume.release(PAIRS);
+        }
     }
 
     private static List<String> manyPairs() {

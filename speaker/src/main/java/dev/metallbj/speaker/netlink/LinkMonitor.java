@@ -170,6 +170,10 @@ public final class LinkMonitor implements AutoCloseable {
         }
         if (relistNeeded || now - listedAt > RELIST_INTERVAL_NANOS) {
             pauseUntil(listedAt + MIN_LISTING_INTERVAL_NANOS, now);
+            while (handle(open, open.receive(false))) {
+                // After an overrun, the kernel silently drops notifications until the socket is empty. Also, an older
+                // notification would count as part of the listing, and keep an entry whose removal was lost.
+            }
             relistNeeded = false;
             listedAt = System.nanoTime();
             table.beginListing();
