@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.crd.ConfigurationState;
 import dev.metallbj.crd.IPAddressPool;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePort;
@@ -171,7 +170,7 @@ class BadInputIT {
                 "IPAddressPool metallb-system/green: spec.serviceAllocation.namespaces[5001] \"ns-7\"",
                 "is listed twice");
         patchPool("{\"spec\": {\"serviceAllocation\": null}}");
-        await("valid again", () -> summary().isEmpty());
+        await("valid again", () -> cluster.errorSummary().isEmpty());
     }
 
     private static UnaryOperator<ServiceBuilder> sharing(List<ServicePort> ports) {
@@ -197,18 +196,7 @@ class BadInputIT {
 
     private static void awaitProblem(String... parts) {
         await(
-                List.of(parts) + " in: " + summary(),
-                () -> List.of(parts).stream().allMatch(summary()::contains));
-    }
-
-    private static String summary() {
-        ConfigurationState state = cluster.client()
-                .resources(ConfigurationState.class)
-                .inNamespace(SYSTEM)
-                .withName("controller")
-                .get();
-        return state == null || state.getStatus() == null
-                ? "(none)"
-                : requireNonNull(state.getStatus()).errorSummary();
+                List.of(parts) + " in: " + cluster.errorSummary(),
+                () -> List.of(parts).stream().allMatch(cluster.errorSummary()::contains));
     }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.metallbj.controller.Controller;
 import dev.metallbj.controller.ControllerTimers;
+import dev.metallbj.crd.ConfigurationState;
 import dev.metallbj.lab.apiserver.LocalApiServer;
 import dev.metallbj.lab.apiserver.ServiceAddresses;
 import dev.metallbj.lab.apiserver.SharedApiServer;
@@ -327,6 +328,16 @@ final class ControllerCluster implements AutoCloseable {
     String poolOf(String namespace, String name) {
         return Objects.requireNonNullElse(get(namespace, name).getMetadata().getAnnotations(), Map.<String, String>of())
                 .getOrDefault(POOL, "");
+    }
+
+    /** Returns the ConfigurationState's error summary, or "no status": a ready controller may not have written it yet. */
+    String errorSummary() {
+        ConfigurationState state = client().resources(ConfigurationState.class)
+                .inNamespace(SYSTEM)
+                .withName("controller")
+                .get();
+        ConfigurationState.Status status = state == null ? null : state.getStatus();
+        return status == null ? "no status" : status.errorSummary();
     }
 
     void awaitIps(String namespace, String name, String... ips) {

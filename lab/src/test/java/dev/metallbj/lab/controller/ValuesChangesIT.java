@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.metallbj.controller.Controller;
-import dev.metallbj.crd.ConfigurationState;
 import dev.metallbj.lab.chart.Helm;
 import dev.metallbj.lab.manual.ExampleRunner;
 import dev.metallbj.lab.project.ProjectFiles;
@@ -304,17 +303,9 @@ class ValuesChangesIT {
 
     /** Waits for the error summary of the controller's ConfigurationState. */
     private void awaitError(Predicate<String> expected) {
-        assertTrue(Await.until(ControllerCluster.TIMEOUT, () -> expected.test(error())), this::error);
-    }
-
-    private String error() {
-        var status = cluster.client()
-                .resources(ConfigurationState.class)
-                .inNamespace(SYSTEM)
-                .withName("controller")
-                .require()
-                .getStatus();
-        return status == null ? "no status" : status.errorSummary();
+        assertTrue(
+                Await.until(ControllerCluster.TIMEOUT, () -> expected.test(cluster.errorSummary())),
+                cluster::errorSummary);
     }
 
     private void awaitDoctor(String text) {
