@@ -34,6 +34,7 @@ import dev.metallbj.speaker.layer2.capture.CaptureDependencies;
 import dev.metallbj.speaker.layer2.capture.CaptureMetrics;
 import dev.metallbj.speaker.layer2.capture.Captures;
 import dev.metallbj.speaker.layer2.ownership.ClusterView.Lookup;
+import dev.metallbj.speaker.layer2.probe.ProofPreloader;
 import dev.metallbj.speaker.layer2.table.Announcements;
 import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
 import dev.metallbj.speaker.layer2.telemetry.OwnershipMetrics;
@@ -269,6 +270,7 @@ public final class Speaker {
         MetricsHttp.start(flags, metrics, () -> new ClusterAccess(client, MetricsHttp.PATH));
         links.start();
         neighbors.get(); // The first read loads classes, which must not delay the loop.
+        ProofPreloader.run();
         loop.start();
         agent.ifPresent(MemberlistGossip::start);
         if (flags.get(SpeakerFlags.BGP)) {
