@@ -23,6 +23,7 @@ import io.fabric8.kubernetes.api.model.ServiceFluent;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
@@ -330,12 +331,14 @@ final class ControllerCluster implements AutoCloseable {
                 .getOrDefault(POOL, "");
     }
 
+    /** Returns the controller's ConfigurationState. */
+    Resource<ConfigurationState> state() {
+        return client().resources(ConfigurationState.class).inNamespace(SYSTEM).withName("controller");
+    }
+
     /** Returns the ConfigurationState's error summary, or "no status": a ready controller may not have written it yet. */
     String errorSummary() {
-        ConfigurationState state = client().resources(ConfigurationState.class)
-                .inNamespace(SYSTEM)
-                .withName("controller")
-                .get();
+        ConfigurationState state = state().get();
         ConfigurationState.Status status = state == null ? null : state.getStatus();
         return status == null ? "no status" : status.errorSummary();
     }

@@ -137,7 +137,7 @@ class PoolStatusReportingIT {
             cluster.delete(shop, "s0");
             awaitRow("green", "99,157,99,157,0,0]");
             awaitState("[\"controller\",\"Valid\",null");
-            String before = version(pool("green")) + " " + version(state());
+            String before = version(pool("green")) + " " + version(cluster.state());
             long updates = cluster.metric(UPDATES).orElseThrow();
             Thread.sleep(QUIET_MS);
             assertEquals(
@@ -145,7 +145,10 @@ class PoolStatusReportingIT {
             cluster.stopController();
             cluster.runController();
             Thread.sleep(QUIET_MS);
-            assertEquals(before, version(pool("green")) + " " + version(state()), "written although nothing changed");
+            assertEquals(
+                    before,
+                    version(pool("green")) + " " + version(cluster.state()),
+                    "written although nothing changed");
         }
     }
 
@@ -163,7 +166,8 @@ class PoolStatusReportingIT {
                         && row().contains("IPAddressPool metallb-system/blue"));
         ConfigurationState.Status status = status();
         assertEquals(status.errorSummary(), status.conditions().getFirst().message());
-        assertEquals("controller", state().get().getMetadata().getLabels().get("metallb.io/component-type"));
+        assertEquals(
+                "controller", cluster.state().get().getMetadata().getLabels().get("metallb.io/component-type"));
 
         cluster.deletePool("blue");
         awaitState("[\"controller\",\"Valid\",null");
@@ -177,15 +181,15 @@ class PoolStatusReportingIT {
                 "null",
                 "{\"result\": \"Invalid\", \"errorSummary\": \"all is lost\", \"conditions\": [{\"type\": \"poolReconcilerValid\", \"status\": \"False\", \"reason\": \"X\", \"message\": \"\", \"lastTransitionTime\": \""
                         + since + "\"}]}")) {
-            patchStatus(state(), edit);
+            patchStatus(cluster.state(), edit);
             awaitValid();
         }
-        String first = state().get().getMetadata().getUid();
-        state().delete();
+        String first = cluster.state().get().getMetadata().getUid();
+        cluster.state().delete();
         await(
                 "the ConfigurationState is recreated",
-                () -> state().get() != null
-                        && !state().get().getMetadata().getUid().equals(first));
+                () -> cluster.state().get() != null
+                        && !cluster.state().get().getMetadata().getUid().equals(first));
         awaitValid();
     }
 
@@ -201,7 +205,7 @@ class PoolStatusReportingIT {
     private static void awaitValid() {
         await("valid again", () -> {
             ConfigurationState.Status status =
-                    state().get() == null ? null : state().get().getStatus();
+                    cluster.state().get() == null ? null : cluster.state().get().getStatus();
             return status != null
                     && status.result() == ConfigurationState.Result.VALID
                     && status.errorSummary().isEmpty()
@@ -233,15 +237,8 @@ class PoolStatusReportingIT {
                 .withName(name);
     }
 
-    private static Resource<ConfigurationState> state() {
-        return cluster.client()
-                .resources(ConfigurationState.class)
-                .inNamespace(SYSTEM)
-                .withName("controller");
-    }
-
     private static ConfigurationState.Status status() {
-        return requireNonNull(state().get().getStatus());
+        return requireNonNull(cluster.state().get().getStatus());
     }
 
     private static String version(Resource<? extends HasMetadata> resource) {
