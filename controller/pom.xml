@@ -59,7 +59,7 @@
         <includes>
           <include>problems.md</include>
         </includes>
-        <targetPath>dev/metallbj/controller/status/page</targetPath>
+        <targetPath>dev/metallbj/controller/diagnosis/page</targetPath>
       </resource>
     </resources>
     <plugins>

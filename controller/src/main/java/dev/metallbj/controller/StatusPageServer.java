@@ -1,12 +1,12 @@
 package dev.metallbj.controller;
 
 import dev.metallbj.controller.bootstrap.conflict.ConflictGuard;
-import dev.metallbj.controller.status.OnDemandStatus;
-import dev.metallbj.controller.status.StatusHandler;
-import dev.metallbj.controller.status.collect.EndpointWatch;
-import dev.metallbj.controller.status.collect.InstallationPoller;
-import dev.metallbj.controller.status.collect.OnDemandWatches;
-import dev.metallbj.controller.status.collect.SnapshotCollector;
+import dev.metallbj.controller.diagnosis.OnDemandStatus;
+import dev.metallbj.controller.diagnosis.StatusHandler;
+import dev.metallbj.controller.diagnosis.collect.EndpointWatch;
+import dev.metallbj.controller.diagnosis.collect.InstallationPoller;
+import dev.metallbj.controller.diagnosis.collect.OnDemandWatches;
+import dev.metallbj.controller.diagnosis.collect.SnapshotCollector;
 import dev.metallbj.controller.webhook.certificate.CaBundleCheck;
 import dev.metallbj.controller.webhook.certificate.ServiceHost;
 import dev.metallbj.runtime.cli.Arguments;

@@ -39,12 +39,12 @@ class ArchitectureTest {
         "dev.metallbj.controller.service.plan..",
         "dev.metallbj.controller.service.state..",
         "dev.metallbj.controller.leader.state..",
-        "dev.metallbj.controller.status.check..",
-        "dev.metallbj.controller.status.model..",
-        "dev.metallbj.controller.status.problem..",
-        "dev.metallbj.controller.status.render..",
-        "dev.metallbj.controller.status.row..",
-        "dev.metallbj.controller.status.snapshot..",
+        "dev.metallbj.controller.diagnosis.check..",
+        "dev.metallbj.controller.diagnosis.model..",
+        "dev.metallbj.controller.diagnosis.problem..",
+        "dev.metallbj.controller.diagnosis.render..",
+        "dev.metallbj.controller.diagnosis.row..",
+        "dev.metallbj.controller.diagnosis.snapshot..",
         "dev.metallbj.speaker.layer2.packet..",
         "dev.metallbj.speaker.bgp.bfd..",
         "dev.metallbj.speaker.bgp.routes..",
@@ -174,7 +174,7 @@ class ArchitectureTest {
                     "dev.metallbj.controller.bootstrap.conflict..",
                     "dev.metallbj.controller.bootstrap.secret..",
                     "dev.metallbj.controller.bootstrap.values..",
-                    "dev.metallbj.controller.status.."));
+                    "dev.metallbj.controller.diagnosis.."));
 
     @ArchTest
     static final ArchRule speakerPackagesHaveNoCycles =

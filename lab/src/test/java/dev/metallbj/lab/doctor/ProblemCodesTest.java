@@ -3,7 +3,7 @@ package dev.metallbj.lab.doctor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.controller.status.problem.ProblemCode;
+import dev.metallbj.controller.diagnosis.problem.ProblemCode;
 import dev.metallbj.lab.project.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;

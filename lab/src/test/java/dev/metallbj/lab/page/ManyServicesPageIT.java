@@ -3,7 +3,7 @@ package dev.metallbj.lab.page;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.controller.status.StatusHandler;
+import dev.metallbj.controller.diagnosis.StatusHandler;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.browser.Browser;
 import dev.metallbj.lab.network.NetworkSegment;

@@ -1,0 +1,99 @@
+package dev.metallbj.controller.diagnosis;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.diagnosis.check.Diagnosis;
+import dev.metallbj.controller.diagnosis.render.ClientTestPlan;
+import dev.metallbj.controller.diagnosis.render.DetailsCommands;
+import dev.metallbj.controller.diagnosis.render.HealthCommands;
+import dev.metallbj.controller.diagnosis.render.ListCommands;
+import dev.metallbj.controller.diagnosis.render.PlanCommands;
+import dev.metallbj.controller.diagnosis.render.RequestException;
+import dev.metallbj.controller.diagnosis.render.Response;
+import dev.metallbj.controller.diagnosis.snapshot.UnmanagedService;
+import java.util.List;
+import java.util.Optional;
+
+/** Maps the path of each plugin command to its renderer. Any thread. */
+final class CommandRouter {
+    /** Runs a command on the caller's thread. */
+    interface Command {
+        Response run(Query query) throws RequestException, InterruptedException;
+    }
+
+    private final StatusSource source;
+
+    CommandRouter(StatusSource source) {
+        this.source = source;
+    }
+
+    Optional<Command> find(String path) {
+        Command command = switch (path) {
+            case "/status" -> _ -> HealthCommands.status(source.diagnose());
+            case "/doctor" -> _ -> HealthCommands.doctor(source.diagnose());
+            case "/version" -> query -> HealthCommands.version(source.cached(), query.get("client"));
+            case "/services" ->
+                query -> ListCommands.services(
+                        source.diagnose(),
+                        query.get("namespace"),
+                        query.get("pool"),
+                        query.get("node"),
+                        SelectorParser.parse(query.get("selector")));
+            case "/nodes" -> _ -> ListCommands.nodes(source.diagnose());
+            case "/pools" -> _ -> ListCommands.pools(source.diagnose());
+            case "/peers" -> _ -> ListCommands.peers(source.diagnose());
+            case "/history" -> query -> ListCommands.history(source.diagnose().snapshot(), query.get("namespace"));
+            case "/who" -> this::who;
+            case "/why" -> this::why;
+            case "/story" ->
+                query -> query.has("node") ? DetailsCommands.node(source.diagnose(), query.node()) : why(query);
+            case "/test" -> this::test;
+            case "/what-if" -> this::whatIf;
+            case "/move" -> this::move;
+            case "/spread" ->
+                query -> PlanCommands.spread(source.diagnose(), query.get("namespace"), query.is("format", "plan"));
+            default -> null;
+        };
+        return Optional.ofNullable(command);
+    }
+
+    private Response who(Query query) throws RequestException, InterruptedException {
+        IpAddress ip = query.address();
+        return DetailsCommands.who(source.diagnose(), ip);
+    }
+
+    private Response why(Query query) throws RequestException, InterruptedException {
+        ServiceKey key = query.has("address")
+                ? DetailsCommands.requireServiceWith(source.cached(), query.address())
+                : query.service();
+        Optional<UnmanagedService> unmanaged = source.unmanaged(key);
+        if (unmanaged.isPresent()) {
+            return DetailsCommands.whyIgnored(source.cached(), unmanaged.get());
+        }
+        Diagnosis diagnosis = source.diagnose();
+        return DetailsCommands.why(diagnosis, key, diagnosis.service(key).isPresent() ? source.events(key) : List.of());
+    }
+
+    private Response test(Query query) throws RequestException, InterruptedException {
+        if (query.has("address")) {
+            IpAddress ip = query.address();
+            return ClientTestPlan.forIp(source.diagnose(), ip);
+        }
+        ServiceKey key = query.service();
+        Optional<UnmanagedService> unmanaged = source.unmanaged(key);
+        return unmanaged.isPresent()
+                ? ClientTestPlan.forIgnored(unmanaged.get())
+                : ClientTestPlan.forService(source.diagnose(), key);
+    }
+
+    private Response whatIf(Query query) throws RequestException, InterruptedException {
+        String node = query.node();
+        return PlanCommands.whatIf(source.diagnose(), node);
+    }
+
+    private Response move(Query query) throws RequestException, InterruptedException {
+        ServiceKey key = query.service();
+        String node = query.node();
+        return PlanCommands.move(source.diagnose(), key, node, query.is("format", "plan"));
+    }
+}

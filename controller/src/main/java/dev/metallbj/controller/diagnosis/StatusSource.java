@@ -1,0 +1,28 @@
+package dev.metallbj.controller.diagnosis;
+
+import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.diagnosis.check.Diagnosis;
+import dev.metallbj.controller.diagnosis.render.Overview;
+import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
+import dev.metallbj.controller.diagnosis.snapshot.EventInfo;
+import dev.metallbj.controller.diagnosis.snapshot.UnmanagedService;
+import java.util.List;
+import java.util.Optional;
+
+/** Provides the cluster's status to the HTTP handlers. Any thread; a call may take seconds. */
+public interface StatusSource {
+    /** Returns the page's changes since a revision, or everything if the revision is unknown. */
+    Overview overview(String revision) throws InterruptedException;
+
+    /** Diagnoses the cluster now. */
+    Diagnosis diagnose() throws InterruptedException;
+
+    /** Returns a snapshot of the permanent caches, without starting any watch. */
+    ClusterSnapshot cached();
+
+    /** Returns the Events of a Service, newest first. */
+    List<EventInfo> events(ServiceKey service);
+
+    /** Returns the Service if it exists and this installation ignores it. */
+    Optional<UnmanagedService> unmanaged(ServiceKey service);
+}

@@ -1,0 +1,184 @@
+package dev.metallbj.controller.diagnosis.check;
+
+import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.diagnosis.model.BgpModel;
+import dev.metallbj.controller.diagnosis.model.ClientNetworks;
+import dev.metallbj.controller.diagnosis.model.ElectionModel;
+import dev.metallbj.controller.diagnosis.model.NodeHealth;
+import dev.metallbj.controller.diagnosis.problem.Cause;
+import dev.metallbj.controller.diagnosis.problem.Level;
+import dev.metallbj.controller.diagnosis.problem.Phrases;
+import dev.metallbj.controller.diagnosis.problem.Problem;
+import dev.metallbj.controller.diagnosis.problem.ProblemCode;
+import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
+import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
+import dev.metallbj.text.ProblemFormats;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The inputs of one diagnosis, and the problems found so far. Groups causes by their ID. Not thread-safe. */
+final class CheckContext {
+    static final String CONTROLLER_LOGS = "logs -l app.kubernetes.io/component=controller --tail=50";
+    private static final int MAX_NAMED_SERVICES = 100;
+
+    final ClusterSnapshot snapshot;
+    final NodeHealth nodes;
+    final ElectionModel election;
+    final BgpModel bgp;
+    final ClientNetworks networks;
+
+    /** The nodes whose speaker is MetalLB's. It reports no node status and, depending on its version, no other. */
+    final Set<String> metalLbNodes;
+
+    final Map<String, Set<String>> problemsByNode = new HashMap<>();
+    final Map<String, Cause> speakerFailures = new HashMap<>();
+    final Map<Object, Instant> observedSince = new HashMap<>();
+
+    private final Map<Object, Instant> previous;
+    private final Map<String, ProblemBuilder> builders = new HashMap<>();
+    private final Map<String, List<Cause>> bySubject = new HashMap<>();
+
+    CheckContext(ClusterSnapshot snapshot, Map<Object, Instant> previous) {
+        this.snapshot = snapshot;
+        this.previous = previous;
+        nodes = new NodeHealth(snapshot);
+        election = new ElectionModel(snapshot, nodes);
+        bgp = new BgpModel(snapshot, nodes, election);
+        networks = new ClientNetworks(snapshot);
+        metalLbNodes = MigrationChecks.findMetalLbNodes(snapshot);
+    }
+
+    /** Records that a possibly transient condition holds now, and returns whether it has outlasted the grace period. */
+    boolean hasPersisted(Object condition) {
+        Instant since = previous.getOrDefault(condition, snapshot.time());
+        observedSince.put(condition, since);
+        return snapshot.hasElapsed(since, Diagnosis.GRACE_PERIOD);
+    }
+
+    void add(Cause cause) {
+        builder(cause);
+    }
+
+    /** Adds a cause that concerns several nodes, so that each of them shows it. */
+    void addOn(Collection<String> names, Cause cause) {
+        add(cause);
+        names.forEach(name ->
+                problemsByNode.computeIfAbsent(name, _ -> new HashSet<>()).add(cause.id()));
+    }
+
+    /** Adds a cause that affects the Services which match {@code subject}; see {@link #causesFor}. */
+    void addFor(String subject, Cause cause) {
+        add(cause);
+        bySubject.computeIfAbsent(subject, _ -> new ArrayList<>(1)).add(cause);
+    }
+
+    /** Returns the causes whose subject is the Service's name, one of its IPs, or its pool and IP family. */
+    List<Cause> causesFor(ServiceInfo service) {
+        if (bySubject.isEmpty()) {
+            return List.of();
+        }
+        Stream<String> ofAddresses = service.addresses().stream()
+                .flatMap(ip -> Stream.of(ip, ProblemFormats.formatPoolFamily(service.pool(), ip.contains(":"))));
+        return Stream.concat(Stream.of(service.key().toString()), ofAddresses)
+                .flatMap(subject -> bySubject.getOrDefault(subject, List.of()).stream())
+                .toList();
+    }
+
+    Optional<Cause> reported(ServiceInfo service, ProblemCode code) {
+        return causesFor(service).stream().filter(one -> one.code() == code).findFirst();
+    }
+
+    /** Links a Service to its causes. If the Service is down, the first cause is the reason. */
+    void link(ServiceStatus status) {
+        for (int i = 0; i < status.causes().size(); i++) {
+            builder(status.causes().get(i)).link(status, status.causes().get(i), i == 0 && status.isBlocked());
+        }
+    }
+
+    private ProblemBuilder builder(Cause cause) {
+        ProblemBuilder builder = builders.computeIfAbsent(cause.id(), _ -> new ProblemBuilder(cause));
+        builder.level = builder.level.worse(cause.level());
+        return builder;
+    }
+
+    /** Returns the problems and the notes, worst first. */
+    List<Problem> findings() {
+        return builders.values().stream()
+                .map(ProblemBuilder::build)
+                .sorted(Comparator.comparing(Problem::level)
+                        .thenComparingInt(Problem::serviceCount)
+                        .reversed()
+                        .thenComparing(Problem::id))
+                .toList();
+    }
+
+    /** Formats a kubectl command in the controller's namespace, between backticks. */
+    String kubectl(String arguments) {
+        return "`kubectl -n " + snapshot.installation().namespace() + " " + arguments + "`";
+    }
+
+    private static final class ProblemBuilder {
+        private final List<String> services = new ArrayList<>();
+        private final Cause example;
+        private Level level = Level.OK;
+        private @Nullable ServiceKey last;
+        private int affected;
+        private int blocked;
+        private String outcome = "";
+        private boolean textsDiffer;
+
+        ProblemBuilder(Cause cause) {
+            example = cause;
+        }
+
+        void link(ServiceStatus status, Cause cause, boolean isReason) {
+            if (status.service().key().equals(last)) {
+                return; // both IPs of a dual-stack Service have the same problem
+            }
+            last = status.service().key();
+            affected++;
+            textsDiffer |= !cause.text().equals(example.text());
+            blocked += isReason ? 1 : 0;
+            if (isReason) {
+                outcome = status.state() == ServiceStatus.State.WAITING
+                        ? " pending"
+                        : status.isPartlyAnnounced() ? " not fully announced" : " not announced";
+            }
+            if (services.size() < MAX_NAMED_SERVICES) {
+                services.add(last.toString());
+            }
+        }
+
+        Problem build() {
+            String impact = blocked > 0
+                    ? Phrases.count(blocked, "Service is", "Services are") + outcome
+                    : textsDiffer && affected > 1 ? Phrases.count(affected, "Service") + " are affected" : "";
+            String text = impact.isEmpty()
+                    ? example.text()
+                    : impact + (textsDiffer && affected > 1 ? ". For example: " : ": ") + example.text();
+            ProblemCode code = example.code();
+            return new Problem(
+                    example.id(),
+                    level,
+                    example.about(),
+                    code.title(),
+                    text,
+                    example.remedy(),
+                    code,
+                    example.value(),
+                    affected,
+                    List.copyOf(services),
+                    "troubleshooting/problems.md#" + code);
+        }
+    }
+}

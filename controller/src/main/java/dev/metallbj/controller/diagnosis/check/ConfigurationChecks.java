@@ -1,0 +1,128 @@
+package dev.metallbj.controller.diagnosis.check;
+
+import dev.metallbj.config.Config;
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.Layer2Advertisement;
+import dev.metallbj.config.Pool;
+import dev.metallbj.config.PoolSelection;
+import dev.metallbj.controller.diagnosis.problem.Cause;
+import dev.metallbj.controller.diagnosis.problem.Level;
+import dev.metallbj.controller.diagnosis.problem.ObjectName;
+import dev.metallbj.controller.diagnosis.problem.Phrases;
+import dev.metallbj.controller.diagnosis.problem.ProblemCode;
+import dev.metallbj.controller.diagnosis.problem.ShellCommand;
+import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
+import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.NodeInfo;
+import dev.metallbj.controller.diagnosis.snapshot.DataGap;
+import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
+import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Checks pools and advertisements. A fault that affects no Service yet is a warning. */
+final class ConfigurationChecks {
+    private ConfigurationChecks() {}
+
+    static void run(CheckContext context) {
+        ClusterSnapshot snapshot = context.snapshot;
+        checkValidity(context, snapshot.installation().poolError());
+        if (!snapshot.knowsElectionInputs()) {
+            return;
+        }
+        Config config = snapshot.config();
+        Map<String, Map<String, String>> labels = Config.labels(config.pools());
+        for (Layer2Advertisement advertisement : config.advertisements()) {
+            Set<String> missing = PoolSelection.of(advertisement, labels).missing();
+            if (!missing.isEmpty()) {
+                ObjectName about = new ObjectName("L2Advertisement", advertisement.name());
+                context.add(Cause.danglingReference(ProblemCode.UNKNOWN_POOL, about, "pool", missing)
+                        .fix("correct spec.ipAddressPools, or create the pool"));
+            }
+        }
+        Layer2Causes layer2 = new Layer2Causes(context);
+        // Advice to advertise a pool would be wrong for one that should be deleted. Services have their own checks.
+        for (Pool pool : config.hasInvalidPools() ? List.<Pool>of() : config.pools()) {
+            checkPool(context, layer2, pool).ifPresent(cause -> context.add(cause.withLevel(Level.WARNING)));
+            BgpChecks.noNode(snapshot, snapshot.bgp().advertisementsOf(pool.name()))
+                    .ifPresent(cause -> context.add(cause.withLevel(Level.WARNING)));
+        }
+        checkNodeAddresses(context, config);
+    }
+
+    private static void checkValidity(CheckContext context, String poolError) {
+        if (!poolError.isEmpty()) {
+            String text = "The pools are invalid, so no pool change applies to IP assignment: " + poolError;
+            context.add(Cause.error(ProblemCode.CONFIGURATION, text)
+                    .fix("correct the named object: " + context.kubectl("get ipaddresspools")));
+        }
+        context.nodes.groupRunningBy(SpeakerReport::configError, poolError).forEach((error, nodes) -> {
+            String text = "The configuration is rejected on " + Phrases.and(nodes) + ": " + error;
+            context.add(Cause.error(ProblemCode.SPEAKER_CONFIGURATION, ObjectName.node(nodes.getFirst()), text)
+                    .fix("correct the named object. A speaker ignores an invalid advertisement or BGP object, unless it"
+                            + " has been running since the object was valid"));
+        });
+    }
+
+    /** Returns the reason why a new Service in this pool would not be announced in layer 2 mode. */
+    private static Optional<Cause> checkPool(CheckContext context, Layer2Causes layer2, Pool pool) {
+        ClusterSnapshot snapshot = context.snapshot;
+        if (snapshot.config().advertisementsOf(pool.name()).isEmpty()) {
+            boolean usesBgp = !snapshot.bgp().advertisementsOf(pool.name()).isEmpty();
+            return usesBgp ? Optional.empty() : noAdvertisement(snapshot, pool.name());
+        }
+        return pool.ranges().stream()
+                .flatMap(range -> Stream.of(range.last(), range.first()))
+                .filter(ip ->
+                        pool.contains(ip) && !context.nodes.runningReports().isEmpty())
+                .findFirst()
+                .flatMap(ip -> layer2.find(ServiceInfo.of(ServiceInfo.HYPOTHETICAL, List.of("" + ip), pool.name())))
+                .filter(cause -> Layer2Causes.CONFIGURATION_CODES.contains(cause.code()))
+                .filter(cause -> cause.code() != ProblemCode.EXCLUDED || context.election.hasReportedSettings());
+    }
+
+    /** Explains a missing L2Advertisement. Returns empty if there may be a BGPAdvertisement that is not known. */
+    static Optional<Cause> noAdvertisement(ClusterSnapshot snapshot, String pool) {
+        List<Layer2Advertisement> l2 = snapshot.config().advertisementsOf(pool);
+        String kinds = snapshot.bgp().isUsed() ? "L2Advertisement or BGPAdvertisement" : "L2Advertisement";
+        String text = l2.isEmpty()
+                ? "no " + kinds + " selects pool \"" + pool + "\""
+                : "the serviceSelectors of " + Phrases.l2Advertisements(l2) + " do not match the Service's labels";
+        String fix = l2.isEmpty()
+                ? "create an " + kinds + " with spec.ipAddressPools: [" + pool + "]" + createCommand(snapshot, pool)
+                : "label the Service, or add an entry that selects it to spec.serviceSelectors";
+        Cause cause = Cause.error(ProblemCode.NO_ADVERTISEMENT, ObjectName.pool(pool), text);
+        return snapshot.onDemand().knows(DataGap.Topic.BGP) ? Optional.of(cause.fix(fix)) : Optional.empty();
+    }
+
+    /** Returns nothing if the cluster uses BGP, because the pool may then be meant for either protocol. */
+    private static String createCommand(ClusterSnapshot snapshot, String pool) {
+        String manifest = """
+                {"apiVersion":"metallb.io/v1beta1","kind":"L2Advertisement","metadata":{"name":%1$s},\
+                "spec":{"ipAddressPools":[%1$s]}}""".formatted(ShellCommand.json(pool));
+        String create = "kubectl -n " + snapshot.installation().namespace() + " create -f -";
+        return snapshot.bgp().isUsed() || pool.isEmpty()
+                ? ""
+                : ": `echo " + ShellCommand.quote(manifest) + " | " + create + "`";
+    }
+
+    private static void checkNodeAddresses(CheckContext context, Config config) {
+        Map<String, List<String>> byPool = new TreeMap<>();
+        for (NodeInfo node : context.snapshot.nodes().values()) {
+            for (IpAddress ip : node.addresses()) {
+                config.poolOf(ip)
+                        .ifPresent(pool -> byPool.computeIfAbsent(pool.name(), _ -> new ArrayList<>())
+                                .add(ip + " (" + node.name() + ")"));
+            }
+        }
+        byPool.forEach((pool, addresses) -> {
+            String text = "Pool \"" + pool + "\" contains node addresses: " + Phrases.list(addresses);
+            context.add(Cause.warning(ProblemCode.NODES_IN_POOL, ObjectName.pool(pool), text)
+                    .fix("remove them from spec.addresses. A Service that has one of them gets another IP"));
+        });
+    }
+}

@@ -1,0 +1,154 @@
+package dev.metallbj.controller.diagnosis.check;
+
+import dev.metallbj.controller.diagnosis.problem.Cause;
+import dev.metallbj.controller.diagnosis.problem.Level;
+import dev.metallbj.controller.diagnosis.problem.ObjectName;
+import dev.metallbj.controller.diagnosis.problem.Phrases;
+import dev.metallbj.controller.diagnosis.problem.ProblemCode;
+import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
+import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.Installation;
+import dev.metallbj.controller.diagnosis.snapshot.DataGap;
+import dev.metallbj.controller.diagnosis.snapshot.OnDemandState;
+import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+
+/** Checks the controller, its permissions and its namespace, and that all components have the same version. */
+final class InstallationChecks {
+    private static final String POD_SECURITY_LABEL = "pod-security.kubernetes.io/enforce";
+    private static final ObjectName WEBHOOK =
+            new ObjectName("ValidatingWebhookConfiguration", "metallb-webhook-configuration");
+
+    /** A rollout counts as being in progress while any speaker is younger than this. */
+    private static final Duration ROLLOUT_WINDOW = Duration.ofMinutes(10);
+
+    private InstallationChecks() {}
+
+    static void run(CheckContext context) {
+        checkController(context, context.snapshot.onDemand().polled());
+        checkValues(context, context.snapshot.installation().valuesError());
+        checkGaps(context, context.snapshot.onDemand().gaps());
+        checkPodSecurity(context, context.snapshot.installation());
+        checkVersions(context, context.snapshot);
+    }
+
+    /** Adds the only problem that can be known without the API server, and returns every Service as unknown. */
+    static List<ServiceStatus> reportOutdated(CheckContext context) {
+        Instant since = context.snapshot.installation().apiUnreachableSince().orElseThrow();
+        String text = "The controller has not reached the API server since " + since.truncatedTo(ChronoUnit.SECONDS)
+                + ", so it assigns no IPs and cannot check the Services. The speakers do not depend on it";
+        Cause cause = Cause.error(ProblemCode.API_UNREACHABLE, text)
+                .fix("check the network plugin on the controller's node, NetworkPolicies, and its log: "
+                        + context.kubectl(CheckContext.CONTROLLER_LOGS));
+        context.add(cause);
+        List<Cause> causes = List.of(cause.withLevel(Level.UNKNOWN));
+        List<ServiceStatus> services = context.snapshot.services().stream()
+                .map(service -> new ServiceStatus(
+                        service,
+                        ServiceStatus.State.UNKNOWN,
+                        Optional.empty(),
+                        List.of(),
+                        service.addresses(),
+                        causes,
+                        false))
+                .toList();
+        services.forEach(context::link);
+        return services;
+    }
+
+    private static void checkController(CheckContext context, OnDemandState.Polled polled) {
+        String reasons = String.join("; ", context.snapshot.installation().readinessProblems());
+        if (!reasons.isEmpty()) {
+            context.add(Cause.error(ProblemCode.CONTROLLER_NOT_READY, "The controller is not ready: " + reasons)
+                    .fix("check its log: " + context.kubectl(CheckContext.CONTROLLER_LOGS)));
+        }
+        polled.otherControllers().forEach((name, description) -> {
+            String text = "Conflicting controller: " + description;
+            context.add(Cause.error(ProblemCode.ANOTHER_CONTROLLER, new ObjectName("Deployment", name), text)
+                    .fix(
+                            "scale one of the controllers to zero replicas. Uninstalling its release can also delete the speakers and the pools. To find it, run "
+                                    + context.kubectl("get deployments")));
+        });
+        polled.webhookError().ifPresent(error -> {
+            String text = "The API server does not trust the webhook, so pools and advertisements cannot be changed: ";
+            context.add(
+                    Cause.error(ProblemCode.WEBHOOK_AUTHORITY, WEBHOOK, text + error)
+                            .fix(
+                                    "let the controller write the caBundle with the chart's RBAC roles, or delete unused webhooks"));
+        });
+    }
+
+    private static void checkValues(CheckContext context, String error) {
+        if (!error.isEmpty()) {
+            String text = "The chart values are not fully applied, and the existing objects stay in effect: " + error;
+            context.add(Cause.error(ProblemCode.CONFIGURATION, text)
+                    .groupedBy("values")
+                    .fix("correct the named entry of ipAddressPools or l2Advertisements, and upgrade the release"));
+        }
+    }
+
+    private static void checkGaps(CheckContext context, List<DataGap> gaps) {
+        String denied = gaps.stream()
+                .map(DataGap::permission)
+                .filter(permission -> !permission.isEmpty())
+                .collect(Collectors.joining("; "));
+        if (!denied.isEmpty()) {
+            String text = "The status is incomplete because the controller lacks RBAC permissions: " + denied;
+            context.add(
+                    Cause.warning(ProblemCode.RIGHTS, ObjectName.CLUSTER, text)
+                            .fix(
+                                    "install the RBAC roles of this version: repeat your `helm upgrade` or `kubectl apply` with your own values or overlay, because the defaults would replace your image and settings"));
+        }
+        DataGap loading = new DataGap(DataGap.Topic.ANNOUNCEMENTS, "");
+        if (gaps.contains(loading) && context.hasPersisted(loading)) {
+            String text = "Announcements are unknown because the controller has not finished listing Service statuses";
+            String command = context.kubectl("get servicel2statuses,servicebgpstatuses");
+            context.add(Cause.warning(ProblemCode.STATUS_UNKNOWN, ObjectName.CLUSTER, text)
+                    .fix("try again. If the problem persists, check the API server and the CRDs: " + command));
+        }
+        DataGap bgp = new DataGap(DataGap.Topic.BGP, "");
+        if (gaps.contains(bgp) && !gaps.contains(loading) && context.hasPersisted(bgp)) {
+            String command = context.kubectl("get bgppeers.metallb.io,bgpadvertisements,bgpsessionstates");
+            context.add(Cause.warning(
+                            ProblemCode.STATUS_UNKNOWN,
+                            ObjectName.CLUSTER,
+                            "The state of BGP is unknown because the controller cannot list all BGP resources")
+                    .fix("check that their CRDs are installed: " + command));
+        }
+    }
+
+    private static void checkPodSecurity(CheckContext context, Installation installation) {
+        String namespace = installation.namespace();
+        String level = installation.namespaceLabels().getOrDefault(POD_SECURITY_LABEL, "privileged");
+        if (!level.equals("privileged")) {
+            String text = "New speaker Pods cannot start: namespace " + namespace + " has the label "
+                    + POD_SECURITY_LABEL + "=" + level + ", but speakers need the host network and NET_RAW";
+            context.add(Cause.error(ProblemCode.POD_SECURITY, new ObjectName("Namespace", namespace), text)
+                    .fix("`kubectl label namespace " + namespace + " --overwrite " + POD_SECURITY_LABEL
+                            + "=privileged`")
+                    .withValue(level));
+        }
+    }
+
+    private static void checkVersions(CheckContext context, ClusterSnapshot snapshot) {
+        String own = snapshot.installation().version();
+        StringJoiner others = new StringJoiner("; ");
+        context.nodes
+                .groupRunningBy(SpeakerReport::version, own)
+                .forEach((version, nodes) -> others.add(version + " on " + Phrases.and(nodes)));
+        boolean isRolledOut = snapshot.speakers().values().stream()
+                .allMatch(speaker -> snapshot.hasElapsed(speaker.since(), ROLLOUT_WINDOW));
+        if (others.length() > 0 && isRolledOut) {
+            String text = "The controller has version " + own + ", but speakers have " + others;
+            String command = context.kubectl("get pods -l app.kubernetes.io/component=speaker -o wide");
+            context.add(Cause.warning(ProblemCode.VERSIONS, ObjectName.CLUSTER, text)
+                    .fix("finish the upgrade. With updateStrategy OnDelete, delete the old Pods one at a time: "
+                            + command));
+        }
+    }
+}

@@ -1,0 +1,311 @@
+package dev.metallbj.controller.diagnosis.collect;
+
+import dev.metallbj.config.Config;
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.Pool;
+import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
+import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.Installation;
+import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.NodeInfo;
+import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.PoolUsage;
+import dev.metallbj.controller.diagnosis.snapshot.IgnoredRequests;
+import dev.metallbj.controller.diagnosis.snapshot.IgnoredRequests.ExternalIp;
+import dev.metallbj.controller.diagnosis.snapshot.OnDemandState;
+import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
+import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo.AllocationFailure;
+import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport;
+import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport.NodeProblem;
+import dev.metallbj.controller.diagnosis.snapshot.UnmanagedService;
+import dev.metallbj.controller.placement.SpeakerInfo;
+import dev.metallbj.controller.placement.choice.Announcers;
+import dev.metallbj.controller.service.request.ServiceAnnotations;
+import dev.metallbj.crd.ConfigParser;
+import dev.metallbj.crd.ConfigurationState;
+import dev.metallbj.crd.IPAddressPool;
+import dev.metallbj.election.NodeReachability;
+import dev.metallbj.election.NodeView;
+import dev.metallbj.runtime.kubernetes.model.LoadBalancerIngress;
+import dev.metallbj.runtime.kubernetes.model.Service;
+import dev.metallbj.runtime.kubernetes.model.ServicePort;
+import dev.metallbj.runtime.report.ConfigurationReport.Component;
+import dev.metallbj.runtime.report.ElectionReport;
+import dev.metallbj.runtime.report.NodeReport;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Builds snapshots from the controller's permanent caches. It makes no API request and keeps no copy. Any thread. */
+public final class SnapshotCollector {
+    private final ControllerCaches caches;
+    private final AtomicLong serviceChanges = new AtomicLong();
+
+    public SnapshotCollector(ControllerCaches caches) {
+        this.caches = caches;
+        caches.services().setServiceListener(_ -> serviceChanges.incrementAndGet());
+    }
+
+    /** Returns a number that stays the same until a cache changes. */
+    public long version() {
+        return serviceChanges.get()
+                + caches.services().rejectedWrites().size()
+                + caches.pools().changes()
+                + caches.valuesError().get().hashCode()
+                + caches.nodes().changes()
+                + caches.speakers().changes()
+                + caches.speakers().states().changes()
+                + caches.health().readinessFailures().hashCode()
+                + caches.apiUnreachableSince().get().hashCode();
+    }
+
+    /** Returns whether the API server is unreachable, so that waiting for a request is pointless. */
+    public boolean isCutOff() {
+        return caches.apiUnreachableSince().get().isPresent();
+    }
+
+    /** Takes a snapshot. {@code onDemand} returns the watched state, given the pools in effect. */
+    public ClusterSnapshot collect(Function<List<Pool>, OnDemandState> onDemand) {
+        Optional<Announcers> announcers = caches.speakers().announcers();
+        Config config = announcedPools()
+                .withAdvertisements(announcers.map(Announcers::advertisements).orElse(List.of()));
+        Map<String, NodeInfo> nodes = nodes();
+        Installation installation = new Installation(
+                caches.version(),
+                caches.namespace(),
+                caches.loadBalancerClass(),
+                caches.pools().labelsOf(caches.namespace()),
+                caches.architectures(),
+                caches.health().readinessFailures(),
+                caches.valuesError().get(),
+                caches.pools().error(),
+                caches.apiUnreachableSince().get());
+        return new ClusterSnapshot(
+                Instant.now(),
+                installation,
+                nodes,
+                speakers(),
+                reports(nodes.keySet()),
+                config,
+                usage(),
+                services(config),
+                ignoredRequests(config),
+                announcers,
+                onDemand.apply(config.pools()));
+    }
+
+    /** Returns the pools as the speakers see them. While one is invalid, the allocator has older pools or none. */
+    private Config announcedPools() {
+        return caches.pools().error().isEmpty()
+                ? caches.pools().effectiveConfig().orElse(Config.EMPTY)
+                : ConfigParser.parseUsable(caches.pools().cachedPools(), List.of(), List.of());
+    }
+
+    /** Returns the Service if it exists and this installation ignores it. */
+    public Optional<UnmanagedService> unmanaged(ServiceKey key) {
+        return caches.services()
+                .service(key)
+                .filter(service -> !isManaged(service))
+                .map(SnapshotCollector::unmanaged);
+    }
+
+    private static UnmanagedService unmanaged(Service service) {
+        return new UnmanagedService(
+                new ServiceKey(service.namespace(), service.name()),
+                service.getSpec().type(),
+                service.getSpec().loadBalancerClass());
+    }
+
+    private IgnoredRequests ignoredRequests(Config config) {
+        List<UnmanagedService> otherClass = new ArrayList<>();
+        List<ExternalIp> externalIps = new ArrayList<>();
+        for (Service service : caches.services().services()) {
+            if (service.getSpec().type().equals("LoadBalancer")
+                    && !isManaged(service)
+                    && service.getStatus().loadBalancer().ingress().isEmpty()) {
+                otherClass.add(unmanaged(service));
+            }
+            for (String text : service.getSpec().externalIPs()) {
+                ServiceKey key = new ServiceKey(service.namespace(), service.name());
+                IpAddress.tryParse(text)
+                        .flatMap(ip -> config.poolOf(ip).map(pool -> new ExternalIp(key, ip, pool.name())))
+                        .ifPresent(externalIps::add);
+            }
+        }
+        otherClass.sort(Comparator.comparing(UnmanagedService::key));
+        externalIps.sort(Comparator.comparing(ExternalIp::service));
+        return new IgnoredRequests(otherClass, externalIps);
+    }
+
+    private Map<String, NodeInfo> nodes() {
+        Map<String, NodeInfo> nodes = new TreeMap<>();
+        caches.nodes().forEach(node -> {
+            String name = node.getMetadata().getName();
+            NodeView view = new NodeView(
+                    name,
+                    Objects.requireNonNullElse(node.getMetadata().getLabels(), Map.of()),
+                    node.isTrue("NetworkUnavailable"),
+                    node.getSpec().unschedulable(),
+                    node.ownAddresses());
+            List<IpAddress> addresses = node.getStatus().addresses().stream()
+                    .flatMap(entry -> IpAddress.tryParse(entry.address()).stream())
+                    .toList();
+            List<String> taints = node.getSpec().taints().stream()
+                    .filter(taint ->
+                            taint.effect().startsWith("No") && !taint.key().startsWith("node.kubernetes.io/"))
+                    .map(taint ->
+                            taint.key() + (taint.value().isEmpty() ? "" : "=" + taint.value()) + ":" + taint.effect())
+                    .toList();
+            nodes.put(name, new NodeInfo(view, node.isTrue("Ready"), addresses, taints));
+        });
+        return nodes;
+    }
+
+    /** Returns the speaker Pod of each node. If a node has two during a rolling update, the ready one counts. */
+    private Map<String, SpeakerInfo> speakers() {
+        Map<String, SpeakerInfo> speakers = new TreeMap<>();
+        caches.speakers().forEachPod(pod -> speakers.merge(pod.node(), pod, (a, b) -> a.isReady() ? a : b));
+        return speakers;
+    }
+
+    private Map<String, SpeakerReport> reports(Set<String> nodes) {
+        Map<String, SpeakerReport> reports = new TreeMap<>();
+        for (String node : nodes) {
+            caches.speakers()
+                    .states()
+                    .get(caches.namespace() + "/" + Component.speaker(node).name())
+                    .map(ConfigurationState::getStatus)
+                    .ifPresent(status -> reports.put(node, report(status)));
+        }
+        return reports;
+    }
+
+    private static SpeakerReport report(ConfigurationState.Status status) {
+        NodeReport report = NodeReport.of(status);
+        return new SpeakerReport(
+                report.version(),
+                status.result() == ConfigurationState.Result.INVALID ? status.errorSummary() : "",
+                report.links().stream()
+                        .map(link -> new SpeakerReport.Link(link.name(), link.mac(), link.up()))
+                        .toList(),
+                report.subnets().byInterface(),
+                report.problems().stream()
+                        .filter(problem -> problem.severity() != NodeReport.Severity.HINT)
+                        .map(SnapshotCollector::problem)
+                        .toList(),
+                report.election().map(SnapshotCollector::settings),
+                report.election().map(ElectionReport::deadPeers).orElse(Map.of()),
+                report.election().flatMap(ElectionReport::standInFor),
+                report.election()
+                        .flatMap(ElectionReport::heartbeat)
+                        .map(time -> time.plus(ElectionReport.HEARTBEAT_TIMEOUT)));
+    }
+
+    private static NodeProblem problem(NodeReport.Problem problem) {
+        boolean isError = problem.severity() == NodeReport.Severity.ERROR;
+        return new NodeProblem(isError, problem.kind(), problem.subject(), problem.text(), problem.remedy());
+    }
+
+    private static SpeakerReport.Settings settings(ElectionReport report) {
+        List<NodeReachability.ReachableInterface> places = report.interfaces().stream()
+                .map(link -> new NodeReachability.ReachableInterface(link.name(), link.families(), link.networks()))
+                .toList();
+        return new SpeakerReport.Settings(
+                report.ruleSet(),
+                report.ignoreExcludeLabel(),
+                report.gossipPort(),
+                new NodeReachability(report.starting(), report.complete(), places),
+                report.failoverTime());
+    }
+
+    private Map<String, PoolUsage> usage() {
+        Map<String, PoolUsage> usage = new HashMap<>();
+        for (IPAddressPool pool : caches.pools().cachedPools()) {
+            IPAddressPool.Status status = pool.getStatus();
+            if (status != null) {
+                usage.put(
+                        pool.getMetadata().getName(),
+                        new PoolUsage(
+                                orZero(status.assignedIPv4()),
+                                orZero(status.availableIPv4()),
+                                orZero(status.assignedIPv6()),
+                                orZero(status.availableIPv6())));
+            }
+        }
+        return usage;
+    }
+
+    private static long orZero(@Nullable Long value) {
+        return value == null ? 0 : value;
+    }
+
+    private boolean isManaged(Service service) {
+        return service.getSpec().type().equals("LoadBalancer")
+                && service.getSpec().loadBalancerClass().equals(caches.loadBalancerClass());
+    }
+
+    private List<ServiceInfo> services(Config config) {
+        // Thousands of Services have the same ports, and share one list.
+        Map<List<ServicePort>, List<String>> ports = new HashMap<>();
+        Map<ServiceKey, String> rejections = caches.services().rejectedWrites();
+        return caches.services().services().stream()
+                .filter(this::isManaged)
+                .map(service -> service(service, config, ports, rejections))
+                .sorted(ServiceInfo.ORDER)
+                .toList();
+    }
+
+    private static List<String> format(List<ServicePort> ports) {
+        return ports.stream().map(port -> port.port() + "/" + port.protocol()).toList();
+    }
+
+    private ServiceInfo service(
+            Service service,
+            Config config,
+            Map<List<ServicePort>, List<String>> ports,
+            Map<ServiceKey, String> rejections) {
+        ServiceKey key = new ServiceKey(service.namespace(), service.name());
+        List<String> addresses = service.getStatus().loadBalancer().ingress().stream()
+                .map(LoadBalancerIngress::ip)
+                .filter(ip -> !ip.isEmpty())
+                .toList();
+        ServiceAnnotations annotations = ServiceAnnotations.of(service.annotations());
+        Optional<IpAddress> ip = addresses.isEmpty() ? Optional.empty() : IpAddress.tryParse(addresses.getFirst());
+        String assignedFrom = annotations.allocatedFrom().orElse("");
+        String pool = ip.map(first -> config.poolOf(List.of(first), assignedFrom)
+                        .map(Pool::name)
+                        .orElse(assignedFrom))
+                .orElse("");
+        Optional<AllocationFailure> condition = service.getStatus()
+                .assigned()
+                .filter(one -> !one.reason().equals("Assigned"))
+                .map(one -> new AllocationFailure(
+                        one.reason(),
+                        one.message(),
+                        annotations.addressPool(),
+                        caches.pools().labelsOf(key.namespace())));
+        Optional<AllocationFailure> rejection = Optional.ofNullable(rejections.get(key))
+                .map(error -> new AllocationFailure(
+                        AllocationFailure.WRITE_REJECTED, "the status update was rejected: " + error, "", Map.of()));
+        return new ServiceInfo(
+                key,
+                service.created(),
+                service.labels(),
+                addresses,
+                pool,
+                ports.computeIfAbsent(service.getSpec().ports(), SnapshotCollector::format),
+                service.home(),
+                service.getSpec().externalTrafficPolicy().equals("Local"),
+                !annotations.allowSharedIp().isEmpty(),
+                annotations.unknown(),
+                rejection.or(() -> condition));
+    }
+}

@@ -1,0 +1,98 @@
+package dev.metallbj.controller.diagnosis.render;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.diagnosis.check.Diagnosis;
+import dev.metallbj.controller.diagnosis.check.ServiceStatus;
+import dev.metallbj.controller.diagnosis.problem.Level;
+import dev.metallbj.controller.diagnosis.row.ServiceRow;
+import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
+import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport;
+import dev.metallbj.controller.diagnosis.snapshot.UnmanagedService;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The inputs of {@code kubectl metallb test}, as lines that a shell splits with {@code read}. Released plugins depend on
+ * the fields of each kind of line, and ignore other kinds. An empty field is a hyphen, and lists have commas.
+ *
+ * <pre>
+ * none REASON...                         (the only line, if there is no IP)
+ * service NAMESPACE/NAME
+ * mac MAC NODE                           (for each interface of each node)
+ * ip IP PORTS NODE MACS RESULT DETAILS...  (NODE and MACS are those of the layer 2 announcement)
+ * </pre>
+ */
+public final class ClientTestPlan {
+    private ClientTestPlan() {}
+
+    /** Plans the test of a Service's IPs and ports. */
+    public static Response forService(Diagnosis diagnosis, ServiceKey key) throws RequestException {
+        ServiceStatus status = DetailsCommands.requireService(diagnosis, key);
+        ServiceInfo service = status.service();
+        if (service.addresses().isEmpty()) {
+            return nothing(key + " " + DetailsCommands.predicate(status) + ". "
+                    + ServiceRow.of(status).text());
+        }
+        return plan(
+                diagnosis,
+                key,
+                service.ips().stream()
+                        .map(ip -> ipLine(diagnosis, ip, status.of(ip), service.ports()))
+                        .toList());
+    }
+
+    /** Plans the test of an IP, with the ports of all Services that share it. */
+    public static Response forIp(Diagnosis diagnosis, IpAddress ip) throws RequestException {
+        ServiceKey key = DetailsCommands.requireServiceWith(diagnosis.snapshot(), ip);
+        List<ServiceStatus> holders = DetailsCommands.holdersOf(diagnosis, ip);
+        List<String> ports = holders.stream()
+                .flatMap(status -> status.service().ports().stream())
+                .distinct()
+                .toList();
+        return plan(diagnosis, key, List.of(ipLine(diagnosis, ip, holders.getFirst(), ports)));
+    }
+
+    /** Reports that a Service has no IP from this installation. */
+    public static Response forIgnored(UnmanagedService service) {
+        return nothing(service.key() + " is not managed by this installation.");
+    }
+
+    private static Response nothing(String reason) {
+        return respond(true, List.of("none " + reason));
+    }
+
+    private static Response plan(Diagnosis diagnosis, ServiceKey key, List<String> ipLines) {
+        List<String> lines = new ArrayList<>(List.of("service " + key));
+        diagnosis
+                .snapshot()
+                .reports()
+                .forEach((node, report) -> report.links().forEach(link -> lines.add("mac " + link.mac() + " " + node)));
+        lines.addAll(ipLines);
+        return respond(false, lines);
+    }
+
+    private static Response respond(boolean isFailure, List<String> lines) {
+        return new Response(isFailure, lines, out -> lines.forEach(out::line));
+    }
+
+    private static String ipLine(Diagnosis diagnosis, IpAddress ip, ServiceStatus status, List<String> ports) {
+        String details = DetailsCommands.predicate(status).replaceFirst("^is ", "");
+        String result = switch (status.state()) {
+            case ANNOUNCED ->
+                status.level() == Level.ERROR
+                        ? "warning " + details + ", but the controller reports an error"
+                        : "passed " + details;
+            case UNKNOWN -> "warning the controller has no current report from a speaker";
+            case SILENT, WAITING -> "failed " + details;
+        };
+        List<String> macs = Response.mapLazily(
+                DetailsCommands.holder(diagnosis.snapshot(), status).links(), SpeakerReport.Link::mac);
+        return String.join(" ", "ip", ip.toString(), field(ports), field(List.of(status.node())), field(macs), result);
+    }
+
+    private static String field(List<String> values) {
+        String joined = String.join(",", values);
+        return joined.isEmpty() ? "-" : joined;
+    }
+}

@@ -1,0 +1,51 @@
+package dev.metallbj.controller.diagnosis.row;
+
+import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
+import dev.metallbj.controller.diagnosis.snapshot.EventInfo;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * An entry of the history: a Service moved to a node, lost its announcement or got another IP.
+ *
+ * @param addresses the Service's IPs at that time; empty if they are unknown
+ * @param from empty if there was no previous node, or if it is unknown
+ * @param to empty unless a node started to announce the Service
+ * @param cause {@code withdrawn}, {@code not-announced}, {@code failed}, {@code restored}, {@code ip-changed}, or the
+ *     cause from the {@code nodeAssigned} Event
+ * @param silentMillis how long no node announced the Service before this move; 0 if that is unknown
+ * @param text the description of an entry that is not a move
+ */
+public record MoveRow(
+        Instant time,
+        String service,
+        List<String> addresses,
+        String from,
+        String to,
+        String cause,
+        long silentMillis,
+        String text) {
+
+    /** Builds the history from Events. Both the Events and the result are sorted newest first. */
+    public static List<MoveRow> all(ClusterSnapshot snapshot, List<EventInfo> events) {
+        Map<String, List<EventInfo>> byService = new HashMap<>();
+        for (EventInfo event : events.reversed()) {
+            byService
+                    .computeIfAbsent(event.object() + " " + event.uid(), _ -> new ArrayList<>())
+                    .add(event);
+        }
+        List<MoveRow> rows = new ArrayList<>();
+        byService.values().forEach(own -> rows.addAll(new ServiceHistory(snapshot, own).rows()));
+        rows.sort(Comparator.comparing(MoveRow::time).thenComparing(MoveRow::service));
+        return rows.reversed();
+    }
+
+    /** Returns a string that identifies the entry, even if a later Event changes its details. */
+    public String key() {
+        return time + " " + service + " " + (to.isEmpty() ? cause : to);
+    }
+}

@@ -1,0 +1,84 @@
+package dev.metallbj.controller.diagnosis.row;
+
+import dev.metallbj.controller.diagnosis.check.Diagnosis;
+import dev.metallbj.controller.diagnosis.check.ServiceStatus;
+import dev.metallbj.controller.diagnosis.check.ServiceStatus.State;
+import dev.metallbj.controller.diagnosis.problem.Check;
+import dev.metallbj.controller.diagnosis.problem.Level;
+import dev.metallbj.controller.diagnosis.problem.Phrases;
+import dev.metallbj.controller.diagnosis.problem.Problem;
+import dev.metallbj.controller.diagnosis.problem.ProblemCode;
+import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The overall health, and one line that describes it. */
+public record Summary(Level level, String headline) {
+
+    /** The result of a group of checks. */
+    public record CheckRow(String name, Level level) {
+        public static List<CheckRow> all(Diagnosis diagnosis) {
+            return Stream.of(Check.values())
+                    .map(check -> new CheckRow(check.title(), diagnosis.result(check)))
+                    .toList();
+        }
+    }
+
+    /** Identifies the installation. */
+    public record InstallationRow(String namespace, String loadBalancerClass, String version) {
+        public static InstallationRow of(ClusterSnapshot snapshot) {
+            ClusterSnapshot.Installation installation = snapshot.installation();
+            return new InstallationRow(
+                    installation.namespace(), installation.loadBalancerClass(), installation.version());
+        }
+    }
+
+    public static Summary of(Diagnosis diagnosis) {
+        IpCounter ips = new IpCounter();
+        Map<State, Integer> services = new EnumMap<>(State.class);
+        for (ServiceStatus status : diagnosis.services()) {
+            ips.add("assigned", status.service(), status.service().addresses());
+            ips.add("announced", status.service(), status.announced());
+            services.merge(status.state(), 1, Integer::sum);
+        }
+        int assigned = ips.count("assigned");
+        int pending = services.getOrDefault(State.WAITING, 0);
+        int unknown = services.getOrDefault(State.UNKNOWN, 0);
+        boolean isKnown = diagnosis.knowsAnnouncements();
+        String total = Phrases.count(assigned, "IP");
+        String announced = isKnown
+                ? Phrases.number(ips.count("announced")) + " of " + total + " announced"
+                : total + " assigned, announcements unknown";
+        int errors =
+                diagnosis.problems(problem -> problem.level() == Level.ERROR).size();
+        int warnings = diagnosis.problems().size() - errors;
+        List<Level> checks = Stream.of(Check.values()).map(diagnosis::result).toList();
+        int unknownChecks = isKnown && unknown + pending == 0 ? Collections.frequency(checks, Level.UNKNOWN) : 0;
+        String headline = (assigned == 0 ? "No IPs assigned" : announced)
+                + (errors == 0 ? "" : ", " + Phrases.count(errors, "error"))
+                + (warnings == 0 ? "" : ", " + Phrases.count(warnings, "warning"))
+                + services(pending, "is", "are", "pending")
+                + services(
+                        affected(diagnosis.problems(), ProblemCode.NO_ENDPOINTS), "has", "have", "no ready endpoints")
+                + services(affected(diagnosis.notes(), ProblemCode.SCALED_TO_ZERO), "has", "have", "no Pods")
+                + services(isKnown ? unknown : 0, "is", "are", "waiting for a speaker's report")
+                + (unknownChecks == 0
+                        ? ""
+                        : "; " + Phrases.count(unknownChecks, "check lacks", "checks lack") + " data");
+        return new Summary(Collections.max(checks), headline);
+    }
+
+    private static int affected(List<Problem> findings, ProblemCode code) {
+        return findings.stream()
+                .filter(finding -> finding.code() == code)
+                .mapToInt(Problem::serviceCount)
+                .sum();
+    }
+
+    private static String services(int count, String singular, String plural, String rest) {
+        return count == 0 ? "" : "; " + Phrases.count(count, "Service " + singular, "Services " + plural) + " " + rest;
+    }
+}

@@ -1,0 +1,40 @@
+package dev.metallbj.controller.diagnosis.snapshot;
+
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.election.Endpoints;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * A summary of a Service's EndpointSlices.
+ *
+ * @param serving the endpoints that can serve traffic
+ * @param hasPods whether any endpoint is not terminating, ready or not
+ * @param ports the names of the ports that the serving endpoints have
+ * @param families whether any endpoint serves, for each IP family that has an EndpointSlice
+ */
+public record EndpointInfo(Endpoints serving, boolean hasPods, Set<String> ports, Map<IpFamily, Boolean> families) {
+    public static final EndpointInfo NONE = new EndpointInfo(Endpoints.NONE, false, Set.of(), Map.of());
+
+    /** Returns the summary of both sets of endpoints. */
+    public EndpointInfo merge(EndpointInfo other) {
+        Map<IpFamily, Boolean> merged = new HashMap<>(families);
+        other.families.forEach((family, serves) -> merged.merge(family, serves, Boolean::logicalOr));
+        return new EndpointInfo(
+                new Endpoints(
+                        serving.anyServing() || other.serving.anyServing(),
+                        union(serving.servingNodes(), other.serving.servingNodes()),
+                        union(serving.readyNodes(), other.serving.readyNodes())),
+                hasPods || other.hasPods,
+                union(ports, other.ports),
+                Map.copyOf(merged));
+    }
+
+    private static Set<String> union(Set<String> first, Set<String> second) {
+        Set<String> all = new HashSet<>(first);
+        all.addAll(second);
+        return Set.copyOf(all);
+    }
+}

@@ -1,5 +1,0 @@
-/** The vocabulary that the checks and the views share: problems, their codes and severities. Pure; any thread. */
-@NullMarked
-package dev.metallbj.controller.status.problem;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Step 3: renders a diagnosis as the response to each plugin command, both as text and as data for JSON and YAML.
- * Nothing here decides what is wrong. Pure; any thread.
- */
-@NullMarked
-package dev.metallbj.controller.status.render;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-package dev.metallbj.controller.status.snapshot;
-
-import dev.metallbj.controller.allocator.ServiceKey;
-
-/** A Service that this installation ignores because of its type or its {@code loadBalancerClass}. */
-public record UnmanagedService(ServiceKey key, String type, String loadBalancerClass) {}

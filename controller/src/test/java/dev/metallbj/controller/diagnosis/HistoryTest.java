@@ -1,0 +1,101 @@
+package dev.metallbj.controller.diagnosis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The history has only the causes, durations and IPs that the Events prove. */
+class HistoryTest {
+    private final TestCluster cluster = new TestCluster();
+
+    HistoryTest() {
+        cluster.service("web").on("a");
+    }
+
+    private void waitSeconds(int seconds) {
+        cluster.now = cluster.now.plusSeconds(seconds);
+    }
+
+    /** Asserts the columns IP, FROM, TO, CAUSE and OUTAGE, newest first. */
+    private void assertHistory(String... rows) {
+        assertEquals(
+                List.of(rows),
+                cluster.run("/history?headers=false")
+                        .text()
+                        .lines()
+                        .map(line -> line.replaceAll(" +", " ").split(" ", 3)[2])
+                        .toList());
+    }
+
+    @Test
+    void aWithdrawalLastsUntilTheServiceIsRestored() {
+        cluster.moved("web", "b", "a", "failover", 312);
+        for (int repeat = 0; repeat < 2; repeat++) {
+            waitSeconds(10);
+            cluster.event("web", "announceFailed", "no ready endpoints");
+        }
+        waitSeconds(40);
+        cluster.moved("web", "", "a", "rules", 0);
+
+        assertHistory("198.18.0.1 - a restored 50s", "198.18.0.1 a - withdrawn -", "198.18.0.1 b a failover 312ms");
+        cluster.run("/history?format=wide")
+                .assertHas(0, "OUTAGE REASON", "2026-01-01T12:00:10Z shop/web", "no ready endpoints");
+        cluster.run("/history?namespace=other").assertHas(0, "No IP has moved");
+    }
+
+    @Test
+    void aNewIpIsNotAMoveAndOlderRowsKeepTheOldIp() {
+        cluster.moved("web", "", "b", "new", 0);
+        waitSeconds(60);
+        cluster.moved("web", "b", "a", "asked", 0);
+        cluster.event("web", "IPAllocated", "Assigned IP [\"198.18.0.1\"]: replaces [\"198.18.0.9\"]");
+
+        assertHistory(
+                "198.18.0.1 - a new -",
+                "198.18.0.1 - - IP changed from 198.18.0.9 to 198.18.0.1 -",
+                "198.18.0.9 - b new -");
+    }
+
+    @Test
+    void aDualStackServiceKeepsItsOtherIp() {
+        cluster.moved("web", "", "a", "new", 0);
+        waitSeconds(60);
+        cluster.event("web", "IPAllocated", "Assigned IP [\"198.18.0.1\" \"2001:db8::2\"]: replaces [\"198.18.0.9\"]");
+
+        assertHistory(
+                "198.18.0.1,2001:db8::2 - - IP changed from 198.18.0.9 to 198.18.0.1 -",
+                "198.18.0.9,2001:db8::2 - a new -");
+    }
+
+    @Test
+    void theViewOfOneSpeakerInAPartitionIsNotAnOutage() {
+        cluster.event("web", "announceFailed", "no node can announce LB IP \"198.18.0.1\": no live speaker: b");
+        waitSeconds(207);
+        cluster.moved("web", "b", "a", "rules", 0);
+
+        assertHistory("198.18.0.1 b a - -", "198.18.0.1 - - failed -");
+    }
+
+    @Test
+    void aRecreatedServiceInheritsNothing() {
+        Instant now = cluster.now;
+        cluster.now = TestCluster.START.minusSeconds(60);
+        cluster.event("web", "announceFailed", "no ready endpoints");
+        cluster.now = now;
+        cluster.uid = "2";
+        cluster.moved("web", "", "a", "new", 0);
+
+        assertHistory("198.18.0.1 - a new -", "- - - not-announced -");
+    }
+
+    @Test
+    void aServiceThatWasNeverAnnouncedIsNeitherWithdrawnNorRestored() {
+        cluster.event("web", "announceFailed", "no ready endpoints");
+        waitSeconds(40);
+        cluster.moved("web", "", "a", "new", 0);
+
+        assertHistory("198.18.0.1 - a new -", "198.18.0.1 - - not-announced -");
+    }
+}
