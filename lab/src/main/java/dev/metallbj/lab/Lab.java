@@ -13,7 +13,7 @@ import dev.metallbj.lab.process.Cgroup;
 import dev.metallbj.lab.process.Processes;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Run;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;

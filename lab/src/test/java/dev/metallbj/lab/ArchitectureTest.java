@@ -45,6 +45,7 @@ class ArchitectureTest {
         "dev.metallbj.controller.diagnosis.render..",
         "dev.metallbj.controller.diagnosis.row..",
         "dev.metallbj.controller.diagnosis.snapshot..",
+        "dev.metallbj.speaker.ethernet..",
         "dev.metallbj.speaker.layer2.packet..",
         "dev.metallbj.speaker.bgp.bfd..",
         "dev.metallbj.speaker.bgp.routes..",
@@ -179,6 +180,16 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule speakerPackagesHaveNoCycles =
             slices().matching("dev.metallbj.speaker.(**)").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule inputsOfLayer2DoNotUseIt = noClasses()
+            .that()
+            .resideInAnyPackage(
+                    "dev.metallbj.speaker.ethernet..",
+                    "dev.metallbj.speaker.membership..",
+                    "dev.metallbj.speaker.netlink..")
+            .should()
+            .dependOnClassesThat(resideInAnyPackage("dev.metallbj.speaker.layer2.."));
 
     /** memberlist is an independent library. */
     @ArchTest

@@ -9,7 +9,7 @@ import dev.metallbj.lab.process.Processes;
 import dev.metallbj.lab.project.BuildScript;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.lab.run.Run;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -2,7 +2,7 @@ package dev.metallbj.lab.demo;
 
 import dev.metallbj.lab.network.SegmentPort;
 import dev.metallbj.lab.node.LabNode;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.time.Duration;
 
 /**

@@ -5,7 +5,7 @@ import dev.metallbj.lab.network.SegmentPort;
 import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.probe.ClientHost;
 import dev.metallbj.lab.probe.ResolutionReply;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -9,7 +9,7 @@ import dev.metallbj.lab.probe.ClaimForm;
 import dev.metallbj.lab.probe.ClientHost;
 import dev.metallbj.lab.probe.ResolutionReport;
 import dev.metallbj.lab.run.Await;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.time.Duration;
 import java.util.Set;
 

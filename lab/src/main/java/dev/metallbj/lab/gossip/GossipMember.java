@@ -10,7 +10,7 @@ import dev.metallbj.memberlist.AgentSettings;
 import dev.metallbj.memberlist.state.Parameters;
 import dev.metallbj.memberlist.wire.Encryption;
 import dev.metallbj.runtime.metrics.Metrics;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;

@@ -9,7 +9,7 @@ import dev.metallbj.lab.gossip.GossipMember;
 import dev.metallbj.lab.network.AddressPlan;
 import dev.metallbj.lab.network.Host;
 import dev.metallbj.lab.node.LabNode;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.membership.SpeakerPod;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.metallbj.lab.probe;
 
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.EthernetFrame;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.util.HexFormat;
 import java.util.Optional;
 

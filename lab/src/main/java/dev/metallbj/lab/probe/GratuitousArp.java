@@ -1,8 +1,8 @@
 package dev.metallbj.lab.probe;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.ArpView;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.util.Optional;
 import java.util.function.Predicate;
 

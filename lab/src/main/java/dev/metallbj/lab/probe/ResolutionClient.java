@@ -2,9 +2,9 @@ package dev.metallbj.lab.probe;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.lab.linux.PacketSocket;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.ArpView;
 import dev.metallbj.speaker.layer2.packet.EthernetFrame;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

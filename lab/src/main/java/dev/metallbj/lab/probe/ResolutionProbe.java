@@ -2,8 +2,8 @@ package dev.metallbj.lab.probe;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.lab.network.AddressPlan;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.ArpView;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
 import java.sql.Timestamp;
 import java.time.Duration;
 

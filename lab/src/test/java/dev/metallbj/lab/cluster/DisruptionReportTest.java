@@ -8,7 +8,7 @@ import dev.metallbj.lab.cluster.product.DisruptionReport;
 import dev.metallbj.lab.probe.HttpReport;
 import dev.metallbj.lab.probe.ResolutionReport;
 import dev.metallbj.lab.probe.UdpReport;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

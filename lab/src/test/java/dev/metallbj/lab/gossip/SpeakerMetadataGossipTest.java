@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.memberlist.wire.Encryption;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import dev.metallbj.speaker.membership.SpeakerPod;
 import dev.metallbj.speaker.membership.meta.MemberMeta;

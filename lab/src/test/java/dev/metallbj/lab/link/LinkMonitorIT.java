@@ -13,7 +13,7 @@ import dev.metallbj.lab.network.Host;
 import dev.metallbj.lab.network.Namespace;
 import dev.metallbj.lab.network.NetworkSegment;
 import dev.metallbj.lab.run.Run;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.netlink.Carrier;
 import dev.metallbj.speaker.netlink.CarrierPoller;
 import dev.metallbj.speaker.netlink.InterfaceExcludes;

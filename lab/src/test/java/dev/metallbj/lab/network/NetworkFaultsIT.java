@@ -17,7 +17,7 @@ import dev.metallbj.lab.probe.ResolutionReply;
 import dev.metallbj.lab.probe.ResolutionReport;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.lab.run.Run;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

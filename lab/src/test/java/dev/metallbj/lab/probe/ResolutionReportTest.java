@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.metallbj.lab.probe.ResolutionReport.Reply;
 import dev.metallbj.lab.probe.ResolutionReport.Request;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

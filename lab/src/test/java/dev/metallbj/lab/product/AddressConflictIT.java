@@ -19,7 +19,7 @@ import dev.metallbj.lab.probe.GratuitousArp;
 import dev.metallbj.lab.probe.PacketCapture;
 import dev.metallbj.lab.probe.Reflector;
 import dev.metallbj.lab.run.Await;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumMap;

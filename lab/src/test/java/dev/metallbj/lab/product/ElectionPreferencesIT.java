@@ -10,7 +10,7 @@ import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.probe.ResolutionProbe;
 import dev.metallbj.lab.probe.ResolutionReport;
 import dev.metallbj.lab.run.Await;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import io.fabric8.kubernetes.api.model.NodeAddressBuilder;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import java.time.Duration;

@@ -15,7 +15,7 @@ import dev.metallbj.lab.network.Namespace;
 import dev.metallbj.lab.network.NetworkSegment;
 import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.run.Await;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -17,7 +17,7 @@ import dev.metallbj.lab.probe.ClientHost;
 import dev.metallbj.lab.probe.Ndp;
 import dev.metallbj.lab.probe.PacketCapture;
 import dev.metallbj.lab.run.Await;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;

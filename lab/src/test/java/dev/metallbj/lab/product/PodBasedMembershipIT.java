@@ -14,7 +14,7 @@ import dev.metallbj.lab.probe.ResolutionProbe;
 import dev.metallbj.lab.probe.ResolutionReport;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.dsl.PodResource;

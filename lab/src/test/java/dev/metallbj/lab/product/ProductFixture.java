@@ -15,7 +15,7 @@ import dev.metallbj.lab.probe.ResolutionReply;
 import dev.metallbj.lab.process.Cgroup;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import io.fabric8.kubernetes.api.model.Service;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -19,7 +19,7 @@ import dev.metallbj.lab.probe.ResolutionReport;
 import dev.metallbj.lab.probe.UdpProbe;
 import dev.metallbj.lab.probe.UdpReport;
 import dev.metallbj.lab.run.Await;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

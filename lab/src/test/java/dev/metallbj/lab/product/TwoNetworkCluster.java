@@ -16,7 +16,7 @@ import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.node.ServiceHome;
 import dev.metallbj.lab.probe.ClientHost;
 import dev.metallbj.lab.probe.ReachabilityChecker;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

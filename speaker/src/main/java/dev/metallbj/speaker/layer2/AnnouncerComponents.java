@@ -1,13 +1,13 @@
 package dev.metallbj.speaker.layer2;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.listen.ClaimListener;
 import dev.metallbj.speaker.layer2.members.SpeakerMacs;
 import dev.metallbj.speaker.layer2.ownership.AnnouncementPlanner;
 import dev.metallbj.speaker.layer2.ownership.ClusterView;
 import dev.metallbj.speaker.layer2.ownership.ForeignHosts;
 import dev.metallbj.speaker.layer2.ownership.PlanningContext;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.layer2.probe.ProofClock;
 import dev.metallbj.speaker.layer2.send.FrameSender;

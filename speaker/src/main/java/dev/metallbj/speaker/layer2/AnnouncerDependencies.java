@@ -1,8 +1,8 @@
 package dev.metallbj.speaker.layer2;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.ownership.ClusterView;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.send.OpenLinks;
 import dev.metallbj.speaker.layer2.telemetry.AnnouncedServices;
 import dev.metallbj.speaker.layer2.telemetry.ServiceEvents;

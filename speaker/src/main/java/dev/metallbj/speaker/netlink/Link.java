@@ -3,7 +3,7 @@ package dev.metallbj.speaker.netlink;
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.util.Optional;
 import java.util.Set;
 

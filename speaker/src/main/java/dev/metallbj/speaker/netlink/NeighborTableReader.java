@@ -1,7 +1,7 @@
 package dev.metallbj.speaker.netlink;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.netlink.wire.RouteMessage;
 import dev.metallbj.speaker.netlink.wire.RouteMessageDecoder;
 import dev.metallbj.speaker.netlink.wire.RouteRequest;

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.NodeView;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.ArpPacket;
 import dev.metallbj.speaker.layer2.packet.ArpView;
 import dev.metallbj.speaker.layer2.packet.Claim;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import dev.metallbj.speaker.netlink.Links;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.Config;
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.NdpPacket;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.speaker.netlink.Links;

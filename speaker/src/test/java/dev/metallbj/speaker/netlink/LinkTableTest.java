@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.netlink.wire.RouteMessage.AddressRemoved;
 import dev.metallbj.speaker.netlink.wire.RouteMessage.AddressState;
 import dev.metallbj.speaker.netlink.wire.RouteMessage.LinkState;

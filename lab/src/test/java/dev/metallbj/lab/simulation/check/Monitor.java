@@ -8,7 +8,7 @@ import dev.metallbj.lab.simulation.fault.FaultInjector;
 import dev.metallbj.lab.simulation.fault.FaultKind;
 import dev.metallbj.lab.simulation.network.Client;
 import dev.metallbj.lab.simulation.time.Scheduler;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -9,7 +9,7 @@ import dev.metallbj.lab.simulation.cluster.Node;
 import dev.metallbj.lab.simulation.cluster.SimulatedSpeaker;
 import dev.metallbj.lab.simulation.network.Client;
 import dev.metallbj.lab.simulation.network.Port;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

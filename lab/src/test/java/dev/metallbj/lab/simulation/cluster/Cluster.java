@@ -17,7 +17,7 @@ import dev.metallbj.lab.simulation.network.Network;
 import dev.metallbj.lab.simulation.network.Segment;
 import dev.metallbj.lab.simulation.time.Scheduler;
 import dev.metallbj.lab.simulation.time.Timeline;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.membership.SpeakerPod;
 import dev.metallbj.text.EventReason;
 import java.util.ArrayList;

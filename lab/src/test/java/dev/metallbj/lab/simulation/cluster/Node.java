@@ -9,7 +9,7 @@ import dev.metallbj.lab.simulation.network.Kernel;
 import dev.metallbj.lab.simulation.network.Network;
 import dev.metallbj.lab.simulation.network.Port;
 import dev.metallbj.lab.simulation.time.Scheduler;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -15,7 +15,7 @@ import dev.metallbj.memberlist.VirtualAgent;
 import dev.metallbj.memberlist.state.Parameters;
 import dev.metallbj.memberlist.wire.Bytes;
 import dev.metallbj.memberlist.wire.Encryption;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -4,7 +4,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.lab.simulation.network.Frame;
 import dev.metallbj.lab.simulation.network.Port;
 import dev.metallbj.memberlist.VirtualAgent;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.util.Optional;
 
 /** One run of a speaker on a {@link Node}: the production code, or the model of MetalLB. */

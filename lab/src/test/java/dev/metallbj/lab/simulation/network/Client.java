@@ -2,7 +2,7 @@ package dev.metallbj.lab.simulation.network;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.lab.simulation.time.Scheduler;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;

@@ -2,7 +2,7 @@ package dev.metallbj.lab.simulation.network;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

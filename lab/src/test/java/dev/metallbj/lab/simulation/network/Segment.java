@@ -7,7 +7,7 @@ import dev.metallbj.lab.simulation.network.FrameRule.Action;
 import dev.metallbj.lab.simulation.network.FrameRule.Trait;
 import dev.metallbj.lab.simulation.time.Scheduler;
 import dev.metallbj.lab.simulation.time.Timeline;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;

@@ -1,13 +1,13 @@
 package dev.metallbj.speaker.layer2.listen;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.members.SpeakerMacs;
 import dev.metallbj.speaker.layer2.ownership.ClusterView;
 import dev.metallbj.speaker.layer2.ownership.ForeignHosts;
 import dev.metallbj.speaker.layer2.ownership.OwnershipTable;
 import dev.metallbj.speaker.layer2.ownership.PlanningContext;
 import dev.metallbj.speaker.layer2.packet.Claim;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.ProofFrame;
 import dev.metallbj.speaker.layer2.packet.ReceivedFrame;
 import dev.metallbj.speaker.layer2.packet.UnansweredRequest;

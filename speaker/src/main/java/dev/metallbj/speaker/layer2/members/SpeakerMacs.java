@@ -1,7 +1,7 @@
 package dev.metallbj.speaker.layer2.members;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.SpeakerPod;
 import dev.metallbj.speaker.membership.meta.MemberMeta;

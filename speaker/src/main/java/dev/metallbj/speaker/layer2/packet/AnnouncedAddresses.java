@@ -1,5 +1,7 @@
 package dev.metallbj.speaker.layer2.packet;
 
+import dev.metallbj.speaker.ethernet.MacAddress;
+
 /**
  * An immutable snapshot of the IPs that this speaker announces.
  *

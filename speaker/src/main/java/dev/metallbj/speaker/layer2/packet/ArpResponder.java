@@ -1,5 +1,6 @@
 package dev.metallbj.speaker.layer2.packet;
 
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.AnnouncedAddresses.Presence;
 
 /** Replies to ARP requests (RFC 826; behaviour 6.1). */

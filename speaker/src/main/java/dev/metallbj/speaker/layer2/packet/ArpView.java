@@ -1,5 +1,7 @@
 package dev.metallbj.speaker.layer2.packet;
 
+import dev.metallbj.speaker.ethernet.MacAddress;
+
 /**
  * Reads the fields of an ARP packet for IPv4 over Ethernet (RFC 826) in place from a captured frame.
  *

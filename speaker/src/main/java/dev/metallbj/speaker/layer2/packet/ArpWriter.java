@@ -1,5 +1,6 @@
 package dev.metallbj.speaker.layer2.packet;
 
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.util.Arrays;
 
 /**

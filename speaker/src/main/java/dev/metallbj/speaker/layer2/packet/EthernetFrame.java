@@ -1,5 +1,7 @@
 package dev.metallbj.speaker.layer2.packet;
 
+import dev.metallbj.speaker.ethernet.MacAddress;
+
 /**
  * Reads and writes the Ethernet II header at index 0 of a byte array: six bytes of destination, six bytes of source and
  * two bytes of EtherType.

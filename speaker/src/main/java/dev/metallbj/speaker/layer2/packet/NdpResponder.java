@@ -1,6 +1,7 @@
 package dev.metallbj.speaker.layer2.packet;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.AnnouncedAddresses.Presence;
 
 /**

@@ -1,5 +1,7 @@
 package dev.metallbj.speaker.layer2.packet;
 
+import dev.metallbj.speaker.ethernet.MacAddress;
+
 /**
  * Writes neighbor solicitations and advertisements into the caller's buffer, so that replies and bursts of claims do
  * not allocate.

@@ -1,5 +1,6 @@
 package dev.metallbj.speaker.layer2.packet;
 
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.metallbj.speaker.layer2.probe;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;

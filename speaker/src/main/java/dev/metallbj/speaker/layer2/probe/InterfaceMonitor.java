@@ -1,8 +1,8 @@
 package dev.metallbj.speaker.layer2.probe;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.Claim;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
 import dev.metallbj.speaker.netlink.Links;

@@ -1,7 +1,7 @@
 package dev.metallbj.speaker.layer2.probe;
 
 import dev.metallbj.config.IpFamily;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.ProofFrame;
 import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.membership.GroupSnapshot;

@@ -4,7 +4,7 @@ import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.election.Interfaces;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
 import dev.metallbj.speaker.netlink.Link;

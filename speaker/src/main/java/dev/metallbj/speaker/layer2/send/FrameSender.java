@@ -1,11 +1,11 @@
 package dev.metallbj.speaker.layer2.send;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.ArpView;
 import dev.metallbj.speaker.layer2.packet.ArpWriter;
 import dev.metallbj.speaker.layer2.packet.EthernetFrame;
 import dev.metallbj.speaker.layer2.packet.LivenessProbe;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.NdpWriter;
 import dev.metallbj.speaker.layer2.packet.ProofFrame;
 import dev.metallbj.speaker.layer2.probe.ProbeRequest;

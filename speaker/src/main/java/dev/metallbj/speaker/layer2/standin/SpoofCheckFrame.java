@@ -1,7 +1,7 @@
 package dev.metallbj.speaker.layer2.standin;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 
 /**
  * An anti-spoofing check: a correct claim on behalf of an IP's owner, sent to one speaker that acknowledges it.

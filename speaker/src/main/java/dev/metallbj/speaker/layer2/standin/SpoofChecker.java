@@ -1,7 +1,7 @@
 package dev.metallbj.speaker.layer2.standin;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.probe.FrameBudget;
 import dev.metallbj.speaker.layer2.probe.ProbeRound;
 import dev.metallbj.speaker.netlink.Link;

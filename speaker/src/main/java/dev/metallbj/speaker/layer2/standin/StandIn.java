@@ -1,6 +1,6 @@
 package dev.metallbj.speaker.layer2.standin;
 
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.util.Map;
 
 /**

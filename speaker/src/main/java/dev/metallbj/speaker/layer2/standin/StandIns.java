@@ -2,8 +2,8 @@ package dev.metallbj.speaker.layer2.standin;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.Interfaces;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.Claim;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
 import dev.metallbj.speaker.layer2.probe.FrameBudget;
 import dev.metallbj.speaker.layer2.probe.ProbeRequest;
 import dev.metallbj.speaker.layer2.probe.Segments;

@@ -4,7 +4,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.election.RuleSet;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.memberlist.wire.Bytes;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.membership.meta.MemberMeta.Interface;
 import dev.metallbj.speaker.membership.meta.MemberMeta.Reach;
 import dev.metallbj.speaker.membership.meta.MemberMeta.StandInState;

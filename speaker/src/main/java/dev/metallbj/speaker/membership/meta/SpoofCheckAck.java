@@ -3,7 +3,7 @@ package dev.metallbj.speaker.membership.meta;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.metallbj.memberlist.wire.Bytes;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.metallbj.speaker.netlink.wire;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.util.Optional;
 
 /** A decoded rtnetlink message from the kernel. */

@@ -2,7 +2,7 @@ package dev.metallbj.speaker.netlink.wire;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.bgp.state.LocalEndpoint;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.netlink.InterfaceExcludes;
 import dev.metallbj.speaker.netlink.LinkTable;
 import dev.metallbj.speaker.netlink.wire.RouteMessage.AddressState;

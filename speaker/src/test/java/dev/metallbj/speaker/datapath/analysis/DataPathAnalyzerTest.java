@@ -8,7 +8,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.config.Pool;
 import dev.metallbj.election.Interfaces;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.speaker.netlink.LocalAddress;
 import java.nio.ByteOrder;

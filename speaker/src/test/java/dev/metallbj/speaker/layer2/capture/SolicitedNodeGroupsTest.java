@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.runtime.metrics.Metrics;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.send.OpenLinks;
 import dev.metallbj.speaker.layer2.table.Announcement;
 import dev.metallbj.speaker.layer2.table.AnnouncementsFactory;

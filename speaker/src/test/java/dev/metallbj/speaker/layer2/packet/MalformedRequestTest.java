@@ -3,6 +3,7 @@ package dev.metallbj.speaker.layer2.packet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.Claim.Form;
 import dev.metallbj.speaker.layer2.packet.NdpPacket.Message;
 import java.lang.management.ManagementFactory;

@@ -3,7 +3,7 @@ package dev.metallbj.speaker.layer2.standin;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.probe.FrameBudget;
 import dev.metallbj.speaker.netlink.Link;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.memberlist.wire.Bytes;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.membership.meta.Holding.Standing;
 import dev.metallbj.speaker.membership.meta.Holding.Tenure;
 import dev.metallbj.speaker.membership.meta.HoldingReport.Change;

@@ -3,7 +3,7 @@ package dev.metallbj.speaker.membership.meta;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.metallbj.memberlist.wire.Bytes;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.SplittableRandom;

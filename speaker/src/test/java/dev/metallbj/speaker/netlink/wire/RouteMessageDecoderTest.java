@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.speaker.layer2.packet.MacAddress;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.netlink.wire.RouteMessage.Acknowledgement;
 import dev.metallbj.speaker.netlink.wire.RouteMessage.AddressRemoved;
 import dev.metallbj.speaker.netlink.wire.RouteMessage.AddressState;

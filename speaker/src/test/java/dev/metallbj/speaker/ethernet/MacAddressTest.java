@@ -1,4 +1,4 @@
-package dev.metallbj.speaker.layer2.packet;
+package dev.metallbj.speaker.ethernet;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -1,4 +1,4 @@
-package dev.metallbj.speaker.layer2.packet;
+package dev.metallbj.speaker.ethernet;
 
 import java.util.HexFormat;
 import java.util.Optional;
@@ -31,7 +31,11 @@ public record MacAddress(long bits) implements Comparable<MacAddress> {
 
     /** Reads six bytes at {@code offset}. */
     public static MacAddress ofBytes(byte[] bytes, int offset) {
-        return new MacAddress(NetworkOrder.readU48(bytes, offset));
+        long bits = 0;
+        for (int i = 0; i < LENGTH; i++) {
+            bits = bits << Byte.SIZE | Byte.toUnsignedInt(bytes[offset + i]);
+        }
+        return new MacAddress(bits);
     }
 
     /** Parses six colon-separated pairs of hexadecimal digits, ignoring case. Returns empty for any other input. */
@@ -66,7 +70,9 @@ public record MacAddress(long bits) implements Comparable<MacAddress> {
 
     /** Writes six bytes at {@code offset}. */
     public void writeTo(byte[] target, int offset) {
-        NetworkOrder.writeU48(target, offset, bits);
+        for (int i = 0; i < LENGTH; i++) {
+            target[offset + i] = (byte) (bits >>> Byte.SIZE * (LENGTH - 1 - i));
+        }
     }
 
     @Override
