@@ -8,7 +8,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
 rules:
 - apiGroups: [""]
   resources: [services, namespaces, nodes]
@@ -45,7 +45,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
 rules:
 - apiGroups: [""]
   resources: [services, nodes]
@@ -69,7 +69,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -87,7 +87,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -106,7 +106,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
 rules:
 - apiGroups: [metallb.io]
   resources: [ipaddresspools, l2advertisements]
@@ -178,7 +178,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
 rules:
 - apiGroups: [""]
   resources: [pods]
@@ -236,7 +236,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -255,7 +255,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
