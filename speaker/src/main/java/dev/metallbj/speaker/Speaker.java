@@ -195,8 +195,8 @@ public final class Speaker {
                 events);
         String labels = flags.get(SpeakerFlags.ML_LABELS);
         if (gossipAddress.isEmpty() && !labels.isEmpty()) {
-            caches.setMemberSource(
-                    new PodMembers(client, namespace, labels, inbox::clusterChanged, clientMetrics, System::nanoTime));
+            caches.setMemberSource(new PodMembers(
+                    client, namespace, labels, caches::speakersChanged, clientMetrics, System::nanoTime));
         }
         return caches;
     }

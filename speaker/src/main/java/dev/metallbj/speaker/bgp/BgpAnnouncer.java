@@ -330,6 +330,7 @@ public final class BgpAnnouncer implements ClusterListener {
                 cluster.nodes().stream()
                         .filter(node -> cluster.isNodeUp(node.name()))
                         .collect(Collectors.toSet()),
+                cluster.speakerNodes(),
                 settings.ignoreExcludeLabel());
     }
 

@@ -33,9 +33,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * The speaker's informer caches and Event recorder. It notifies the {@link Inbox} of changes. While the API server is
@@ -93,7 +95,7 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
         this.endpoints = new EndpointTable(this::serviceChanged);
         this.nodes = new NodeTable(scope.node(), this::nodesChanged);
         this.speakerPods = new SpeakerPodTable(() -> {
-            inbox.clusterChanged();
+            speakersChanged();
             speakerPodListener.run();
         });
         this.nativeSpeakers =
@@ -139,6 +141,12 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     public void start() {
         members.ifPresent(PodMembers::start);
         informers.start(this::nodesChanged);
+    }
+
+    /** Records that the speaker Pods have changed. Thread-safe. */
+    public void speakersChanged() {
+        inbox.clusterChanged();
+        listener.ifPresent(ClusterListener::clusterChanged);
     }
 
     private void nodesChanged() {
@@ -237,6 +245,12 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     public void setMemberSource(PodMembers source) {
         members = Optional.of(source);
         source.onPods(nativeSpeakers::accept);
+    }
+
+    /** Returns this node and those with a speaker Pod, or every node if the Pods are unknown. Thread-safe. */
+    public Members speakerNodes() {
+        Set<String> withPod = speakerPods.all().stream().map(SpeakerPod::node).collect(Collectors.toSet());
+        return (withPod.isEmpty() ? members() : Members.of(withPod)).with(scope.node());
     }
 
     /** Returns whether a speaker Pod runs MetalLB with its native BGP backend. Thread-safe. */

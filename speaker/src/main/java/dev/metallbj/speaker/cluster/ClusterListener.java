@@ -8,7 +8,7 @@ public interface ClusterListener {
     /** Called when the Service with this namespace/name, or its endpoints, changed. */
     void serviceChanged(String service);
 
-    /** Called when Nodes or pools changed, or the caches have synced. */
+    /** Called when Nodes, speaker Pods or pools changed, or the caches have synced. */
     void clusterChanged();
 
     /** Returns whether any node may announce the pool by this protocol, in which case it needs no L2Advertisement. */

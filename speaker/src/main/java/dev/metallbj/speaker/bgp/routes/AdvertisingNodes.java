@@ -3,6 +3,7 @@ package dev.metallbj.speaker.bgp.routes;
 import dev.metallbj.config.Config;
 import dev.metallbj.config.LabelSelector;
 import dev.metallbj.config.bgp.Advertisement;
+import dev.metallbj.election.Members;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.election.Placement;
 import dev.metallbj.election.ServiceView;
@@ -19,12 +20,14 @@ import java.util.stream.Stream;
  * @param advertisements all BGPAdvertisements, whichever nodes they select
  * @param peers the node selectors of each BGPPeer, by name
  * @param nodes the Nodes that are up
+ * @param speakers the nodes that have a speaker Pod
  */
 public record AdvertisingNodes(
         Config pools,
         List<Advertisement> advertisements,
         Map<String, List<LabelSelector>> peers,
         Set<NodeView> nodes,
+        Members speakers,
         boolean ignoreExcludeLabel) {
     /** Returns the advertisements that select the Service and its pool. */
     List<Advertisement> advertisementsOf(ServiceView service) {
@@ -44,6 +47,7 @@ public record AdvertisingNodes(
     boolean hasAvailableNode(Collection<Advertisement> selected, List<ServiceView> services) {
         return advertising(selected)
                 .anyMatch(node -> !node.networkUnavailable()
+                        && speakers.isLive(node.name())
                         && services.stream().allMatch(service -> service.canServeFrom(node.name())));
     }
 

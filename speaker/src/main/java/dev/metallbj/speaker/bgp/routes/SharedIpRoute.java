@@ -110,7 +110,9 @@ final class SharedIpRoute {
             }
         }
         List<String> nodes = services.isEmpty() ? List.of() : eligible.of(advertisements);
-        List<ServiceView> chosen = select(services, nodes, now);
+        List<String> speakers =
+                nodes.stream().filter(eligible.speakers()::isLive).toList();
+        List<ServiceView> chosen = select(services, findBest(services, speakers), nodes, now);
         selected = chosen.stream().map(ServiceView::key).collect(Collectors.toSet());
         hasAvailableNode = chosen.isEmpty() || eligible.hasAvailableNode(advertisements, chosen);
         if (!serves(node, chosen)) {
@@ -120,7 +122,7 @@ final class SharedIpRoute {
             verdict = drains ? Verdict.DRAIN : Verdict.ADVERTISE;
         }
         Optional<String> reporter =
-                nodes.stream().filter(name -> serves(name, chosen)).findFirst();
+                speakers.stream().filter(name -> serves(name, chosen)).findFirst();
         for (ServiceView service : takeDueWarnings(services, now)) {
             if (reporter.equals(Optional.of(node))) {
                 warnings.accept(service.key(), AnnounceFailedMessage.ofSharedIp(ip, new SharedIp(services)));
@@ -128,9 +130,8 @@ final class SharedIpRoute {
         }
     }
 
-    /** A Pod that keeps crashing must not take the IP from the other Services each time that it starts. */
-    private List<ServiceView> select(List<ServiceView> services, List<String> nodes, long now) {
-        List<ServiceView> best = findBest(services, nodes);
+    /** Neither a Pod that keeps crashing nor the replacement of a speaker Pod may take the IP from a Service. */
+    private List<ServiceView> select(List<ServiceView> services, List<ServiceView> best, List<String> nodes, long now) {
         List<ServiceView> current = services.stream()
                 .filter(service -> selected.contains(service.key()))
                 .toList();

@@ -13,6 +13,7 @@ import dev.metallbj.config.LabelSelector.Requirement;
 import dev.metallbj.config.Pool;
 import dev.metallbj.config.bgp.Advertisement;
 import dev.metallbj.election.Endpoints;
+import dev.metallbj.election.Members;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.election.ServiceView.TrafficPolicy;
@@ -48,6 +49,7 @@ class SharedIpTableTest {
     private final Map<String, Map<String, RouteDecision>> decisions = new TreeMap<>();
 
     private Set<String> unavailable = Set.of();
+    private Members speakers = Members.EVERY_NODE;
     private long now;
 
     @BeforeEach
@@ -71,6 +73,26 @@ class SharedIpTableTest {
         assertEquals(List.of("n1"), advertising());
         local("mail", "n1", "n2");
         assertEquals(List.of("n2"), advertising());
+    }
+
+    @Test
+    void aNodeWithoutASpeakerIsNoReasonToWithholdARoute() {
+        unavailable = Set.of("n1");
+        runSpeakersOn("n1");
+        local("web", "n1", "n2");
+        assertEquals(List.of("n1"), advertising());
+        local("mail", "n2");
+        assertEquals(List.of("n1"), advertising());
+    }
+
+    @Test
+    void theReplacementOfASpeakerPodDoesNotGiveTheIpToAnotherService() {
+        local("web", "n1");
+        local("mail", "n2");
+        runSpeakersOn("n2");
+        pass(SharedIpRoute.HOLD_TIME.minusSeconds(1));
+        runSpeakersOn("n1", "n2");
+        assertEquals(List.of("n1"), advertising());
     }
 
     @Test
@@ -184,8 +206,14 @@ class SharedIpTableTest {
         tables.values().forEach(table -> assertTrue(table.needsLocalEndpoint(dns)));
     }
 
+    private void runSpeakersOn(String... nodes) {
+        speakers = Members.of(Set.of(nodes));
+        configure(NODES, List.of(), List.of(), List.of());
+    }
+
     private List<String> advertising() {
         return NODES.stream()
+                .filter(speakers::isLive)
                 .filter(node -> decisionsOf(node).values().stream().anyMatch(Announce.class::isInstance))
                 .toList();
     }
@@ -241,6 +269,7 @@ class SharedIpTableTest {
                 up.stream()
                         .map(name -> new NodeView(name, Map.of("name", name), unavailable.contains(name), false))
                         .collect(Collectors.toSet()),
+                speakers,
                 false);
         tables.values().forEach(table -> table.configure(eligible));
         evaluate();
