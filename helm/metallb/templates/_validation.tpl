@@ -61,7 +61,7 @@ MetalLB with a digest, or the tag of a MetalLB Pod that this release replaces.
 {{- end -}}
 {{- with $pools -}}
 {{- $objects := include "metallb.inlineObjects" (dict "root" $ "key" "AddressPool" "config" (dict "address-pools" .)) -}}
-{{- fail (printf "the namespace %s has pools of the kind AddressPool, which metallb-java does not read. Replace them with the resources below, as described under \"Convert AddressPools\" in docs/guides/migration.md.\n\n%s\n" $.Release.Namespace $objects) -}}
+{{- fail (printf "the namespace %s has pools of the kind AddressPool, which metallb-java does not read. Replace them with the resources below, as described under \"Convert AddressPools\" in docs/guides/migration-legacy.md.\n\n%s\n" $.Release.Namespace $objects) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}
