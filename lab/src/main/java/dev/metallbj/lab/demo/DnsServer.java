@@ -25,9 +25,9 @@ final class DnsServer {
     private void start(DemoCluster demo) {
         runner.step("Start the controller and speakers, and apply the dns-server manifests", () -> {
             demo.startComponents();
-            demo.apply("dns-server/ipaddresspool.yaml", OPERATOR);
-            demo.apply("dns-server/l2advertisement.yaml", OPERATOR);
-            demo.apply("dns-server/service.yaml", APP_NAMESPACE);
+            demo.apply(OPERATOR, "dns-server/ipaddresspool.yaml");
+            demo.apply(OPERATOR, "dns-server/l2advertisement.yaml");
+            demo.apply(APP_NAMESPACE, "dns-server/service.yaml");
             demo.setEndpoints(APP_NAMESPACE, DNS, demo.lab().nodes().toArray(LabNode[]::new));
             demo.awaitReady();
             return "all components are ready; each speaker reports "
@@ -39,7 +39,7 @@ final class DnsServer {
         return runner.step(
                 "One of the three speakers announces Service " + DNS,
                 () -> {
-                    ConnectionResult.Target dns = demo.awaitAddress(APP_NAMESPACE, DNS);
+                    ConnectionResult.Target dns = demo.awaitTarget(APP_NAMESPACE, DNS);
                     return demo.visitUdp(dns);
                 },
                 visit ->

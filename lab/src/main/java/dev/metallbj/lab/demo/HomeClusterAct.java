@@ -54,16 +54,16 @@ final class HomeClusterAct implements Act {
 
     /** Waits until the web Service has an IP, and returns it. */
     ConnectionResult.Target web(DemoCluster demo) {
-        return demo.awaitAddress(APP_NAMESPACE, WEB);
+        return demo.awaitTarget(APP_NAMESPACE, WEB);
     }
 
     private void start(DemoCluster demo) {
         runner.step("Start the controller and speakers as processes, and apply the home-cluster manifests", () -> {
             demo.startComponents();
             demo.awaitReady();
-            demo.apply("home-cluster/ipaddresspool.yaml", OPERATOR);
-            demo.apply("home-cluster/l2advertisement-minimal.yaml", OPERATOR);
-            demo.apply("home-cluster/services.yaml", APP_NAMESPACE);
+            demo.apply(OPERATOR, "home-cluster/ipaddresspool.yaml");
+            demo.apply(OPERATOR, "home-cluster/l2advertisement-minimal.yaml");
+            demo.apply(APP_NAMESPACE, "home-cluster/services.yaml");
             Lab lab = demo.lab();
             demo.setEndpoints(APP_NAMESPACE, WEB, lab.node("node-a"), lab.node("node-b"));
             demo.setEndpoints(APP_NAMESPACE, DATABASE, lab.node("node-c"));
@@ -74,7 +74,7 @@ final class HomeClusterAct implements Act {
     private List<ConnectionResult.Target> checkAddresses(DemoCluster demo) {
         return runner.step(
                 "Both Services get an IP from the pool",
-                () -> List.of(web(demo), demo.awaitAddress(APP_NAMESPACE, DATABASE)),
+                () -> List.of(web(demo), demo.awaitTarget(APP_NAMESPACE, DATABASE)),
                 services -> services.stream()
                         .map(service -> service.name() + " has " + service.ip())
                         .collect(Collectors.joining(", ")));
@@ -136,7 +136,7 @@ final class HomeClusterAct implements Act {
     private void checkFullAdvertisement(DemoCluster demo, List<ConnectionResult.Target> services) {
         runner.step("Replace the minimal L2Advertisement with one that selects nodes and interfaces", () -> {
             List<Double> before = updates(demo);
-            demo.apply("home-cluster/l2advertisement-full.yaml", OPERATOR);
+            demo.apply(OPERATOR, "home-cluster/l2advertisement-full.yaml");
             Check.await(
                     CONFIGURATION_TIMEOUT,
                     "every speaker receives the update",

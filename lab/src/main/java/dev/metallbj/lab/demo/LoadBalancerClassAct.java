@@ -56,7 +56,7 @@ final class LoadBalancerClassAct implements Act {
                 "Create a Service without a class, to which another controller has assigned " + OTHER_IP,
                 () -> {
                     demo.lab().apiServer().manifests().createNamespace(APP_NAMESPACE);
-                    demo.apply("envoy-gateway/service-other-controller.yaml", APP_NAMESPACE);
+                    demo.apply(APP_NAMESPACE, "envoy-gateway/service-other-controller.yaml");
                     writeOtherStatus(demo);
                     demo.setEndpoints(APP_NAMESPACE, OTHER, demo.lab().node("node-a"));
                     return otherServiceJson(demo);
@@ -100,9 +100,9 @@ final class LoadBalancerClassAct implements Act {
         runner.step("Start the components with --lb-class=metallb, and apply the envoy-gateway manifests", () -> {
             demo.startComponents("--lb-class=metallb");
             demo.awaitReady();
-            demo.apply("envoy-gateway/ipaddresspool.yaml", OPERATOR_NAMESPACE);
-            demo.apply("envoy-gateway/l2advertisement.yaml", OPERATOR_NAMESPACE);
-            demo.apply("envoy-gateway/service.yaml", APP_NAMESPACE);
+            demo.apply(OPERATOR_NAMESPACE, "envoy-gateway/ipaddresspool.yaml");
+            demo.apply(OPERATOR_NAMESPACE, "envoy-gateway/l2advertisement.yaml");
+            demo.apply(APP_NAMESPACE, "envoy-gateway/service.yaml");
             demo.setEndpoints(APP_NAMESPACE, GATEWAY, demo.lab().node("node-b"));
             return "the controller and all speakers are ready on port " + ComponentProcess.HEALTH_PORT;
         });
@@ -112,7 +112,7 @@ final class LoadBalancerClassAct implements Act {
         return runner.step(
                 "The gateway gets the IP that it requests",
                 () -> {
-                    ConnectionResult.Target gateway = demo.awaitAddress(APP_NAMESPACE, GATEWAY);
+                    ConnectionResult.Target gateway = demo.awaitTarget(APP_NAMESPACE, GATEWAY);
                     Check.equal("the IP of " + GATEWAY, GATEWAY_IP, gateway.ip());
                     return gateway;
                 },

@@ -44,7 +44,7 @@ final class NodeMaintenance {
             runner.print(line.text());
             Await.pause(SETTLE_TIME);
             demo.startSpeaker(home);
-            demo.awaitMembers();
+            demo.awaitAllMembers();
             String seen = checkNoLoss(begin);
             Check.equal(
                     "the list of nodes that responded to datagrams",

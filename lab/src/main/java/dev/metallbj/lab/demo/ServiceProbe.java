@@ -58,7 +58,7 @@ final class ServiceProbe implements AutoCloseable {
 
     /** Waits until the original node has rejoined, and moves the IP back to it. */
     void bringHome(DemoCluster demo) {
-        demo.awaitMembers();
+        demo.awaitAllMembers();
         demo.setHome(namespace, target().name(), home());
         awaitResponsesFrom(home());
     }

@@ -1,26 +1,23 @@
 package dev.metallbj.lab.page;
 
 import dev.metallbj.lab.Lab;
-import dev.metallbj.lab.apiserver.ServiceAddresses;
 import dev.metallbj.lab.browser.Browser;
 import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.node.LabNode;
-import dev.metallbj.lab.node.ServiceHome;
+import dev.metallbj.lab.product.ProductFixture;
 import dev.metallbj.lab.router.BgpManifests;
 import dev.metallbj.lab.router.Bird;
 import dev.metallbj.lab.run.Await;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** A lab with three nodes, the controller and speakers, and a browser in the controller's namespace. One thread. */
-public final class PageCluster implements AutoCloseable {
+public final class PageCluster extends ProductFixture {
     /** The status page's URL in the controller's network namespace. */
     public static final String URL = "http://127.0.0.1:" + ComponentProcess.STATUS_PAGE_PORT + "/";
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private static final String CONFIGURATION = """
@@ -47,23 +44,14 @@ public final class PageCluster implements AutoCloseable {
               ports: [{port: 80}]
             """;
 
-    private final Lab lab;
-    private final Map<LabNode, ComponentProcess> speakers = new LinkedHashMap<>();
     private Optional<Browser> browser = Optional.empty();
-    private ComponentProcess controller;
 
     private PageCluster(Lab lab) {
-        this.lab = lab;
+        super(lab);
         lab.apiServer().manifests().applyText(CONFIGURATION, lab.namespace(), Map.of());
-        this.controller = lab.startController();
-        lab.nodes().forEach(node -> speakers.put(node, lab.startSpeaker(node)));
-        controller.awaitReady(TIMEOUT);
-        speakers.values().forEach(speaker -> speaker.awaitReady(TIMEOUT));
-        Await.require(
-                POLL_INTERVAL,
-                TIMEOUT,
-                () -> speakers.values().stream().allMatch(speaker -> speaker.members("alive") == speakers.size()),
-                () -> "the speakers have not found each other");
+        startComponents();
+        awaitReady();
+        awaitAllMembers();
     }
 
     /**
@@ -84,15 +72,11 @@ public final class PageCluster implements AutoCloseable {
         }
     }
 
-    /** Returns the underlying lab. */
-    public Lab lab() {
-        return lab;
-    }
-
     /** Returns a browser that can reach {@link #URL}. The first call starts it. */
     public Browser browser() {
         if (browser.isEmpty()) {
-            browser = Optional.of(Browser.start(lab.processes(), lab.segment().namespace()));
+            browser =
+                    Optional.of(Browser.start(lab().processes(), lab().segment().namespace()));
         }
         return browser.orElseThrow();
     }
@@ -100,55 +84,38 @@ public final class PageCluster implements AutoCloseable {
     /** Creates a Service that requests an IP from a pool. Does not wait. */
     public void create(String service, String pool) {
         String[] name = service.split("/");
-        lab.apiServer().manifests().createNamespace(name[0]);
-        lab.apiServer().manifests().applyText(SERVICE, name[0], Map.of("NAME", name[1], "POOL", pool));
-        lab.endpoints().setReady(name[0], name[1], lab.nodes());
+        lab().apiServer().manifests().createNamespace(name[0]);
+        lab().apiServer().manifests().applyText(SERVICE, name[0], Map.of("NAME", name[1], "POOL", pool));
+        lab().endpoints().setReady(name[0], name[1], lab().nodes());
     }
 
     /** Waits until a Service has an IP, and returns it. */
     public String awaitAddress(String service) {
-        Await.require(POLL_INTERVAL, TIMEOUT, () -> !addresses(service).isEmpty(), () -> service + " has no address");
-        return addresses(service).getFirst();
-    }
-
-    private List<String> addresses(String service) {
         String[] name = service.split("/");
-        return ServiceAddresses.of(lab.kubernetes()
-                .services()
-                .inNamespace(name[0])
-                .withName(name[1])
-                .require());
+        return awaitAddress(name[0], name[1]);
     }
 
     /** Requests a new home node for a Service. Does not wait. */
     public void move(String service, LabNode node) {
         String[] name = service.split("/");
-        ServiceHome.set(lab.kubernetes(), name[0], name[1], node);
+        setHome(name[0], name[1], node);
     }
 
     /** Waits until exactly one node replies to ARP requests for an IP, and returns it. */
     public LabNode awaitAnnouncer(String ip) {
         Await.require(
                 POLL_INTERVAL,
-                TIMEOUT,
+                STARTUP_TIMEOUT,
                 () -> replyingNodes(ip).size() == 1,
                 () -> ip + " has ARP replies from " + replyingNodes(ip));
-        return replyingNodes(ip).getFirst();
-    }
-
-    /** Returns the nodes that reply to an ARP request for an IP. */
-    public List<LabNode> replyingNodes(String ip) {
-        return lab.client().arp(ip, Duration.ofMillis(100)).stream()
-                .flatMap(reply -> lab.nodeWithMac(reply.mac()).stream())
-                .distinct()
-                .toList();
+        return replyingNodes(ip).iterator().next();
     }
 
     /** Starts a router as the BGPPeer {@code bird}, and adds the pool {@code routed}, which uses only BGP. */
     public Bird addRouter() {
-        Bird router = new Bird(lab, lab.segment().addClient("bird", 2));
+        Bird router = new Bird(lab(), lab().segment().addClient("bird", 2));
         router.start();
-        BgpManifests manifests = new BgpManifests(lab);
+        BgpManifests manifests = new BgpManifests(lab());
         manifests.apply("L2Advertisement", "all", "ipAddressPools: [home, office]");
         manifests.apply("IPAddressPool", "routed", "addresses: [203.0.113.64/28], autoAssign: false");
         manifests.apply("BGPAdvertisement", "routed", "ipAddressPools: [routed]");
@@ -156,19 +123,9 @@ public final class PageCluster implements AutoCloseable {
         return router;
     }
 
-    /** Stops the controller, as deleting its Pod would. */
-    public void stopController() {
-        controller.stop();
-    }
-
-    /** Starts a new controller. Does not wait. */
-    public void startController() {
-        controller = lab.startController();
-    }
-
     @Override
     public void close() {
         browser.ifPresent(Browser::close);
-        lab.close();
+        super.close();
     }
 }

@@ -100,7 +100,7 @@ class CpuThrottlingE2eIT {
             assertEquals(0, cluster.logged("leaderChanged") - moves, "changes of owner");
             assertEquals(0, replies.duplicates().count(), replies::toString);
             assertEquals(0, udp.settledReport().between(begin, end).lost(), "lost datagrams");
-            cluster.awaitMembers(cluster.lab().nodes().size(), ProbedCluster.RECOVERY_TIMEOUT);
+            cluster.awaitAllMembers();
         }
     }
 

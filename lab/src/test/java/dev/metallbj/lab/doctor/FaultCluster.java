@@ -9,6 +9,7 @@ import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.node.ServiceEndpoint;
 import dev.metallbj.lab.page.ClientNetwork;
 import dev.metallbj.lab.probe.ClientHost;
+import dev.metallbj.lab.product.ProductFixture;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.router.BgpManifests;
 import dev.metallbj.lab.router.Bird;
@@ -36,7 +37,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
@@ -55,13 +55,12 @@ import java.util.stream.Stream;
  * <p>The Services that faults affect get their IPs from the pool {@code main}. One more Service, {@link #BYSTANDER},
  * has the only IP of the pool {@code lan}. Each pool has an L2Advertisement of the same name.
  */
-final class FaultCluster implements AutoCloseable {
+final class FaultCluster extends ProductFixture {
     static final String NAMESPACE = "metallb-system";
     static final String BYSTANDER = "bystander";
     static final String BYSTANDER_IP = "198.51.100.200";
     static final String MAIN_ADDRESSES = "addresses: [192.0.2.0/24, 203.0.113.0/26]";
 
-    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(60);
     private static final Pattern RBAC_OBJECT =
             Pattern.compile("(?m)^kind: ((Cluster)?Role(Binding)?|ServiceAccount|Secret)$");
 
@@ -80,9 +79,7 @@ final class FaultCluster implements AutoCloseable {
     final Lab lab;
     final BgpManifests manifests;
     final List<String> services;
-    final ComponentProcess controller;
 
-    private final Map<LabNode, ComponentProcess> speakers = new HashMap<>();
     private final Map<String, LabNode> machinelessNodes = new HashMap<>();
     private Optional<Namespace> intruder = Optional.empty();
     private Optional<ClientNetwork> clientNetwork = Optional.empty();
@@ -90,6 +87,7 @@ final class FaultCluster implements AutoCloseable {
     private Optional<Bird> router = Optional.empty();
 
     private FaultCluster(Lab lab, int serviceCount) {
+        super(lab);
         this.lab = lab;
         this.manifests = new BgpManifests(lab);
         this.services =
@@ -101,11 +99,9 @@ final class FaultCluster implements AutoCloseable {
         lab.endpoints().setReady("default", BYSTANDER, lab.nodes());
         recreateServices(Map.of());
         runPodsOn("node-a", "node-b", "node-c");
-        this.controller =
-                lab.startController("--webhook-mode=enabled", "--processors=amd64", "--deployment=metallb-controller");
-        lab.nodes().forEach(node -> speakers.put(node, lab.startSpeaker(node)));
-        controller.awaitReady(STARTUP_TIMEOUT);
-        speakers.values().forEach(speaker -> speaker.awaitReady(STARTUP_TIMEOUT));
+        startController("--webhook-mode=enabled", "--processors=amd64", "--deployment=metallb-controller");
+        lab.nodes().forEach(this::startSpeaker);
+        awaitReady();
         ageSpeakerPods();
     }
 
@@ -174,7 +170,7 @@ final class FaultCluster implements AutoCloseable {
     void reannounceServices() {
         forEachService(this::deleteService);
         // Only the bystander remains, unless another fault keeps a speaker from seeing the deletions.
-        var _ = Await.until(Fault.DEFAULT_TIMEOUT, () -> AnnouncementCounter.count(speakers.values()) <= 1);
+        var _ = Await.until(Fault.DEFAULT_TIMEOUT, () -> AnnouncementCounter.count(speakers()) <= 1);
         forEachService(name -> createService(name, Map.of(), "SingleStack"));
     }
 
@@ -350,19 +346,13 @@ final class FaultCluster implements AutoCloseable {
             startSpeaker(node.name(), Map.of("METALLB_ML_BIND_ADDR", ip));
             setNodeIp(node.name(), ip);
         }
-        speakers.values().forEach(speaker -> speaker.awaitReady(STARTUP_TIMEOUT));
+        speakers().forEach(speaker -> speaker.awaitReady(STARTUP_TIMEOUT));
         ageSpeakerPods();
     }
 
     /** Replaces a node's taints. */
     void taint(String name, Taint... taints) {
         lab.kubernetes().nodes().withName(name).accept(node -> node.getSpec().setTaints(List.of(taints)));
-    }
-
-    /** Stops a node's speaker and then deletes its Pod. A speaker that saw the deletion would ask for a stand-in. */
-    void removeSpeaker(String name) {
-        Optional.ofNullable(speakers.remove(node(name))).ifPresent(ComponentProcess::stop);
-        node(name).deleteSpeakerPod(NAMESPACE);
     }
 
     private void forEachService(Consumer<String> action) {
@@ -379,9 +369,8 @@ final class FaultCluster implements AutoCloseable {
     ComponentProcess startSpeaker(String name, Map<String, String> environment) {
         LabNode node = node(name);
         node.terminateSpeakerPod(NAMESPACE);
-        Optional.ofNullable(speakers.remove(node)).ifPresent(ComponentProcess::stop);
-        ComponentProcess speaker = lab.startSpeaker(node, List.of(), environment, Optional.empty());
-        speakers.put(node, speaker);
+        forgetSpeaker(node).ifPresent(ComponentProcess::stop);
+        ComponentProcess speaker = startSpeaker(node, environment);
         node.setKubeletRunning(true);
         setSpeakerReady(node, false, Instant.now());
         return speaker;
@@ -416,14 +405,14 @@ final class FaultCluster implements AutoCloseable {
     /** Starts new speakers on all nodes at once, and waits until they are ready. */
     void restartAllSpeakers() {
         lab.nodes().forEach(node -> startSpeaker(node.name(), Map.of()));
-        speakers.values().forEach(speaker -> speaker.awaitReady(STARTUP_TIMEOUT));
+        speakers().forEach(speaker -> speaker.awaitReady(STARTUP_TIMEOUT));
         lab.nodes().forEach(node -> setSpeakerReady(node, true, Instant.now()));
     }
 
     private void killSpeaker(String name, ContainerState state) {
         LabNode node = node(name);
         node.setKubeletRunning(false); // Its report of a restart would replace the state.
-        Optional.ofNullable(speakers.remove(node)).ifPresent(ComponentProcess::kill);
+        forgetSpeaker(node).ifPresent(ComponentProcess::kill);
         setSpeakerReady(node, false, Instant.now());
         lab.kubernetes()
                 .pods()
@@ -451,7 +440,7 @@ final class FaultCluster implements AutoCloseable {
 
     /** Makes all speaker Pods ready since an hour ago, because the checks give new Pods a grace period. */
     void ageSpeakerPods() {
-        Stream.concat(speakers.keySet().stream(), machinelessNodes.values().stream())
+        Stream.concat(nodesWithSpeaker().stream(), machinelessNodes.values().stream())
                 .forEach(node -> setSpeakerReady(node, true, Instant.now().minus(Duration.ofHours(1))));
     }
 
@@ -523,7 +512,7 @@ final class FaultCluster implements AutoCloseable {
     }
 
     ComponentProcess speaker(String name) {
-        return Objects.requireNonNull(speakers.get(node(name)));
+        return speaker(node(name));
     }
 
     /** Returns a BIRD router in AS 64513. The first call starts it. */
@@ -572,6 +561,6 @@ final class FaultCluster implements AutoCloseable {
     @Override
     public void close() {
         stopServiceLb();
-        lab.close();
+        super.close();
     }
 }

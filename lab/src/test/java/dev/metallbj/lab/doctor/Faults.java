@@ -480,7 +480,7 @@ final class Faults {
 
     static void evictSpeakerOfNodeB(FaultCluster cluster) {
         cluster.taint("node-b", new Taint("NoSchedule", "gpu", null, "true"));
-        cluster.removeSpeaker("node-b");
+        cluster.removeSpeaker(cluster.node("node-b"));
     }
 
     static void runLocalPodsOnNodeB(FaultCluster cluster) {

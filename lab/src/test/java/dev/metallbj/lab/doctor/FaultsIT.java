@@ -138,7 +138,7 @@ class FaultsIT {
         };
         try {
             cluster.node(node).terminateSpeakerPod(cluster.lab.namespace());
-            cluster.removeSpeaker(node);
+            cluster.removeSpeaker(cluster.node(node));
             StatusViews.await(Fault.DEFAULT_TIMEOUT, isAnnounced);
             StatusViews.assertThroughout(Fault.DEFAULT_TIMEOUT, isAnnounced);
         } finally {

@@ -239,7 +239,7 @@ final class StatusViews {
     }
 
     private Map<String, Double> metric() {
-        return cluster.controller.metrics().series().entrySet().stream()
+        return cluster.controller().metrics().series().entrySet().stream()
                 .filter(series -> series.getKey().startsWith(METRIC + "{"))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }

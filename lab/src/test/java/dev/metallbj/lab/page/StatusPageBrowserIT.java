@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -80,7 +81,7 @@ class StatusPageBrowserIT {
         LabNode from = cluster.awaitAnnouncer(ip);
         LabNode to = cluster.lab().node(from.name().equals("node-a") ? "node-b" : "node-a");
         cluster.move("shop/web", to);
-        assertTrue(Await.until(TIMEOUT, () -> cluster.replyingNodes(ip).equals(List.of(to))), "the IP has moved");
+        assertTrue(Await.until(TIMEOUT, () -> cluster.replyingNodes(ip).equals(Set.of(to))), "the IP has moved");
         browser.await(NODES_OF.formatted("shop/web") + " === '" + to.name() + "'", Duration.ofSeconds(1));
         String row = "document.querySelector('#nodes a[href=\"#service=shop%2Fweb\"]').closest('li')";
         assertTrue(browser.evaluate(row + ".getAnimations().length > 0").asBoolean(), "the row is highlighted");
@@ -251,7 +252,7 @@ class StatusPageBrowserIT {
     @Order(11)
     void marksStaleDataAndResumesWithoutAReload() {
         browser.evaluate("window.isSamePage = true");
-        cluster.stopController();
+        cluster.controller().stop();
         page.awaitText("#stale", "The controller is not responding");
         page.awaitText("#stale code", "kubectl -n metallb-system port-forward");
         browser.allowClipboard();

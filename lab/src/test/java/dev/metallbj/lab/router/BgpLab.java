@@ -1,56 +1,47 @@
 package dev.metallbj.lab.router;
 
-import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.metallbj.lab.Lab;
-import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.network.Host;
 import dev.metallbj.lab.node.LabNode;
+import dev.metallbj.lab.product.ProductFixture;
 import dev.metallbj.lab.project.ProjectFiles;
 import dev.metallbj.lab.run.Await;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** A lab with the controller, the speakers and one Service for BGP, and methods that inspect it. Not thread-safe. */
-final class BgpLab implements AutoCloseable {
+final class BgpLab extends ProductFixture {
     static final String PREFIX = BgpManifests.IP + "/32";
     static final String PREFIX_V6 = "2001:db8:100::53/128";
     static final String ONLY_NODE_A = "nodeSelectors: [{matchLabels: {kubernetes.io/hostname: node-a}}]";
     static final Duration TIMEOUT = Duration.ofSeconds(45);
 
-    final Lab lab;
-    final BgpManifests objects;
-    private final Map<LabNode, ComponentProcess> speakers = new LinkedHashMap<>();
+    final Lab lab = lab();
+    final BgpManifests objects = new BgpManifests(lab);
     private int hosts = 10;
 
     BgpLab(Lab.Builder builder) {
+        super(startLab(builder));
+    }
+
+    private static Lab startLab(Lab.Builder builder) {
         Router.unavailable().ifPresent(reason -> abort(reason));
-        lab = builder.crds(ProjectFiles.get("crds/manifests")).start();
-        objects = new BgpManifests(lab);
+        return builder.crds(ProjectFiles.get("crds/manifests")).start();
     }
 
-    void startComponents() {
-        lab.startController();
-        lab.nodes().forEach(this::startSpeaker);
+    /** Also creates the Service, and waits until the speakers are ready. */
+    @Override
+    public void startComponents(String... flags) {
+        super.startComponents(flags);
         objects.dns("Cluster");
-        speakers.values().forEach(speaker -> speaker.awaitReady(TIMEOUT.multipliedBy(2)));
-    }
-
-    ComponentProcess startSpeaker(LabNode node, String... flags) {
-        speakers.put(node, lab.startSpeaker(node, flags));
-        return speaker(node);
-    }
-
-    ComponentProcess speaker(LabNode node) {
-        return requireNonNull(speakers.get(node));
+        speakers().forEach(speaker -> speaker.awaitReady(TIMEOUT.multipliedBy(2)));
     }
 
     Host host(String name) {
@@ -98,10 +89,5 @@ final class BgpLab implements AutoCloseable {
                 Await.every(Duration.ofMillis(100), TIMEOUT, () -> holds.test(seen.get())),
                 () -> "expected " + expected + ", seen " + seen.get() + "\n"
                         + speaker(lab.nodes().getFirst()).process().logTail(8));
-    }
-
-    @Override
-    public void close() {
-        lab.close();
     }
 }

@@ -7,7 +7,6 @@ import dev.metallbj.lab.bench.measure.Measure;
 import dev.metallbj.lab.bench.measure.Measurement;
 import dev.metallbj.lab.bench.measure.Progress;
 import dev.metallbj.lab.bench.measure.Row;
-import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.probe.ArpStorm;
 import dev.metallbj.lab.probe.UdpProbe;
@@ -87,7 +86,7 @@ public final class LoadedFailoverBenchmark implements Measurement {
 
     private static int fewestAlive(ProbedCluster cluster) {
         return cluster.speakers().stream()
-                .mapToInt((ComponentProcess speaker) -> ProbedCluster.alive(speaker))
+                .mapToInt(speaker -> speaker.members("alive"))
                 .min()
                 .orElse(0);
     }

@@ -60,7 +60,7 @@ final class UnplugRunner {
         } finally {
             owner.host().plugIn();
         }
-        cluster.awaitMembers();
+        cluster.awaitAllMembers();
         Await.pause(RECONNECT_PERIOD);
     }
 

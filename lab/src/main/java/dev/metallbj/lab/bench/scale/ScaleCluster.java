@@ -8,7 +8,6 @@ import dev.metallbj.lab.bench.fixture.AddressWatch;
 import dev.metallbj.lab.bench.fixture.AnnouncementCounter;
 import dev.metallbj.lab.bench.fixture.ManyServices;
 import dev.metallbj.lab.bench.fixture.ParallelWrites;
-import dev.metallbj.lab.bench.fixture.ProbedCluster;
 import dev.metallbj.lab.bench.measure.Progress;
 import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.gossipnodes.GossipOnlyNodes;
@@ -252,8 +251,8 @@ final class ScaleCluster implements AutoCloseable {
         Await.require(
                 POLL_INTERVAL,
                 TIMEOUT,
-                () -> ProbedCluster.alive(starting) == nodes,
-                () -> "the speaker sees " + ProbedCluster.alive(starting) + " members alive, not " + nodes);
+                () -> starting.members("alive") == nodes,
+                () -> "the speaker sees " + starting.members("alive") + " members alive, not " + nodes);
         awaitQuiet();
         real.setCondition(NETWORK_UNAVAILABLE, "False");
         awaitShare(Set.of());
