@@ -75,7 +75,6 @@ public final class Leadership {
     private final Listener listener;
     private final Health health;
     private final LeaseApi api;
-    private final BoundedRequests termRequests;
     private final LeaseClock clock = new LeaseClock(Clock.systemUTC());
     private final KubernetesClient client;
     private final LeaseMachine machine;
@@ -102,7 +101,6 @@ public final class Leadership {
         this.listener = listener;
         this.health = health;
         this.api = new LeaseApi(new BoundedRequests(client, settings.requestLimit()), names.namespace(), names.name());
-        this.termRequests = new BoundedRequests(client, settings.writeLimit());
         this.client = client;
         this.retryLog = new RetryLog(
                 LOG,
@@ -290,7 +288,7 @@ public final class Leadership {
 
     private void acquire() {
         termNumber = machine.term();
-        Term begun = new Term(termRequests, settings.renewDeadline(), System::nanoTime, machine.renewed());
+        Term begun = new Term(client, settings.renewDeadline(), System::nanoTime, machine.renewed());
         term = Optional.of(begun);
         latest = term;
         LOG.atInfo()

@@ -2,6 +2,7 @@ package dev.metallbj.controller.leader;
 
 import dev.metallbj.runtime.kubernetes.BoundedRequests;
 import dev.metallbj.runtime.kubernetes.ResourceVersions;
+import dev.metallbj.runtime.kubernetes.http.RequestDeadline;
 import dev.metallbj.runtime.report.WritePermission;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -16,7 +17,14 @@ import java.util.function.LongSupplier;
  */
 public final class Term implements WritePermission {
 
-    private final BoundedRequests requests;
+    /** The API server itself ends a write after 34 s, so only a dead connection reaches this timeout. */
+    public static final Duration WRITE_TIMEOUT = Duration.ofSeconds(35);
+
+    /** Reads pass no admission webhook, and delay the start of a term. */
+    private static final Duration READ_TIMEOUT = Duration.ofMillis(3500);
+
+    private final BoundedRequests writes;
+    private final BoundedRequests reads;
     private final long writeWindow;
     private final LongSupplier nanos;
     private final AtomicLong lastWrite = new AtomicLong();
@@ -26,13 +34,13 @@ public final class Term implements WritePermission {
     /**
      * Starts a term.
      *
-     * @param requests sends requests with a timeout, so that a write ends before another replica can become the leader
-     * @param writeWindow how long after a renewal a write may start (the renew deadline)
-     * @param nanos a monotonic clock in nanoseconds
+     * @param writeWindow how long after a renewal the permit expires (the renew deadline)
+     * @param nanos {@link System#nanoTime}, except in tests that send no request
      * @param renewed when the request that acquired the Lease was sent, on that clock
      */
-    public Term(BoundedRequests requests, Duration writeWindow, LongSupplier nanos, long renewed) {
-        this.requests = requests;
+    public Term(KubernetesClient client, Duration writeWindow, LongSupplier nanos, long renewed) {
+        this.writes = new BoundedRequests(client, WRITE_TIMEOUT);
+        this.reads = new BoundedRequests(client, READ_TIMEOUT);
         this.writeWindow = writeWindow.toNanos();
         this.nanos = nanos;
         this.renewed = renewed;
@@ -40,7 +48,8 @@ public final class Term implements WritePermission {
 
     /**
      * Sends one write on the calling thread, unless the permit has expired. The permit is checked immediately before
-     * the request, because a process can be paused for minutes between a decision and its effect.
+     * the request, because a process can be paused for minutes between a decision and its effect. The request is
+     * cancelled when the permit expires, so each renewal gives slow admission webhooks more time.
      *
      * @param request sends exactly one request with the given client, which has a timeout and does not retry. The
      *     request must carry a resourceVersion, so that it cannot undo a later leader's write if the network delays it.
@@ -49,17 +58,14 @@ public final class Term implements WritePermission {
      */
     @Override
     public <T> Optional<T> write(Function<KubernetesClient, T> request) {
-        return allowsWrites() ? Optional.of(requests.send(request)) : Optional.empty();
+        return allowsWrites()
+                ? Optional.of(RequestDeadline.within(() -> renewed + writeWindow, () -> writes.send(request)))
+                : Optional.empty();
     }
 
-    /** Returns the timeout of each request, for requests that do not use fabric8's DSL. */
-    public Duration requestTimeout() {
-        return requests.limit();
-    }
-
-    /** Sends one read request. It has the same timeout as a write but needs no permit. */
+    /** Sends one read request, which needs no permit. */
     public <T> T read(Function<KubernetesClient, T> request) {
-        return requests.send(request);
+        return reads.send(request);
     }
 
     /** Returns whether the Lease was renewed recently enough for a write to start now. */

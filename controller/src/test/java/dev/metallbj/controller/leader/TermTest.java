@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.runtime.kubernetes.BoundedRequests;
 import dev.metallbj.runtime.kubernetes.Clients;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -25,8 +24,7 @@ class TermTest {
 
     private int requests;
     private final KubernetesClient client = Clients.connect(Config.empty(), "test");
-    private final Term term =
-            new Term(new BoundedRequests(client, Duration.ofSeconds(3)), Duration.ofSeconds(10), () -> now, now);
+    private final Term term = new Term(client, Duration.ofSeconds(10), () -> now, now);
 
     @AfterEach
     void close() {

@@ -8,7 +8,6 @@ import dev.metallbj.controller.leader.Term;
 import dev.metallbj.controller.operator.BackgroundScheduler;
 import dev.metallbj.lab.apiserver.LocalApiServer;
 import dev.metallbj.lab.run.Await;
-import dev.metallbj.runtime.kubernetes.BoundedRequests;
 import dev.metallbj.runtime.kubernetes.Clients;
 import dev.metallbj.runtime.kubernetes.events.EventRecorder;
 import dev.metallbj.runtime.metrics.Metrics;
@@ -44,11 +43,7 @@ final class ConflictCheckFixture implements AutoCloseable {
         client = Clients.connect(config, "metallb-controller");
         events = new EventRecorder(client, "metallb-controller", "gate", new Metrics(), Clock.systemUTC());
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        Term term = new Term(
-                new BoundedRequests(client, Duration.ofSeconds(5)),
-                Duration.ofHours(1),
-                System::nanoTime,
-                System.nanoTime());
+        Term term = new Term(client, Duration.ofHours(1), System::nanoTime, System.nanoTime());
         new ConflictGuard(
                         new ConflictGuard.ControllerIdentity(ControllerCluster.SYSTEM, "", "", ""),
                         events,

@@ -1,5 +1,6 @@
 package dev.metallbj.runtime.kubernetes;
 
+import dev.metallbj.runtime.kubernetes.http.TimedExchange;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.RequestConfig;
@@ -58,6 +59,10 @@ public final class BoundedRequests {
         Interrupter interrupter = new Interrupter(limit);
         try {
             return request.apply(client);
+        } catch (KubernetesClientException e) {
+            throw interrupter.hasFired()
+                    ? new KubernetesClientException(e.getMessage(), TimedExchange.noResponse(limit))
+                    : e;
         } finally {
             interrupter.cancel();
         }
@@ -80,6 +85,10 @@ public final class BoundedRequests {
                 fired = true;
                 waiting.interrupt();
             }
+        }
+
+        synchronized boolean hasFired() {
+            return fired;
         }
 
         /** Also clears the interrupt, which must not affect the thread's later work. */

@@ -1,6 +1,9 @@
 package dev.metallbj.runtime.kubernetes;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpTimeoutException;
 import java.util.Optional;
 
 /** Describes a failed request in one line. fabric8 wraps the actual cause in several other exceptions. */
@@ -38,6 +41,25 @@ public final class Causes {
             }
         }
         return innermost.isEmpty() ? kinds.toString() : innermost;
+    }
+
+    /** Like {@link #line}, for a request that passes admission control. */
+    public static String ofWrite(Throwable thrown) {
+        return line(thrown) + (isTimeout(thrown) ? "; a slow or unreachable admission webhook is a likely cause" : "");
+    }
+
+    /** Returns whether the client or the API server stopped waiting for a request to complete. */
+    public static boolean isTimeout(Throwable thrown) {
+        for (Throwable current = thrown; current != null; current = current.getCause()) {
+            if (current instanceof HttpTimeoutException) {
+                return !(current instanceof HttpConnectTimeoutException);
+            }
+            if (current instanceof KubernetesClientException failed
+                    && failed.getCode() == HttpURLConnection.HTTP_GATEWAY_TIMEOUT) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The exception's own message ends with a dump of the whole Status object. */

@@ -35,7 +35,7 @@ sealed interface WriteOutcome {
             return switch (Failure.of(e)) {
                 case GONE, CONFLICT -> new Conflict();
                 case FORBIDDEN, BAD_REQUEST -> new Rejected(Causes.line(e));
-                case SERVER -> new Unreachable(Causes.line(e));
+                case SERVER -> new Unreachable(Causes.ofWrite(e));
             };
         } catch (RuntimeException e) {
             return new Rejected(e.toString());

@@ -133,6 +133,10 @@ class BoundedRequestsTest {
         Duration took = Duration.ofNanos(System.nanoTime() - begin);
         assertTrue(took.compareTo(GENEROUS) < 0, took + ": " + Causes.line(failed));
         assertEquals(-1, failed.getCode(), "no answer");
+        assertEquals(
+                "HttpTimeoutException: the API server did not respond within 0.5 s; a slow or unreachable admission"
+                        + " webhook is a likely cause",
+                Causes.ofWrite(failed));
         assertFalse(Thread.currentThread().isInterrupted());
         assertTrue(received.get() <= 1, "sent " + received + " times");
     }

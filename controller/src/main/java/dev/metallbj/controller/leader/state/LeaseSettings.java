@@ -18,9 +18,6 @@ public record LeaseSettings(Duration duration, Duration renewDeadline, Duration 
     /** A busy machine cannot keep to smaller differences. */
     private static final Duration MIN_DIFFERENCE = Duration.ofMillis(100);
 
-    /** The upper bound of {@link #writeLimit}, however long the Lease lasts. */
-    private static final Duration MAX_WRITE_TIMEOUT = Duration.ofMillis(3500);
-
     /** The defaults of the Kubernetes control plane components. */
     public static final LeaseSettings DEFAULT =
             new LeaseSettings(Duration.ofSeconds(15), Duration.ofSeconds(10), Duration.ofSeconds(2));
@@ -43,15 +40,6 @@ public record LeaseSettings(Duration duration, Duration renewDeadline, Duration 
 
     private static boolean isApart(Duration more, Duration less) {
         return more.minus(less).compareTo(MIN_DIFFERENCE) >= 0;
-    }
-
-    /**
-     * Returns the timeout of the leader's writes. A write can start just before the renew deadline and must end before
-     * another replica leads. The remaining margin covers clock drift and network delay.
-     */
-    public Duration writeLimit() {
-        Duration available = duration.minus(renewDeadline).multipliedBy(7).dividedBy(10);
-        return available.compareTo(MAX_WRITE_TIMEOUT) < 0 ? available : MAX_WRITE_TIMEOUT;
     }
 
     /** Returns the timeout of Lease requests, which leaves time for one retry before the renew deadline. */

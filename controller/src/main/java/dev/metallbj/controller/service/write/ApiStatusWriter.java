@@ -68,7 +68,7 @@ public final class ApiStatusWriter implements StatusWriter {
 
     private Outcome send(StatusChange change) {
         try {
-            Optional<Service> written = term.write(client -> patch(change).write(client, term.requestTimeout()));
+            Optional<Service> written = term.write(client -> patch(change).write(client, Term.WRITE_TIMEOUT));
             written.ifPresent(after -> term.wroteService(after.resourceVersion()));
             return written.<Outcome>map(Outcome.Written::new).orElseGet(Outcome.NotLeading::new);
         } catch (KubernetesClientException e) {

@@ -6,7 +6,7 @@ import java.util.Optional;
 /** Writes one change, once, on the calling thread. Implementations report failures in the outcome and never throw. */
 public interface StatusWriter {
 
-    /** Makes one attempt, which takes at most a few seconds. */
+    /** Makes one attempt, which can last as long as the admission webhooks take. */
     Outcome write(StatusChange change);
 
     /** The result of one attempt. */

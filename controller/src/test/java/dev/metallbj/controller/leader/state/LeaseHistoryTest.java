@@ -151,7 +151,10 @@ class LeaseHistoryTest {
                     () -> identity + " leads at " + world.now() + ", and a write of " + other + " may last until "
                             + end));
         }
+        // A cancellation needs time to reach the API server. The rest of the margin covers clock drift.
         busyUntil.put(
-                identity, writer.get().licenceEnd() + SETTINGS.writeLimit().toNanos());
+                identity,
+                writer.get().licenceEnd()
+                        + SETTINGS.duration().minus(SETTINGS.renewDeadline()).toNanos() * 7 / 10);
     }
 }

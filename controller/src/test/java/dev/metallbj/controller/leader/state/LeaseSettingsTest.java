@@ -12,19 +12,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LeaseSettingsTest {
 
     @ParameterizedTest
-    @CsvSource({
-        "15000, 10000, 2000, 3500, 4000",
-        "60000, 40000, 5000, 3500, 17500",
-        "3000, 2000, 400, 700, 800",
-        "300, 200, 100, 70, 50",
-    })
-    void requestTimeoutsEndBeforeAnotherReplicaCanLead(
-            long duration, long deadline, long retry, long write, long request) {
+    @CsvSource({"15000, 10000, 2000, 4000", "60000, 40000, 5000, 17500", "3000, 2000, 400, 800", "300, 200, 100, 50"})
+    void requestTimeoutsEndBeforeAnotherReplicaCanLead(long duration, long deadline, long retry, long request) {
         LeaseSettings settings = settings(duration, deadline, retry);
-        assertEquals(Duration.ofMillis(write), settings.writeLimit());
         assertEquals(Duration.ofMillis(request), settings.requestLimit());
-        assertTrue(settings.writeLimit().compareTo(Duration.ofSeconds(4)) < 0);
-        assertTrue(settings.writeLimit().toMillis() < 0.8 * (duration - deadline));
         assertTrue(settings.requestLimit().toMillis() < deadline - retry);
     }
 

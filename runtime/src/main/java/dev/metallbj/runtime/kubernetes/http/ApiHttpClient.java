@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 
 /**
  * Runs fabric8's interceptors, and sends each request through fabric8's JDK client as a {@link TimedExchange}.
@@ -91,10 +92,12 @@ final class ApiHttpClient extends StandardHttpClient<ApiHttpClient, ApiHttpClien
             StandardHttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
         Duration requested = request.getTimeout();
         Duration timeout = requested != null && requested.isPositive() ? requested : factory.defaultTimeout();
-        long deadline = System.nanoTime() + timeout.toNanos();
+        long start = System.nanoTime();
+        LongSupplier deadline = RequestDeadline.of(start, timeout);
         URI uri = factory.addresses().route(request.uri());
         TimedExchange exchange = factory.newExchange(request, consumer, failure -> onFailure(request, uri, failure));
-        return exchange.start(timeout, receiver -> jdk.consumeBytesDirect(prepare(request, uri, deadline), receiver));
+        return exchange.start(
+                start, deadline, receiver -> jdk.consumeBytesDirect(prepare(request, uri, deadline), receiver));
     }
 
     private void onFailure(HttpRequest request, URI uri, Throwable failure) {
@@ -105,7 +108,8 @@ final class ApiHttpClient extends StandardHttpClient<ApiHttpClient, ApiHttpClien
     }
 
     /** Copies a request for the JDK client. The copy has no timeout, because the exchange enforces it. */
-    private static StandardHttpRequest prepare(StandardHttpRequest request, URI uri, long deadline) throws IOException {
+    private static StandardHttpRequest prepare(StandardHttpRequest request, URI uri, LongSupplier deadline)
+            throws IOException {
         StandardHttpRequest.Builder copy = new StandardHttpRequest.Builder();
         copy.uri(uri);
         for (Map.Entry<String, List<String>> header : request.headers().entrySet()) {

@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.net.http.HttpTimeoutException;
+import java.util.function.LongSupplier;
 
 /**
  * A request body that cannot be read after the request's deadline. One thread reads it at a time.
@@ -15,10 +16,10 @@ import java.net.http.HttpTimeoutException;
  */
 final class ExpiringBody extends FilterInputStream {
 
-    private final long deadline;
+    private final LongSupplier deadline;
 
     /** @param deadline in {@link System#nanoTime} */
-    ExpiringBody(byte[] content, long deadline) {
+    ExpiringBody(byte[] content, LongSupplier deadline) {
         super(new ByteArrayInputStream(content));
         this.deadline = deadline;
     }
@@ -36,7 +37,7 @@ final class ExpiringBody extends FilterInputStream {
     }
 
     private void checkDeadline() throws IOException {
-        if (in.available() > 0 && System.nanoTime() - deadline >= 0) {
+        if (in.available() > 0 && System.nanoTime() - deadline.getAsLong() >= 0) {
             throw new HttpTimeoutException("the request timed out before it was sent");
         }
     }

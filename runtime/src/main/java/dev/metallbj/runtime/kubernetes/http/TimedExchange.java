@@ -20,6 +20,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,17 +110,29 @@ public final class TimedExchange implements AsyncBody {
         });
     }
 
-    /** Sends the request. The result completes when the response headers arrive, or fails after {@code timeout}. */
-    CompletableFuture<HttpResponse<AsyncBody>> start(Duration timeout, Sender sender) {
-        // This does not wait for the reader thread, so it also cancels a request that is still queued there.
-        CompletableFuture<Void> deadline = schedule(Runnable::run, timeout.toNanos(), () -> {
-            if (source == null) {
-                fail(new HttpTimeoutException("the API server did not respond within " + seconds(timeout)));
-            }
-        });
-        var _ = response.whenComplete((_, _) -> deadline.complete(null));
+    /** Sends the request. The result completes when the response headers arrive, or fails at the deadline. */
+    CompletableFuture<HttpResponse<AsyncBody>> start(long start, LongSupplier deadline, Sender sender) {
+        scheduleDeadlineCheck(start, deadline);
         send(sender);
         return response;
+    }
+
+    /** The check does not wait for the reader thread, so it also cancels a request that is still queued there. */
+    private void scheduleDeadlineCheck(long start, LongSupplier deadline) {
+        long due = deadline.getAsLong();
+        CompletableFuture<Void> check = schedule(Runnable::run, due - System.nanoTime(), () -> {
+            if (deadline.getAsLong() != due) {
+                scheduleDeadlineCheck(start, deadline);
+            } else if (source == null) {
+                fail(noResponse(Duration.ofNanos(Math.max(0, due - start))));
+            }
+        });
+        var _ = response.whenComplete((_, _) -> check.complete(null));
+    }
+
+    /** Returns the failure of a request that timed out. */
+    public static HttpTimeoutException noResponse(Duration timeout) {
+        return new HttpTimeoutException("the API server did not respond within " + seconds(timeout));
     }
 
     private void send(Sender sender) {

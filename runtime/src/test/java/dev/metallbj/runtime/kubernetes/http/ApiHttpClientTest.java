@@ -264,9 +264,10 @@ class ApiHttpClientTest {
     @Test
     void aBodyCannotBeReadAfterItsDeadline() throws IOException {
         byte[] content = {1, 2, 3};
-        assertArrayEquals(content, new ExpiringBody(content, System.nanoTime() + Long.MAX_VALUE / 2).readAllBytes());
-        assertThrows(HttpTimeoutException.class, new ExpiringBody(content, System.nanoTime())::readAllBytes);
-        assertThrows(HttpTimeoutException.class, new ExpiringBody(content, System.nanoTime())::read);
+        long now = System.nanoTime();
+        assertArrayEquals(content, new ExpiringBody(content, () -> now + Long.MAX_VALUE / 2).readAllBytes());
+        assertThrows(HttpTimeoutException.class, new ExpiringBody(content, () -> now)::readAllBytes);
+        assertThrows(HttpTimeoutException.class, new ExpiringBody(content, () -> now)::read);
     }
 
     @Test
