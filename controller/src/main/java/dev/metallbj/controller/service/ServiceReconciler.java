@@ -143,7 +143,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         this.legacyConfigMap = legacyConfigMap;
         this.reporter = new AssignmentReporter(events::record);
         this.clientMetrics = clientMetrics;
-        this.requests = WorkThreads.onDemand("status-write", StatusWriteQueue.MAX_IN_FLIGHT + 1);
+        this.requests = WorkThreads.onDemand("status-write", StatusWriteQueue.MAX_IN_FLIGHT_WITH_RESERVE + 1);
         this.serviceSource = new ServiceEventSource(this::deleted, this::changedWhileDeleted);
         this.relist = new RelistTracker(thread, () -> loop.ifPresent(AssignmentLoop::suspend), () -> {
             serviceSource.resetRevision();

@@ -121,7 +121,7 @@ public final class AssignmentReporter {
         }
     }
 
-    /** Reports a write that the API server rejected. */
+    /** Reports a write that was rejected or timed out. */
     public void rejected(StatusChange change, String cause) {
         rejectedWrites.put(change.service(), cause);
         emit(
@@ -130,9 +130,10 @@ public final class AssignmentReporter {
                 change.resourceVersion(),
                 ServiceEvent.warning(
                         EventReason.STATUS_UPDATE_REJECTED,
-                        "The API server rejected the status update of the Service " + change.service()
-                                + ", and the controller will retry. Allow the controller to update services/status in your"
-                                + " admission policies and RBAC roles. The error was: " + cause));
+                        "The status update of the Service " + change.service()
+                                + " failed, and the controller will retry. Check that your admission webhooks respond, and"
+                                + " that your admission policies and RBAC roles allow the controller to update"
+                                + " services/status. The error was: " + cause));
     }
 
     /** Reports a write that the API server accepted only without the optional annotations. */

@@ -31,6 +31,12 @@ public final class ApiStatusWriter implements StatusWriter {
     /** How {@link Causes#line} starts for a missing permission. */
     private static final String RBAC_ADVICE = "RBAC:";
 
+    /** Part of the API server's message if a webhook with the failure policy {@code Fail} is unreachable. */
+    private static final String WEBHOOK_FAILURE = "failed calling webhook";
+
+    /** How the API server's message starts if a webhook denies a request. The webhook chooses the status code. */
+    private static final String WEBHOOK_DENIAL = "admission webhook";
+
     private final Term term;
     private final Clock clock = Clock.systemUTC();
 
@@ -45,7 +51,9 @@ public final class ApiStatusWriter implements StatusWriter {
     @Override
     public Outcome write(StatusChange change) {
         Outcome outcome = send(change);
-        if (!(outcome instanceof Outcome.Rejected(String cause)) || cause.startsWith(RBAC_ADVICE)) {
+        if (!(outcome instanceof Outcome.Rejected(String cause))
+                || cause.startsWith(RBAC_ADVICE)
+                || cause.contains(WEBHOOK_FAILURE)) {
             return outcome;
         }
         StoredState state = change.state();
@@ -146,10 +154,13 @@ public final class ApiStatusWriter implements StatusWriter {
                 change.generation()));
     }
 
-    /** A 403 can concern this request alone, because an admission policy can reject a single Service. */
-    private static Outcome classify(KubernetesClientException e) {
+    /** A 403, a 500 or a timeout can concern this request alone, because admission control can select single Services. */
+    private Outcome classify(KubernetesClientException e) {
+        if (Causes.isTimeout(e) && term.allowsWrites()) {
+            return new Outcome.TimedOut(Causes.ofWrite(e));
+        }
         String cause = Causes.line(e);
-        if (Failure.of(e) == Failure.SERVER) {
+        if (Failure.of(e) == Failure.SERVER && !cause.contains(WEBHOOK_FAILURE) && !cause.startsWith(WEBHOOK_DENIAL)) {
             return new Outcome.Unreachable(cause);
         }
         Optional<String> message = Optional.ofNullable(e.getStatus()).map(Status::getMessage);

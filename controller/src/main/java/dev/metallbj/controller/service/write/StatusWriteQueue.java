@@ -9,13 +9,10 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -26,16 +23,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends changes to the API server in order, a few at a time, and never two for one Service. Changes of only the stored
+ * Sends changes to the API server, a few at a time, and never two for one Service. Changes of only the stored
  * state go last. A failed change is planned again with backoff, while the allocator keeps its IPs reserved. Owned by
  * the reconciler thread; only the requests run on other threads.
  */
 public final class StatusWriteQueue {
 
-    /**
-     * The maximum number of concurrent requests. More would not speed up the API server, and each one needs a thread.
-     */
+    /** The usual limit for concurrent requests. More would not speed up the API server, and each one needs a thread. */
     public static final int MAX_IN_FLIGHT = 8;
+
+    /** The limit for a namespace without a request in flight, because another one's admission webhook may hang. */
+    public static final int MAX_IN_FLIGHT_WITH_RESERVE = 12;
 
     /** The limit for writes of only the stored state. It is lower, so that IP assignments never wait for them. */
     static final int MAX_STATE_WRITES_IN_FLIGHT = 2;
@@ -48,8 +46,8 @@ public final class StatusWriteQueue {
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(30));
 
     /**
-     * The backoff while the API server is unreachable. It is short because IPs wait for it, and at most
-     * {@link #MAX_IN_FLIGHT} requests retry.
+     * The backoff while the API server is unreachable. It is short because IPs wait for it, and only a few
+     * requests retry.
      */
     private static final Backoff UNREACHABLE_BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(5));
 
@@ -58,7 +56,7 @@ public final class StatusWriteQueue {
         /** Called when the change has been written. */
         void written(StatusChange change, StatusWriter.Outcome.Written response);
 
-        /** The API server rejected the change. Called for the first rejection, and now and then while they continue. */
+        /** The change was rejected or timed out. Called for the first failure, and now and then while they continue. */
         void rejected(StatusChange change, String cause);
 
         /** The request got no response, so the change may have been written. */
@@ -74,8 +72,8 @@ public final class StatusWriteQueue {
     private final Owner owner;
     private final DoubleSupplier random;
 
-    private final LinkedHashMap<ServiceKey, StatusChange> queued = new LinkedHashMap<>();
-    private final LinkedHashMap<ServiceKey, StatusChange> queuedState = new LinkedHashMap<>();
+    private final NamespaceQueues queued = new NamespaceQueues();
+    private final NamespaceQueues queuedState = new NamespaceQueues();
     private final Map<ServiceKey, StatusChange> inFlight = new HashMap<>();
     private final Set<ServiceKey> toReconcile = new HashSet<>();
     // The Services that were deleted while a request was in flight, whose results are ignored.
@@ -93,7 +91,7 @@ public final class StatusWriteQueue {
     /**
      * Creates an empty queue.
      *
-     * @param requests runs the blocking requests, at least {@link #MAX_IN_FLIGHT} at a time
+     * @param requests runs the blocking requests, at least {@link #MAX_IN_FLIGHT_WITH_RESERVE} at a time
      * @param random a number from 0 (inclusive) to 1 (exclusive), for the jitter of retries
      */
     public StatusWriteQueue(
@@ -149,15 +147,15 @@ public final class StatusWriteQueue {
 
     /** Withdraws a change that has not been sent, or whose outcome is unknown. */
     public Optional<StatusChange> withdraw(ServiceKey service) {
-        StatusChange waiting = queued.remove(service);
-        StatusChange home = queuedState.remove(service);
+        Optional<StatusChange> waiting = queued.remove(service);
+        Optional<StatusChange> home = queuedState.remove(service);
         StatusChange unknown = failed.remove(service);
-        return Optional.ofNullable(waiting != null ? waiting : home != null ? home : unknown);
+        return waiting.or(() -> home).or(() -> Optional.ofNullable(unknown));
     }
 
     /** Queues the change. No other change of this Service may be queued or in flight. */
     public void submit(StatusChange change) {
-        (change.changesOnlyState() ? queuedState : queued).put(change.service(), change);
+        (change.changesOnlyState() ? queuedState : queued).add(change);
         send();
     }
 
@@ -189,22 +187,33 @@ public final class StatusWriteQueue {
     }
 
     private void send() {
-        send(queued, MAX_IN_FLIGHT);
-        send(queuedState, MAX_STATE_WRITES_IN_FLIGHT);
-    }
-
-    /** @param maxInFlight the limit for requests in flight, of any kind */
-    private void send(SequencedMap<ServiceKey, StatusChange> changes, int maxInFlight) {
-        Iterator<StatusChange> next = changes.values().iterator();
-        while (!paused && !closed && inFlight.size() < maxInFlight && next.hasNext()) {
-            StatusChange change = next.next();
-            next.remove();
+        while (!paused && !closed && inFlight.size() < MAX_IN_FLIGHT_WITH_RESERVE) {
+            Optional<StatusChange> next = poll(queued, MAX_IN_FLIGHT).or(this::pollState);
+            if (next.isEmpty()) {
+                return;
+            }
+            StatusChange change = next.get();
             inFlight.put(change.service(), change);
             requests.execute(() -> {
                 StatusWriter.Outcome outcome = attempt(change);
                 thread.execute(() -> onFinished(change, outcome));
             });
         }
+    }
+
+    /** Writes of only the stored state get a reserve of one request. */
+    private Optional<StatusChange> pollState() {
+        long sent = inFlight.values().stream()
+                .filter(StatusChange::changesOnlyState)
+                .count();
+        return sent > MAX_STATE_WRITES_IN_FLIGHT ? Optional.empty() : poll(queuedState, MAX_STATE_WRITES_IN_FLIGHT);
+    }
+
+    /** @param maxInFlight the number of requests of any kind from which only a namespace without one may send */
+    private Optional<StatusChange> poll(NamespaceQueues changes, int maxInFlight) {
+        return changes.poll(namespace -> inFlight.size() < maxInFlight
+                || inFlight.keySet().stream()
+                        .noneMatch(service -> service.namespace().equals(namespace)));
     }
 
     private StatusWriter.Outcome attempt(StatusChange change) {
@@ -239,6 +248,10 @@ public final class StatusWriteQueue {
             }
             case StatusWriter.Outcome.Outdated _ -> onConflict(change);
             case StatusWriter.Outcome.Rejected refused -> onRejected(change, refused.cause());
+            case StatusWriter.Outcome.TimedOut timeout -> {
+                markUnconfirmed(change);
+                onRejected(change, timeout.cause());
+            }
             case StatusWriter.Outcome.NotLeading _ -> close();
             case StatusWriter.Outcome.Unreachable failure -> onUnreachable(change, failure.cause());
         }
@@ -266,7 +279,7 @@ public final class StatusWriteQueue {
                 .addKeyValue("service", service.toString())
                 .addKeyValue("retryInMs", delay.toMillis())
                 .addKeyValue("cause", cause)
-                .log("the API server rejected the status update of a Service");
+                .log("the status update of a Service failed, trying again");
         if (rejections.merge(service, 1, Integer::sum) % REJECTIONS_PER_EVENT == 1) {
             owner.rejected(change, cause);
         }
@@ -281,14 +294,18 @@ public final class StatusWriteQueue {
         });
     }
 
-    /** Pauses all writes, because they would fail in the same way. */
-    private void onUnreachable(StatusChange change, String cause) {
+    private void markUnconfirmed(StatusChange change) {
         owner.unconfirmed(change);
         if (!change.before().containsAll(change.write().ingress())) {
             unconfirmed
                     .computeIfAbsent(change.service(), _ -> new LinkedHashSet<>())
                     .add(change);
         }
+    }
+
+    /** Pauses all writes, because they would fail in the same way. */
+    private void onUnreachable(StatusChange change, String cause) {
+        markUnconfirmed(change);
         failed.put(change.service(), change);
         toReconcile.add(change.service());
         if (paused) {

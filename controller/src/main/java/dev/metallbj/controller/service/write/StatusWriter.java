@@ -28,8 +28,11 @@ public interface StatusWriter {
         /** The Service was changed or deleted after it was planned. */
         record Outdated() implements Outcome {}
 
-        /** The API server rejected the write, for example with 403 or 422. */
+        /** The API server rejected the write, for example with 403 or 422, or because a webhook is down. */
         record Rejected(String cause) implements Outcome {}
+
+        /** The write timed out although the Lease is being renewed. It is unknown whether it succeeded. */
+        record TimedOut(String cause) implements Outcome {}
 
         /**
          * The write was not sent because this controller is no longer the leader. The term's other writes are dropped
