@@ -9,12 +9,6 @@ import java.util.regex.Pattern;
  * ConfigurationStates, and the two components differ in version during an upgrade, so the formats must not change.
  */
 public final class ProblemFormats {
-    /** The kind of problem whose subject is a NotReady node that has a live speaker. */
-    public static final String UNREADY_MEMBER_KIND = "NotReadyMember";
-
-    /** The kind of problem whose subject is an interface on which the speaker has never heard another host. */
-    public static final String SILENT_INTERFACE_KIND = "InterfaceSilent";
-
     private static final String PEER_PREFIX = "BGPPeer ";
     private static final Pattern CONFLICT = Pattern.compile("another host \\(MAC (\\S+) on interface (\\S+)\\) uses");
 

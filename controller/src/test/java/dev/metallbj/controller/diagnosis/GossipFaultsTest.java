@@ -119,7 +119,7 @@ class GossipFaultsTest {
         cluster.service("kept").on("c");
         cluster.node("c", false, false, Map.of());
         cluster.speaker("c", false, cluster.now, "");
-        cluster.reportProblem("a", false, ProblemFormats.UNREADY_MEMBER_KIND, "c", "its speaker still runs");
+        cluster.reportProblem("a", false, "NotReadyMember", "c", "its speaker still runs");
         cluster.waitForGracePeriod();
 
         assertEquals(List.of("warning node-down/c"), cluster.problems());

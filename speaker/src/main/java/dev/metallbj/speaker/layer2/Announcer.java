@@ -10,9 +10,7 @@ import dev.metallbj.speaker.layer2.members.GroupChange;
 import dev.metallbj.speaker.layer2.members.LiveSpeakers;
 import dev.metallbj.speaker.layer2.members.OwnMetadataPublisher;
 import dev.metallbj.speaker.layer2.members.SpeakerMacs;
-import dev.metallbj.speaker.layer2.members.UnreadyMemberTracker;
 import dev.metallbj.speaker.layer2.ownership.AnnouncementPlanner;
-import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.layer2.probe.OpenInterfaces;
 import dev.metallbj.speaker.layer2.table.AddressTable;
 import dev.metallbj.speaker.layer2.table.Announcements;
@@ -26,6 +24,7 @@ import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
 import dev.metallbj.speaker.netlink.Gateways;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.speaker.netlink.Links;
+import dev.metallbj.text.SpeakerFact;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
@@ -78,7 +77,6 @@ public final class Announcer {
     private final GossipCarrier carrier;
     private final GossipAddress gossipAddress;
     private final LiveSpeakers speakers;
-    private final UnreadyMemberTracker unreadyMembers;
     private final FailoverTime failoverTime;
     private final OwnMetadataPublisher ownMetadata;
     private final SpeakerMacs macs;
@@ -142,7 +140,6 @@ public final class Announcer {
                 settings.bootDelay(),
                 around.cluster(),
                 log);
-        this.unreadyMembers = new UnreadyMemberTracker(settings.node());
 
         AnnouncerComponents components = AnnouncerComponents.of(
                 settings,
@@ -364,9 +361,7 @@ public final class Announcer {
             nodesChanged = false;
             planner.follow(
                     speakers.views(inputs.group(), ownMetadata.visible(), leaving, inputs.now()), inputs.group());
-            unreadyMembers
-                    .follow(inputs.group(), dependencies.cluster()::isReady)
-                    .ifPresent(names -> log.report(new Notice.UnreadyMembers(names)));
+            log.setFact(SpeakerFact.NOT_READY_MEMBER, speakers.unreadyMembersToReport(inputs.group()));
             planner.forEachInvolving(speakers.takeGone(), due::addUrgent, due::add);
             boolean isFailover = !leaving && new GroupChange(before.group(), inputs.group()).hasDeath();
             due.requestFullSync(inputs.now() + (isFailover ? TAKEOVER_PERIOD : 0));
@@ -453,7 +448,7 @@ public final class Announcer {
                     .filter(name -> !silent.contains(name))
                     .forEach(name -> planner.interfaceRepaired(name, inputs.now()));
             silentInterfaces = silent;
-            log.report(new Notice.SilentInterfaces(silent));
+            log.setFact(SpeakerFact.INTERFACE_SILENT, silent);
         }
     }
 

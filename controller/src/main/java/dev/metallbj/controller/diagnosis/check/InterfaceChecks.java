@@ -14,7 +14,7 @@ import dev.metallbj.controller.diagnosis.snapshot.OnDemandState.Announcement;
 import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
 import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport;
 import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport.NodeProblem;
-import dev.metallbj.text.ProblemFormats;
+import dev.metallbj.text.SpeakerFact;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -46,9 +46,8 @@ final class InterfaceChecks {
         Map<String, List<String>> silent = new TreeMap<>();
         context.nodes
                 .runningReports()
-                .forEach((node, report) -> report.problems().stream()
-                        .filter(problem -> problem.kind().equals(ProblemFormats.SILENT_INTERFACE_KIND))
-                        .forEach(problem -> silent.computeIfAbsent(problem.subject(), _ -> new ArrayList<>())
+                .forEach((node, report) -> report.subjects(SpeakerFact.INTERFACE_SILENT)
+                        .forEach(name -> silent.computeIfAbsent(name, _ -> new ArrayList<>())
                                 .add(node)));
         silent.forEach(this::addSilent);
     }

@@ -16,6 +16,7 @@ import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport;
 import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport.NodeProblem;
 import dev.metallbj.controller.placement.SpeakerInfo;
 import dev.metallbj.text.ProblemFormats;
+import dev.metallbj.text.SpeakerFact;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -51,6 +52,7 @@ final class ReportChecks {
         context.snapshot
                 .reports()
                 .forEach((node, report) -> report.problems().stream()
+                        .filter(problem -> !SpeakerFact.isFact(problem.kind()))
                         .filter(problem -> isCurrent(node, problem) && !hasOtherCause(problem, node, report))
                         .forEach(problem -> reports.add(new GossipChecks.Report(node, problem))));
         for (GossipChecks.Report report : GossipChecks.run(context, reports)) {
@@ -132,10 +134,6 @@ final class ReportChecks {
                         .filter(ip -> !ip.isV4()
                                 && context.networks.reservingSubnet(ip).isPresent())
                         .isPresent();
-            // NodeChecks and InterfaceChecks report these.
-            case NODE_PROBLEM ->
-                problem.kind().equals(ProblemFormats.UNREADY_MEMBER_KIND)
-                        || problem.kind().equals(ProblemFormats.SILENT_INTERFACE_KIND);
             default -> false;
         };
     }
@@ -143,9 +141,8 @@ final class ReportChecks {
     /** An anti-spoofing check also fails if the interface of its receiver passes nothing. */
     private boolean isSilentOnAnyNode(String interfaceName) {
         return context.nodes.runningReports().values().stream()
-                .flatMap(report -> report.problems().stream())
-                .anyMatch(problem -> problem.kind().equals(ProblemFormats.SILENT_INTERFACE_KIND)
-                        && problem.subject().equals(interfaceName));
+                .anyMatch(
+                        report -> report.subjects(SpeakerFact.INTERFACE_SILENT).contains(interfaceName));
     }
 
     /** Without an address, a speaker cannot check whether ordinary frames pass. */

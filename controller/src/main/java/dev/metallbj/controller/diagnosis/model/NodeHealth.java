@@ -5,7 +5,7 @@ import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport;
 import dev.metallbj.controller.placement.SpeakerInfo;
-import dev.metallbj.text.ProblemFormats;
+import dev.metallbj.text.SpeakerFact;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -70,9 +70,7 @@ public final class NodeHealth {
                 report.problems().stream()
                         .filter(problem -> problem.kind().equals("GossipBlocked"))
                         .forEach(problem -> replying.add(problem.subject()));
-                report.problems().stream()
-                        .filter(problem -> problem.kind().equals(ProblemFormats.UNREADY_MEMBER_KIND))
-                        .forEach(problem -> unreadyMembers.add(problem.subject()));
+                unreadyMembers.addAll(report.subjects(SpeakerFact.NOT_READY_MEMBER));
             }
         });
         snapshot.nodes().forEach((name, node) -> states.put(name, classify(node, replying.contains(name))));

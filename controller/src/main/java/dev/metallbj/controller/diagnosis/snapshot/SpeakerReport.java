@@ -2,6 +2,7 @@ package dev.metallbj.controller.diagnosis.snapshot;
 
 import dev.metallbj.config.Cidr;
 import dev.metallbj.election.NodeReachability;
+import dev.metallbj.text.SpeakerFact;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -39,6 +40,14 @@ public record SpeakerReport(
         return settings.map(Settings::reach)
                 .filter(NodeReachability::isComplete)
                 .map(NodeReachability::interfaces);
+    }
+
+    /** Returns the subjects for which the speaker reports a fact. */
+    public List<String> subjects(SpeakerFact fact) {
+        return problems.stream()
+                .filter(problem -> problem.kind.equals(fact.kind()))
+                .map(NodeProblem::subject)
+                .toList();
     }
 
     /** A network interface. The component names are JSON fields. */

@@ -36,6 +36,9 @@ public final class LiveSpeakers {
     /** Limits {@link #pastInterfaces} where nodes keep creating bridges with the same subnet, as Docker does. */
     private static final int MAX_PAST_INTERFACES = 32;
 
+    /** Only this many speakers report unready members, which limits the writes to the API in a large cluster. */
+    private static final int MAX_REPORTERS = 3;
+
     private final String node;
     private final boolean ignoreExcludeLabel;
     private final ClusterView cluster;
@@ -208,6 +211,20 @@ public final class LiveSpeakers {
         Set<String> staying = group.live();
         staying.removeIf(name -> Objects.requireNonNull(group.peers().get(name)).isExiting());
         return staying;
+    }
+
+    /**
+     * Returns the live speakers whose Node is NotReady, if this speaker has to report them. Kubernetes marks all Pods
+     * of such a Node as unready, so only gossip shows that the speaker still runs.
+     */
+    public Set<String> unreadyMembersToReport(GroupSnapshot group) {
+        Set<String> live = group.live();
+        long earlier = live.stream()
+                .filter(other -> other.compareTo(node) < 0 && cluster.isReady(other))
+                .count();
+        return earlier < MAX_REPORTERS
+                ? live.stream().filter(other -> !cluster.isReady(other)).collect(Collectors.toSet())
+                : Set.of();
     }
 
     /** Returns the rule set in use, which this speaker gossips. */

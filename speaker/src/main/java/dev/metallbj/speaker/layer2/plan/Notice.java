@@ -38,12 +38,6 @@ public sealed interface Notice {
      */
     record PathChanged(String interfaceName, List<String> silentHosts) implements Notice {}
 
-    /** The interfaces on which this speaker has never heard another host have changed. */
-    record SilentInterfaces(Set<String> names) implements Notice {}
-
-    /** The live speakers whose Node is NotReady have changed. */
-    record UnreadyMembers(Set<String> nodes) implements Notice {}
-
     /** This node reaches neither the API server nor the speakers that still reach it. */
     record ClusterNetworkLost() implements Notice {}
 

@@ -10,10 +10,12 @@ import dev.metallbj.speaker.layer2.plan.Notice.ConflictEnded;
 import dev.metallbj.speaker.layer2.plan.Origin;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.text.EventReason;
+import dev.metallbj.text.SpeakerFact;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -257,12 +259,14 @@ public final class AnnouncementLog {
             return;
         }
         problems.apply(notice);
-        if (notice instanceof Notice.UnreadyMembers || notice instanceof Notice.SilentInterfaces) {
-            return; // It is not logged, and a queued entry would end the postponement of other output.
-        }
         if (!(notice instanceof ConflictEnded over) || over.isSolved()) {
             pending.add(() -> notices.write(notice));
         }
+    }
+
+    /** Replaces the subjects of a fact in the speaker's ConfigurationState. Unchanged subjects cause no write. */
+    public void setFact(SpeakerFact fact, Set<String> subjects) {
+        problems.setFact(fact, subjects);
     }
 
     /** Writes the periodic log line of an idle speaker. */

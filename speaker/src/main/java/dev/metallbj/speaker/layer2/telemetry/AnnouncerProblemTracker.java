@@ -7,6 +7,7 @@ import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.netlink.Gateways;
 import dev.metallbj.text.ProblemFormats;
+import dev.metallbj.text.SpeakerFact;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,24 +56,6 @@ final class AnnouncerProblemTracker {
                                         ? "Set ipvs.strictARP: true in kube-proxy's configuration, and remove"
                                         : "Remove")
                                 + " the IP from the interfaces of that node");
-            case Notice.UnreadyMembers(Set<String> nodes) -> {
-                changed |= present.keySet().removeIf(key -> key.kind.equals(ProblemFormats.UNREADY_MEMBER_KIND));
-                nodes.forEach(node -> begin(
-                        Severity.WARNING,
-                        ProblemFormats.UNREADY_MEMBER_KIND,
-                        node,
-                        "this node is NotReady, but its speaker still runs",
-                        "Repair or cordon the node"));
-            }
-            case Notice.SilentInterfaces(Set<String> names) -> {
-                changed |= present.keySet().removeIf(key -> key.kind.equals(ProblemFormats.SILENT_INTERFACE_KIND));
-                names.forEach(name -> begin(
-                        Severity.WARNING,
-                        ProblemFormats.SILENT_INTERFACE_KIND,
-                        name,
-                        "no other host has replied on this interface since the speaker started",
-                        UNREACHABLE_FIX));
-            }
             case Notice.DuplicateEnded over -> end(DUPLICATE, over.ip().toString());
             case Notice.SpoofCheckResult(String interfaceName, boolean isOpen)
             when isOpen -> end(BLOCKED, interfaceName);
@@ -90,6 +73,12 @@ final class AnnouncerProblemTracker {
                 begin(Severity.ERROR, UNREACHABLE, path.interfaceName(), describe(path), UNREACHABLE_FIX);
             default -> {}
         }
+    }
+
+    /** Replaces the subjects of a fact. */
+    void setFact(SpeakerFact fact, Set<String> subjects) {
+        changed |= present.keySet().removeIf(key -> key.kind.equals(fact.kind()) && !subjects.contains(key.subject));
+        subjects.forEach(subject -> begin(Severity.WARNING, fact.kind(), subject, fact.text(), fact.remedy()));
     }
 
     private void beginConflict(Claim claim, boolean isRefused) {

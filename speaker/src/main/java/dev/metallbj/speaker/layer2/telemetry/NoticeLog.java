@@ -41,8 +41,6 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
             case DuplicateAnswer duplicate -> write(duplicate);
             case Notice.DuplicateEnded _,
                     Notice.GatewaysInPools _,
-                    Notice.SilentInterfaces _,
-                    Notice.UnreadyMembers _,
                     Notice.SpoofCheckResult _ -> {} // Not logged, because these are reported as ongoing problems.
             case AddressConflict conflict -> write(conflict);
             case Notice.GatewayRefused refused -> write(refused);

@@ -100,8 +100,6 @@ public final class OwnershipMetrics {
                     Notice.Unannounced _,
                     Notice.DuplicateEnded _,
                     Notice.GatewaysInPools _,
-                    Notice.SilentInterfaces _,
-                    Notice.UnreadyMembers _,
                     Notice.SpoofCheckResult _,
                     Notice.Transition _,
                     Notice.FailoverTimeRaised _,
