@@ -89,7 +89,7 @@ final class RepeatedUnplug {
             runner.print(line.text());
             Event event = Check.await(
                             LOG_TIMEOUT,
-                            "a nodeAssigned Event that mentions the failover",
+                            "a nodeAssigned Event whose cause is a failover",
                             this::failoverEvent,
                             Optional::isPresent)
                     .orElseThrow();
@@ -101,6 +101,7 @@ final class RepeatedUnplug {
                     "service/" + event.getRegarding().getName());
             runner.show(table);
             runner.print(event.getNote());
+            event.getMetadata().getAnnotations().forEach((key, value) -> runner.print("  " + key + ": " + value));
             return "from " + line.field("from") + " to " + line.field("to") + ", " + line.field("silentMillis")
                     + " ms after the last contact";
         });
@@ -117,7 +118,8 @@ final class RepeatedUnplug {
     private Optional<Event> failoverEvent() {
         return demo.lab().kubernetes().events().v1().events().inNamespace(probe.namespace()).list().getItems().stream()
                 .filter(event -> event.getReason().equals("nodeAssigned")
-                        && event.getNote().contains("failover")
+                        && "failover"
+                                .equals(event.getMetadata().getAnnotations().get("metallb.io/move-cause"))
                         && event.getRegarding().getName().equals(probe.target().name()))
                 .findFirst();
     }

@@ -117,8 +117,7 @@ class GossipFailoverIT {
             product.awaitEvent(
                     "default",
                     "dns",
-                    "nodeAssigned: announcing from node \"" + successor.name()
-                            + "\" with protocol \"layer2\", failover ");
+                    "nodeAssigned: announcing from node \"" + successor.name() + "\" with protocol \"layer2\"");
             var metrics = product.speaker(successor).metrics();
             String failovers = "metallb_layer2_failover_duration_seconds_";
             assertEquals(1, metrics.value(failovers + "count").orElse(0));

@@ -55,8 +55,7 @@ class HandoverTest {
         bench.iterate();
         assertTrue(bench.announces(THEIRS));
         assertEquals(
-                "Normal default/theirs nodeAssigned: announcing from node \"node-1\" with protocol \"layer2\","
-                        + " failover 412 ms after its previous node was last heard from",
+                "Normal default/theirs nodeAssigned: announcing from node \"node-1\" with protocol \"layer2\"",
                 bench.events.getLast());
         assertEquals(
                 new Move(Optional.of("node-2"), Move.Cause.FAILOVER, Duration.ofMillis(412)), bench.moves.getLast());
@@ -88,7 +87,6 @@ class HandoverTest {
         bench.gossip.speaker(2, Status.LEFT, bench.now);
         bench.iterate();
         assertTrue(bench.announces(THEIRS));
-        assertFalse(bench.events.getLast().contains("failover"), bench.events.getLast());
         assertEquals(new Move(Optional.of("node-2"), Move.Cause.DRAIN, Duration.ZERO), bench.moves.getLast());
         assertTrue(bench.scrape().contains("metallb_layer2_failover_duration_seconds_count 0\n"));
     }

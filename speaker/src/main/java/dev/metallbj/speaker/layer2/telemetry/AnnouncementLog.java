@@ -92,7 +92,8 @@ public final class AnnouncementLog {
         pending.add(() -> {
             lines.announced(service, pool, ips);
             if (isAssigned) {
-                emitAssigned(service, origin, move);
+                // Tools match MetalLB's whole message, so the details are only in the annotations.
+                events.normal(service, EventReason.NODE_ASSIGNED, lines.assigned(), move.annotations());
             }
         });
     }
@@ -108,13 +109,6 @@ public final class AnnouncementLog {
         };
         Optional<String> from = Optional.of(origin.from()).filter(name -> !name.isEmpty());
         return new Move(from, cause, Duration.ofNanos(origin.silentNanos()));
-    }
-
-    private void emitAssigned(String service, Origin origin, Move move) {
-        String cause = origin.cause() != Origin.Cause.FAILOVER
-                ? ""
-                : ", failover " + move.silent().toMillis() + " ms after its previous node was last heard from";
-        events.normal(service, EventReason.NODE_ASSIGNED, lines.assigned() + cause, move.annotations());
     }
 
     /** Logs the rule set if it has changed. Set 0 is MetalLB's. */
