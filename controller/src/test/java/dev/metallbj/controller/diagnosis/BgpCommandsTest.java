@@ -91,6 +91,21 @@ class BgpCommandsTest {
     }
 
     @Test
+    void aPeerThatNoAdvertisementUsesIsOnlyAWarning() {
+        cluster.advertisements = List.of(TestCluster.advertisement("all", List.of(), List.of(), List.of()));
+        web.on("a").routedBy();
+        session("Idle", WRONG_ASN, "a", "b", "c");
+        cluster.bgpAdvertisements.clear();
+        assertEquals(List.of("warning session-down/tor"), cluster.problems());
+        cluster.run("/status").assertHas(0, "delete the BGPPeer");
+
+        advertise("other", Set.of("spine"));
+        cluster.run("/status").assertHas(0, "delete the BGPPeer");
+        advertise("all", Set.of());
+        assertEquals("error session-down/tor", cluster.problems().getFirst());
+    }
+
+    @Test
     void aFirstAttemptIsAProblemOnlyIfItLasts() {
         session("Connect", "", "b");
         assertEquals(List.of(), cluster.problems());

@@ -81,10 +81,15 @@ final class BgpChecks {
         String text = down + " of " + Phrases.count(sessions.size(), "session") + " with BGPPeer \"" + peer + "\" "
                 + (down == 1 ? "is" : "are") + " down. " + reasons;
         boolean isAnyUp = sessions.stream().anyMatch(Session::isUp);
+        boolean isUnused = context.snapshot.onDemand().knows(DataGap.Topic.BGP)
+                && context.snapshot.bgp().advertisements().stream().noneMatch(one -> one.isFor(peer));
+        String repair = "correct the BGPPeer or the router, and watch " + context.kubectl("get bgpsessionstates")
+                + (isAnyUp ? ". " + RESTART_WARNING : "");
+        String delete =
+                "no BGPAdvertisement uses this peer, so delete the BGPPeer if you no longer need it. Otherwise, ";
         return Optional.of(Cause.error(ProblemCode.SESSION_DOWN, ObjectName.peer(peer), text)
-                .fix("correct the BGPPeer or the router, and watch " + context.kubectl("get bgpsessionstates")
-                        + (isAnyUp ? ". " + RESTART_WARNING : ""))
-                .withLevel(isAnyUp ? Level.WARNING : Level.ERROR));
+                .fix(isUnused ? delete + repair : repair)
+                .withLevel(isAnyUp || isUnused ? Level.WARNING : Level.ERROR));
     }
 
     private static List<Cause> noPeer(BgpState bgp, List<Advertisement> advertisements) {
