@@ -92,6 +92,28 @@ class ServiceFaultsTest {
     }
 
     @Test
+    void aDeletedServiceNamesItsFinalizerAlsoToTheServiceThatWaitsForItsIp() {
+        TestService old = cluster.service("old").on("a");
+        old.awaitedFinalizers = List.of("example.com/cleanup");
+        String cause =
+                "shop/old is being deleted, but keeps its IP while it waits for finalizer \"example.com/cleanup\"";
+        cluster.run("/doctor").assertHas(0, cause, "kubectl -n shop edit service old");
+
+        old.announcements = List.of();
+        old.endpoints = Set.of();
+        old.hasPods = false;
+        assertEquals(List.of("address-in-use/deleted/example.com/cleanup"), cluster.notes());
+        cluster.run("/doctor").assertHas(0, cause);
+
+        cluster.pending("s0", "AddressInUse", "port TCP/80 is already in use on \"198.18.0.1\": by shop/old");
+        assertEveryView("error address-in-use/waiting/example.com/cleanup", 1, cause);
+
+        cluster.service("older").on("a");
+        cluster.pending("s0", "AddressInUse", "address also in use by shop/old,shop/older");
+        assertEveryView("error address-in-use", 1, "shop/older");
+    }
+
+    @Test
     void theStatusOfADeadNodeIsIgnoredWhileTheNodeIsStillReady() {
         cluster.service("s0").on("b").local("b");
         kill("b");

@@ -144,6 +144,7 @@ final class TestCluster implements StatusSource {
         boolean isLocal;
         boolean sharesIp;
         List<String> unknownAnnotations = List.of();
+        List<String> awaitedFinalizers = List.of();
         Optional<ServiceInfo.AllocationFailure> shortfall = Optional.empty();
         Set<String> endpoints = Set.of("a", "b", "c");
         boolean hasPods = true;
@@ -181,6 +182,7 @@ final class TestCluster implements StatusSource {
                     isLocal,
                     sharesIp,
                     unknownAnnotations,
+                    awaitedFinalizers,
                     shortfall);
         }
     }

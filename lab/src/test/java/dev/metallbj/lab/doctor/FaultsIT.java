@@ -62,6 +62,7 @@ class FaultsIT {
                 "drain",
                 "scale-to-zero",
                 "ignored-requests",
+                "stuck-deletion",
                 "combinations");
     }
 
@@ -92,6 +93,7 @@ class FaultsIT {
                         runner.maintain("drain", FaultsIT::drain),
                         runner.test("scale-to-zero", FaultsIT::scaleToZero),
                         runner.test("ignored-requests", FaultsIT::requestIpsWithoutEffect),
+                        runner.test("stuck-deletion", FaultsIT::deleteWithFinalizer),
                         runner.test("cilium-ingress", FaultsIT::serveLikeCiliumIngress),
                         runner.test("bgp-last-route", FaultsIT::loseBgpRoutes),
                         runner.test("bgp-last-node", FaultsIT::loseLastBgpNode),
@@ -291,6 +293,33 @@ class FaultsIT {
             });
         } finally {
             List.of("listed", "classy").forEach(cluster::deleteService);
+        }
+    }
+
+    /** A disabled ServiceLB has left its finalizer on a Service, whose IP another Service requests. */
+    private static void deleteWithFinalizer(FaultCluster cluster, StatusViews views) {
+        String finalizer = "service.kubernetes.io/load-balancer-cleanup";
+        String service = """
+                apiVersion: v1
+                kind: Service
+                metadata:
+                  {name: %s, namespace: default, finalizers: [%s], annotations: {metallb.io/loadBalancerIPs: 203.0.113.60}}
+                spec: {type: LoadBalancer, selector: {app: shop}, ports: [{port: 443}]}
+                """;
+        var old = cluster.lab.kubernetes().services().inNamespace("default").withName("old");
+        cluster.apply(service.formatted("old", finalizer));
+        try {
+            StatusViews.await(
+                    Fault.DEFAULT_TIMEOUT, () -> views.assertText("why?service=default/old", 1, "no running Pod"));
+            old.delete();
+            String cause = "default/old is being deleted";
+            StatusViews.await(Fault.DEFAULT_TIMEOUT, () -> views.assertText("doctor?", 0, cause, finalizer));
+            cluster.apply(service.formatted("new", ""));
+            StatusViews.await(
+                    Fault.DEFAULT_TIMEOUT, () -> views.assertText("why?service=default/new", 1, cause, finalizer));
+        } finally {
+            cluster.deleteService("new");
+            old.accept(stored -> stored.getMetadata().getFinalizers().clear());
         }
     }
 

@@ -1,9 +1,11 @@
 package dev.metallbj.controller.diagnosis.check;
 
 import dev.metallbj.config.Pool;
+import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.allocator.SuggestedFix;
 import dev.metallbj.controller.diagnosis.problem.Cause;
 import dev.metallbj.controller.diagnosis.problem.ObjectName;
+import dev.metallbj.controller.diagnosis.problem.Phrases;
 import dev.metallbj.controller.diagnosis.problem.ProblemCode;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
@@ -12,15 +14,20 @@ import dev.metallbj.controller.service.request.UnknownAnnotation;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Explains why a Service lacks an IP. */
 final class AllocationCauses {
+    private static final Pattern SERVICE_NAME = Pattern.compile("([a-z0-9-]+)/([a-z0-9-]+)");
+
     private AllocationCauses() {}
 
     /** Returns the cause, if any. {@code processed} is the number of Services that the controller has updated. */
     static Optional<Cause> find(CheckContext context, ServiceInfo service, long processed) {
         if (isProcessed(service)) {
-            return service.allocationFailure().map(shortfall -> explain(context.snapshot, service, shortfall));
+            return service.allocationFailure()
+                    .map(shortfall -> explain(context.snapshot, service, shortfall))
+                    .map(cause -> withDeletedHolder(context.snapshot, service, cause));
         }
         // While the number changes, the controller is working through a backlog.
         boolean isStalled = context.hasPersisted(List.of(ProblemCode.NOT_ASSIGNED, processed));
@@ -94,6 +101,45 @@ final class AllocationCauses {
             case INVALID_REQUEST -> "correct the Service";
             default -> "add addresses to a pool, or release an assigned IP";
         };
+    }
+
+    /** Returns a note if the Service is being deleted. */
+    static Optional<Cause> deletion(ServiceInfo service) {
+        if (service.awaitedFinalizers().isEmpty()) {
+            return Optional.empty();
+        }
+        ServiceKey key = service.key();
+        String text = key + " is being deleted, but " + (service.addresses().isEmpty() ? "" : "keeps its IP while it ")
+                + "waits for " + Phrases.objects("finalizer", service.awaitedFinalizers().stream());
+        String finalizers = String.join(",", service.awaitedFinalizers());
+        return Optional.of(Cause.note(ProblemCode.ADDRESS_IN_USE, ObjectName.service(key), text)
+                .fix(
+                        "if the controller that added a finalizer no longer runs, remove it from metadata.finalizers, which releases the IP: `kubectl -n "
+                                + key.namespace() + " edit service " + key.name() + "`")
+                .withValue(finalizers)
+                .groupedBy("deleted/" + finalizers));
+    }
+
+    /** Replaces the advice to share an IP, if all other Services that the conflict names are being deleted. */
+    private static Cause withDeletedHolder(ClusterSnapshot snapshot, ServiceInfo service, Cause cause) {
+        if (cause.code() != ProblemCode.ADDRESS_IN_USE) {
+            return cause;
+        }
+        List<Optional<Cause>> deletions = SERVICE_NAME
+                .matcher(cause.text())
+                .results()
+                .map(name -> new ServiceKey(name.group(1), name.group(2)))
+                .filter(key -> !key.equals(service.key()))
+                .flatMap(key -> snapshot.service(key).stream())
+                .map(AllocationCauses::deletion)
+                .toList();
+        if (deletions.isEmpty() || deletions.contains(Optional.empty())) {
+            return cause;
+        }
+        Cause holder = deletions.getFirst().orElseThrow();
+        return Cause.error(cause.code(), cause.about(), "the requested IP is in use. " + holder.text())
+                .fix(holder.remedy())
+                .groupedBy("waiting/" + holder.value());
     }
 
     static Cause unknownAnnotation(ServiceInfo service, String key) {

@@ -116,6 +116,7 @@ final class ServiceChecks {
             causes.addAll(reachability.find(service, announcement.isPresent(), routes));
             allocation.ifPresent(cause -> causes.add(cause.withLevel(Level.WARNING)));
         }
+        AllocationCauses.deletion(service).ifPresent(causes::add);
         service.unknownAnnotations().forEach(key -> causes.add(AllocationCauses.unknownAnnotation(service, key)));
         reason.ifPresent(cause -> {
             causes.removeIf(other -> other.id().equals(cause.id()));
@@ -218,7 +219,9 @@ final class ServiceChecks {
         }
         EndpointInfo endpoints = snapshot.endpointInfo(service.key());
         if (endpoints != null && !endpoints.serving().anyServing()) {
-            return isSilent ? List.of(noEndpoints(endpoints)) : List.of();
+            return isSilent
+                    ? List.of(AllocationCauses.deletion(service).orElseGet(() -> noEndpoints(endpoints)))
+                    : List.of();
         }
         if (snapshot.speakers().isEmpty()) {
             return context.hasPersisted(service.key()) ? List.of(NodeChecks.noSpeakers(context)) : List.of();

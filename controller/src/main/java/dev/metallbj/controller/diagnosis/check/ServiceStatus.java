@@ -64,7 +64,7 @@ public record ServiceStatus(
 
     /** Returns whether the Service is not announced because it has no Pods, which is usually intended. */
     public boolean isIdle() {
-        return isBlocked && causes.getFirst().code() == ProblemCode.SCALED_TO_ZERO;
+        return isBlocked && causes.getFirst().level() == Level.NOTE;
     }
 
     /** Returns whether only one of the Service's two IPs is announced. */

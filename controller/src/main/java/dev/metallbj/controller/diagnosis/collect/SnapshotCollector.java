@@ -306,6 +306,7 @@ public final class SnapshotCollector {
                 service.getSpec().externalTrafficPolicy().equals("Local"),
                 !annotations.allowSharedIp().isEmpty(),
                 annotations.unknown(),
+                service.awaitedFinalizers(),
                 rejection.or(() -> condition));
     }
 }

@@ -54,7 +54,7 @@ public final class Phrases {
     }
 
     /** Returns {@code Kind "a"} or {@code Kinds "a" and "b"}. */
-    static String objects(String kind, Stream<String> names) {
+    public static String objects(String kind, Stream<String> names) {
         List<String> quoted = names.map(name -> '"' + name + '"').toList();
         return kind + (quoted.size() == 1 ? " " : "s ") + and(quoted);
     }

@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param ports such as {@code 80/TCP}
  * @param isLocal whether {@code externalTrafficPolicy} is {@code Local}
  * @param unknownAnnotations the keys with a MetalLB prefix that have no effect
+ * @param awaitedFinalizers empty unless the Service is being deleted
  * @param allocationFailure present if the controller reports that the Service lacks an IP that it requests
  */
 public record ServiceInfo(
@@ -32,6 +33,7 @@ public record ServiceInfo(
         boolean isLocal,
         boolean sharesIp,
         List<String> unknownAnnotations,
+        List<String> awaitedFinalizers,
         Optional<AllocationFailure> allocationFailure) {
     public static final Comparator<ServiceInfo> ORDER = Comparator.comparing(ServiceInfo::key);
 
@@ -52,7 +54,7 @@ public record ServiceInfo(
     public static ServiceInfo of(ServiceKey key, List<String> addresses, String pool) {
         List<String> none = List.of();
         return new ServiceInfo(
-                key, Instant.EPOCH, Map.of(), addresses, pool, none, empty(), false, false, none, empty());
+                key, Instant.EPOCH, Map.of(), addresses, pool, none, empty(), false, false, none, none, empty());
     }
 
     /** Returns {@code namespace/name}. */
@@ -93,6 +95,7 @@ public record ServiceInfo(
                 isLocal,
                 sharesIp,
                 unknownAnnotations,
+                awaitedFinalizers,
                 allocationFailure);
     }
 }

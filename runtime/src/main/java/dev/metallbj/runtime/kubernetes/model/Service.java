@@ -36,6 +36,11 @@ public final class Service extends BriefObject implements Namespaced {
     /** The annotation that names the pool of the Service's IPs. */
     public static final String ALLOCATED_FROM = "metallb.io/ip-allocated-from-pool";
 
+    /** Kubernetes does not limit the number of finalizers. */
+    private static final int MAX_FINALIZERS = 5;
+
+    private record Deletion(String timestamp, List<String> finalizers) {}
+
     private String name = "";
     // The fields of a Uid are inlined, which saves 16 bytes.
     private long uidHigh;
@@ -45,7 +50,7 @@ public final class Service extends BriefObject implements Namespaced {
     /** In seconds since the epoch. */
     private long created = Instant.MAX.getEpochSecond();
 
-    private String deleted = "";
+    private @Nullable Deletion deletion;
     private int generation;
     private Map<String, String> labels = Map.of();
     private Map<String, String> annotations = Map.of();
@@ -168,7 +173,12 @@ public final class Service extends BriefObject implements Namespaced {
 
     @Override
     public boolean isMarkedForDeletion() {
-        return !deleted.isEmpty();
+        return deletion != null;
+    }
+
+    /** Returns the first few finalizers of a Service that is being deleted, and otherwise none. */
+    public List<String> awaitedFinalizers() {
+        return deletion == null ? List.of() : deletion.finalizers;
     }
 
     @Override
@@ -183,8 +193,8 @@ public final class Service extends BriefObject implements Namespaced {
         if (created != Instant.MAX.getEpochSecond()) {
             metadata.setCreationTimestamp(created().toString());
         }
-        if (!deleted.isEmpty()) {
-            metadata.setDeletionTimestamp(deleted);
+        if (deletion != null) {
+            metadata.setDeletionTimestamp(deletion.timestamp);
         }
         return metadata;
     }
@@ -198,7 +208,12 @@ public final class Service extends BriefObject implements Namespaced {
         uidLow = uid.low();
         uidText = uid.text();
         created = seconds(Compact.text(metadata.getCreationTimestamp()));
-        deleted = Compact.text(metadata.getDeletionTimestamp());
+        String deleted = Compact.text(metadata.getDeletionTimestamp());
+        deletion = deleted.isEmpty()
+                ? null
+                : new Deletion(
+                        deleted,
+                        metadata.getFinalizers().stream().limit(MAX_FINALIZERS).toList());
         generation = (int) Math.min(Integer.MAX_VALUE, Objects.requireNonNullElse(metadata.getGeneration(), 0L));
         labels = Compact.map(metadata.getLabels());
         annotations = Compact.annotations(metadata.getAnnotations());
