@@ -224,6 +224,7 @@ class EvidenceTest {
 
         putNodesInSubnet("192.0.2.1", 24);
         assertOnlyNote("not-on-link/home", "IPs of pool \"home\" are in no node's subnet");
+        cluster.run("/doctor").assertHas(0, "static route through one node bypasses failover", "Local");
     }
 
     @Test

@@ -252,7 +252,20 @@ class PluginNetworkIT {
                 .namespace()
                 .ip("route", "add", "blackhole", client.addresses().v4());
         client.namespace().ip("neigh", "add", V4, "lladdr", node.addresses().mac(), "dev", "eth0", "nud", "reachable");
-        run(client, "test " + V4).expect(1, "breaks at 80/TCP: timed out.", "firewalls");
+        run(client, "test " + V4).expect(1, "breaks at 80/TCP: timed out.", "\nCheck firewalls");
+
+        client.namespace().ip("neigh", "del", V4, "dev", "eth0");
+        client.namespace().ip("route", "add", V4, "via", node.addresses().v4());
+        client.namespace()
+                .ip(
+                        "neigh",
+                        "add",
+                        node.addresses().v4(),
+                        "lladdr",
+                        node.addresses().mac(),
+                        "dev",
+                        "eth0");
+        run(client, "test " + V4).expect(1, "timed out.", "no static route to the IP through a node", "firewalls");
     }
 
     @Test

@@ -74,7 +74,7 @@ final class ReachabilityChecks {
         String text = "IPs of pool \"" + pool + "\" are in no node's subnet, so clients need a route to them";
         return Cause.note(ProblemCode.NOT_ON_LINK, ObjectName.pool(pool), text)
                 .fix(
-                        "unless the router has an on-link route for the pool, use BGP, or addresses from the nodes' subnet, which changes the Services' IPs");
+                        "give the router an on-link route for the pool. A static route through one node bypasses failover, and Services with externalTrafficPolicy: Local then need a Pod on that node. Alternatively, use BGP, or addresses from the nodes' subnet, which changes the Services' IPs");
     }
 
     /** The speakers announce both IPs if either family has an endpoint, but kube-proxy serves each family on its own. */
