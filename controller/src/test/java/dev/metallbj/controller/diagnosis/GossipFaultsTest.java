@@ -48,7 +48,9 @@ class GossipFaultsTest {
         assertEquals(List.of("error gossip-wrong-key"), cluster.problems());
         cluster.run("/status")
                 .assertHas(
-                        1, "The speaker on c does not use the same gossip key as a and b, so two nodes can announce");
+                        1,
+                        "The speaker on c does not use the same gossip key as a and b, so two nodes can announce",
+                        "delete pod -l app.kubernetes.io/component=speaker");
         assertEquals(
                 List.of(Level.OK, Level.OK, Level.ERROR),
                 cluster.overview("").nodes().stream().map(NodeRow::level).toList());

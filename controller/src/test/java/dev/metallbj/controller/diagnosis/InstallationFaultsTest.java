@@ -189,6 +189,6 @@ class InstallationFaultsTest {
                         "error webhook-authority/metallb-webhook-configuration",
                         "warning rights"),
                 cluster.problems());
-        cluster.run("/doctor").assertHas(1, "watch bgppeers", "BGP unknown");
+        cluster.run("/doctor").assertHas(1, "watch bgppeers", "BGP unknown", "resources unchecked");
     }
 }

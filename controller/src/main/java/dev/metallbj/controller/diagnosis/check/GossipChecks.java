@@ -115,7 +115,7 @@ final class GossipChecks {
                 ? "The speakers on " + Phrases.and(outliers) + " do not " + difference
                 : (outliers.size() == 1 ? "The speaker on " : "The speakers on ") + Phrases.and(outliers, "does", "do")
                         + " not " + difference + " as " + Phrases.and(others);
-        String restart = context.kubectl("rollout restart daemonset -l app.kubernetes.io/component=speaker");
+        String restart = context.kubectl("delete pod -l app.kubernetes.io/component=speaker");
         boolean involvesMetalLb = reports.stream().anyMatch(report -> context.metalLbNodes.contains(report.peer()));
         String fix = involvesMetalLb
                 ? "MetalLB 0.13 uses a shorter key from the same Secret, and as Kubespray installs it, it does not encrypt"
@@ -123,7 +123,8 @@ final class GossipChecks {
                         + " and then run `kubectl metallb spread`. Otherwise, check that all speakers mount the same"
                         + " memberlist Secret"
                 : "a speaker reads the memberlist Secret only when it starts. Check that all speakers mount the same"
-                        + " one, and restart them: " + restart;
+                        + " one, and restart them all at once, which stops announcements for a few seconds and can move IPs: "
+                        + restart;
         context.addOn(
                 outliers,
                 Cause.error(first.code(), ObjectName.nodes(outliers), text + ", so two nodes can announce the same IP")

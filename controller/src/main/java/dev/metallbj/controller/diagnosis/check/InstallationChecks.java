@@ -75,7 +75,8 @@ final class InstallationChecks {
                                     + context.kubectl("get deployments")));
         });
         polled.webhookError().ifPresent(error -> {
-            String text = "The API server does not trust the webhook, so pools and advertisements cannot be changed: ";
+            String text =
+                    "The API server does not trust the webhook, so it stores changes to MetalLB's resources unchecked, or rejects them all if failurePolicy is Fail: ";
             context.add(
                     Cause.error(ProblemCode.WEBHOOK_AUTHORITY, WEBHOOK, text + error)
                             .fix(
