@@ -79,6 +79,15 @@ class HistoryTest {
     }
 
     @Test
+    void aMissingBgpRouteIsNotAWithdrawal() {
+        cluster.moved("web", "", "a", "new", 0);
+        waitSeconds(60);
+        cluster.event("web", "announceFailed", "LB IP \"198.18.0.1\" is not announced with protocol \"bgp\"");
+
+        assertHistory("198.18.0.1 - - no-bgp-route -", "198.18.0.1 - a new -");
+    }
+
+    @Test
     void aRecreatedServiceInheritsNothing() {
         Instant now = cluster.now;
         cluster.now = TestCluster.START.minusSeconds(60);

@@ -137,6 +137,11 @@ class ServiceFaultsTest {
                 "warning node-down/b",
                 0,
                 "Node b is down; " + Phrases.count(count, "IP") + " failed over at 12:00:00 UTC");
+        assertEquals(count, cluster.overview("").findings().getFirst().serviceCount());
+
+        cluster.services.values().forEach(service -> service.endpoints = Set.of("a", "c"));
+        assertEveryView("warning node-down/b", 0, "failed over at");
+        assertEquals(List.of(), cluster.overview("").services().getFirst().problems(), "no Pod is on the node");
     }
 
     @Test

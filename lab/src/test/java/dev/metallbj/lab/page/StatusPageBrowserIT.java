@@ -8,6 +8,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.lab.Alone;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.browser.Browser;
+import dev.metallbj.lab.browser.Browser.Screen;
 import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.probe.ClaimForm;
 import dev.metallbj.lab.probe.ClientHost;
@@ -246,6 +247,7 @@ class StatusPageBrowserIT {
 
         router.kill();
         page.awaitText("#problems", "shop/routed");
+        page.awaitText("#history", "shop/routed had no BGP route");
     }
 
     @Test
@@ -282,5 +284,17 @@ class StatusPageBrowserIT {
         assertEquals(
                 "kubectl metallb --context='it'\\''s prod' pools",
                 browser.evaluate(render.formatted("'kubectl metallb pools'")).asText());
+    }
+
+    @Test
+    @Order(13)
+    void aHealthyStateAndAnIpv4AddressFitOneLineOnAPhone() {
+        browser.show(new Screen(390, 900, false));
+        page.awaitText("td .state.ok", "Announced");
+        String wrapped = """
+                [...document.querySelectorAll("td .state.ok, td .ip")]
+                    .filter(cell => cell.offsetHeight > 1.5 * parseFloat(getComputedStyle(cell).lineHeight))
+                    .map(cell => cell.textContent).join()""";
+        assertEquals("", browser.evaluate(wrapped).asText());
     }
 }

@@ -243,8 +243,6 @@ final class NodeChecks {
         Cause cause = Cause.warning(ProblemCode.NODE_DOWN, ObjectName.node(node), text)
                 .fix("check the node, its network link and its speaker: `kubectl describe node " + node + "`");
         context.add(cause);
-        Stream.concat(failovers.keySet().stream(), withEndpoints.stream())
-                .distinct()
-                .forEach(service -> context.addFor(service, cause));
+        withEndpoints.forEach(service -> context.addFor(service, cause));
     }
 }

@@ -15,8 +15,8 @@ import java.util.Map;
  * @param addresses the Service's IPs at that time; empty if they are unknown
  * @param from empty if there was no previous node, or if it is unknown
  * @param to empty unless a node started to announce the Service
- * @param cause {@code withdrawn}, {@code not-announced}, {@code failed}, {@code restored}, {@code ip-changed}, or the
- *     cause from the {@code nodeAssigned} Event
+ * @param cause {@code withdrawn}, {@code not-announced}, {@code no-bgp-route}, {@code failed}, {@code restored},
+ *     {@code ip-changed}, or the cause from the {@code nodeAssigned} Event
  * @param silentMillis how long no node announced the Service before this move; 0 if that is unknown
  * @param text the description of an entry that is not a move
  */

@@ -17,7 +17,6 @@ import java.util.Set;
 
 /** Turns the Events of one Service into history entries. It omits each cause and duration that they do not prove. */
 final class ServiceHistory {
-    private static final String WITHDRAWN = "withdrawn";
     private static final String IP_CHANGED = "ip-changed";
 
     /** An announcement within this time after a change of IP is that of the new IP. */
@@ -104,14 +103,15 @@ final class ServiceHistory {
         if (message.contains(Exclusion.NO_LIVE_SPEAKER.toString()) || message.contains("assigned node")) {
             add(event, "", "", "failed", 0, message);
         } else if (message.contains("protocol \"bgp\"")) {
-            add(event, "", "", WITHDRAWN, 0, message);
+            // Layer 2 may still announce the Service.
+            add(event, "", "", "no-bgp-route", 0, message);
         } else {
             outageStart = outageStart.or(() -> Optional.of(event.time()));
             add(
                     event,
                     rows.isEmpty() ? "" : rows.getLast().to(),
                     "",
-                    wasAnnounced() ? WITHDRAWN : "not-announced",
+                    wasAnnounced() ? "withdrawn" : "not-announced",
                     0,
                     message);
         }

@@ -8,8 +8,10 @@ const NAMED_SERVICES = 3;
 /** Entries with the same nodes and cause, or the same peer and reason, are grouped if they are this close in time. */
 const GROUP_GAP_MILLIS = 5000;
 
-const CAUSES = { rules: "", asked: "manual", new: "", withdrawn: "", failed: "", "not-announced": "" };
-const FAILURES = { failed: ": a speaker reported a failure", "not-announced": " not announced" };
+const CAUSES = { rules: "", asked: "manual", new: "" };
+const FAILURES = {
+  failed: ": a speaker reported a failure", "not-announced": " not announced", "no-bgp-route": " had no BGP route",
+};
 const SESSION_CHANGES = {
   SessionUp: "established", SessionDown: "down", SessionRefused: "rejected", SessionExists: "already in use",
 };
@@ -58,7 +60,7 @@ function describeMoves(moves) {
   const downtime = Math.max(...moves.map(move => move.silentMillis));
   return [
     [subject, action],
-    CAUSES[cause] ?? cause,
+    to && (CAUSES[cause] ?? cause),
     downtime > 0 && `down for ${downtime < 1000 ? `${downtime} ms` : `${(downtime / 1000).toFixed(1)} s`}`,
     !to && services.length === 1 && text,
   ];
