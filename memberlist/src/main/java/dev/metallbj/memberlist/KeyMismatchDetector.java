@@ -17,6 +17,9 @@ final class KeyMismatchDetector {
     /** Both the obsolete encryption version 0 and the type of an unencrypted ping. */
     private static final int VERSION_0_OR_PLAIN_PING = 0;
 
+    /** A packet with a higher first byte belongs to another protocol, and is no evidence of a missing key. */
+    private static final int LAST_MESSAGE_TYPE = 13;
+
     /** The version, the nonce, the tag and one byte of content. */
     private static final int MIN_ENCRYPTED_BYTES = 30;
 
@@ -30,7 +33,7 @@ final class KeyMismatchDetector {
 
     /** Examines a packet that was partly or completely dropped. */
     void inspectPacket(InetAddress from, Datagram datagram, byte[] bytes, int length, long now) {
-        int first = length == 0 ? -1 : bytes[0];
+        int first = length == 0 ? -1 : bytes[0] & 0xff;
         if (!hasKey) {
             boolean nothingDecoded = datagram.messages().isEmpty();
             if (nothingDecoded && first == ENCRYPTION_VERSION && length >= MIN_ENCRYPTED_BYTES) {
@@ -40,7 +43,7 @@ final class KeyMismatchDetector {
         }
         for (DropReason reason : datagram.drops()) {
             Problem problem = toProblem(reason);
-            if (problem != null) {
+            if (problem != null && first <= LAST_MESSAGE_TYPE) {
                 report(first == VERSION_0_OR_PLAIN_PING ? Problem.NOT_ENCRYPTED : problem, from, now);
             }
         }

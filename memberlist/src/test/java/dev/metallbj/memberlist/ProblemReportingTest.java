@@ -7,10 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.memberlist.state.Parameters;
 import dev.metallbj.memberlist.wire.Encryption;
 import dev.metallbj.memberlist.wire.MemberStatus;
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that problems a user can fix are reported once, with names and addresses. */
 class ProblemReportingTest {
@@ -45,6 +52,27 @@ class ProblemReportingTest {
                     () -> one.problems.contains(Problem.NOT_ENCRYPTED) && two.problems.contains(Problem.NO_KEY));
             assertFalse(one.seesAnybody());
             assertFalse(two.seesAnybody());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"GET /metrics HTTP/1.1\r\n\r\n", "\026\003\001 TLS handshake", "\300 QUIC"})
+    void aClientOfAnotherProtocolIsOnlyCounted(String request) throws IOException {
+        byte[] bytes = request.getBytes(StandardCharsets.ISO_8859_1);
+        try (TestGroup group = new TestGroup()) {
+            TestAgent one = group.add("node-1", TestAgent.key("one")).open();
+            Await.until(SOON, one::toString, () -> one.is(View.Phase.ALONE));
+            try (DatagramSocket udp = new DatagramSocket(0, one.address)) {
+                udp.send(new DatagramPacket(bytes, bytes.length, one.address, AgentSettings.PORT));
+                Await.until(SOON, one::toString, () -> one.metric("drops_total{reason=\"not_encrypted\"}") == 1);
+            }
+            try (Socket tcp = new Socket(one.address, AgentSettings.PORT)) {
+                tcp.setSoTimeout((int) SOON.toMillis());
+                tcp.getOutputStream().write(bytes);
+                tcp.getInputStream().readAllBytes();
+            }
+            Await.until(SOON, one::toString, () -> one.metric("drops_total{reason=\"unknown_type\"}") == 1);
+            assertEquals(List.of(), one.problems);
         }
     }
 

@@ -89,6 +89,10 @@ public final class StreamDecoder {
             if (type == MessageType.HAS_LABEL) {
                 throw new MalformedMessageException(DropReason.LABELLED);
             }
+            if (type > MessageType.ERROR) {
+                // Another protocol, such as HTTP or TLS, is no evidence of a member without a key.
+                throw new MalformedMessageException(DropReason.UNKNOWN_TYPE);
+            }
             if (requiresEncryption) {
                 throw new MalformedMessageException(DropReason.NOT_ENCRYPTED);
             }
