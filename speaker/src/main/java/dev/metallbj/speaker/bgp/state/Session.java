@@ -263,10 +263,7 @@ public final class Session {
     public void disconnected(long now) {
         if (state == SessionState.ESTABLISHED) {
             // A router that closes with unread UPDATEs resets the connection, which can discard its NOTIFICATION.
-            String hint = now - establishedAt < SECOND
-                    ? " as soon as it received routes: check its log and its prefix limit"
-                    : "";
-            fail(Kind.DOWN, Optional.empty(), "the router closed the connection" + hint, now);
+            fail(Kind.DOWN, Optional.empty(), "the router closed the connection: check its log", now);
         } else if (state.isConnected() && reasonIsFromRouter) {
             // For some time after an error, routers close connections without a NOTIFICATION, so keep the last reason.
             familyOffer.closedSilently();

@@ -116,6 +116,12 @@ class SessionTest {
     }
 
     @Test
+    void aSessionThatClosesAtOnceIsReportedWithoutAGuessedCause() {
+        fixture.establish(90).session.disconnected(fixture.now);
+        assertEquals("the router closed the connection: check its log", session.reason());
+    }
+
+    @Test
     void aRejectionIsReportedOnceAndRetriedWithBackoff() {
         fixture.receive(Notification.of(ErrorCode.BAD_ASN).message());
         for (long seconds : new long[] {1, 2, 4, 8, 16, 30, 30}) {
