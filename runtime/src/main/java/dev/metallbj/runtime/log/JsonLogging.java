@@ -25,13 +25,12 @@ public final class JsonLogging {
             "io.fabric8.kubernetes.client.informers.impl.cache.Reflector",
             "io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils");
 
-    /**
-     * JOSDK warns with a stack trace about each retry, and about each cache that the operator does not wait for. The
-     * reconcilers log each cause once instead.
-     */
-    private static final List<String> ERROR_ONLY_LOGGERS = List.of(
-            "io.javaoperatorsdk.operator.processing.event.EventProcessor",
-            "io.javaoperatorsdk.operator.processing.event.source.informer.InformerWrapper");
+    /** Warns with a stack trace about each retry. The reconcilers log each cause once instead. */
+    private static final String RETRY_LOGGER = "io.javaoperatorsdk.operator.processing.event.EventProcessor";
+
+    /** Warns of a timeout for each cache that the operator does not wait for, although nothing has failed. */
+    private static final String INFORMER_LOGGER =
+            "io.javaoperatorsdk.operator.processing.event.source.informer.InformerWrapper";
 
     private JsonLogging() {}
 
@@ -52,9 +51,8 @@ public final class JsonLogging {
         root.addAppender(appender(context, stream));
         root.setLevel(libraryThreshold(level, Level.WARN));
         context.getLogger(PROJECT_LOGGER).setLevel(threshold(level));
-        for (String name : ERROR_ONLY_LOGGERS) {
-            context.getLogger(name).setLevel(libraryThreshold(level, Level.ERROR));
-        }
+        context.getLogger(RETRY_LOGGER).setLevel(libraryThreshold(level, Level.ERROR));
+        context.getLogger(INFORMER_LOGGER).setLevel(level == LogLevel.NONE ? Level.OFF : Level.ERROR);
         for (String name : DISABLED_LOGGERS) {
             context.getLogger(name).setLevel(Level.OFF);
         }

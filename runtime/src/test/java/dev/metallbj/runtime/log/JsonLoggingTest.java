@@ -137,6 +137,17 @@ class JsonLoggingTest {
     }
 
     @Test
+    void allOmitsTheTimeoutOfACacheThatIsNotAwaited() {
+        JsonLogging.start(LogLevel.ALL, out);
+        var informers =
+                LoggerFactory.getLogger("io.javaoperatorsdk.operator.processing.event.source.informer.InformerWrapper");
+        informers.warn("Informer startup error");
+        assertEquals("", text());
+        informers.error("a real failure");
+        assertTrue(text().contains("a real failure"), text());
+    }
+
+    @Test
     void theErrorLevelAppliesToLibrariesToo() {
         JsonLogging.start(LogLevel.ERROR, out);
         OURS.warn("ours");
