@@ -1740,10 +1740,11 @@ rules:
   resources: [secrets]
   resourceNames: [metallb-webhook-cert]
   verbs: [get, list, watch, patch]
+# Patch removes the owner reference that MetalLB and earlier releases set.
 - apiGroups: [""]
   resources: [secrets]
   resourceNames: [metallb-memberlist]
-  verbs: [get]
+  verbs: [get, patch]
 # Used to detect a conflicting controller in the namespace and wait for its Pods to terminate.
 - apiGroups: [apps]
   resources: [deployments]
@@ -1765,10 +1766,6 @@ rules:
 - apiGroups: [metallb.io]
   resources: [addresspools]
   verbs: [list]
-- apiGroups: [apps]
-  resources: [deployments]
-  resourceNames: [metallb-controller]
-  verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

@@ -107,10 +107,11 @@ rules:
   verbs: [get, list, watch, patch]
 {{- end }}
 {{- if include "metallb.gossipEnabled" . }}
+# Patch removes the owner reference that MetalLB and earlier releases set.
 - apiGroups: [""]
   resources: [secrets]
   resourceNames: [{{ include "metallb.secretName" . }}]
-  verbs: [get]
+  verbs: [get, patch]
 {{- end }}
 # Used to detect a conflicting controller in the namespace and wait for its Pods to terminate.
 - apiGroups: [apps]
@@ -133,12 +134,6 @@ rules:
 - apiGroups: [metallb.io]
   resources: [addresspools]
   verbs: [list]
-{{- if include "metallb.gossipEnabled" . }}
-- apiGroups: [apps]
-  resources: [deployments]
-  resourceNames: [{{ $fullname }}-controller]
-  verbs: [get]
-{{- end }}
 {{- if include "metallb.hasObjects" . }}
 - apiGroups: [""]
   resources: [configmaps]

@@ -162,9 +162,7 @@ public final class Controller implements AutoCloseable {
                 new ServiceOperator(client, thread, reconciler, new StartupDiagnostics(client, namespace, scheduler));
         memberlistSecret = Optional.of(arguments.get(ControllerFlags.ML_SECRET_NAME))
                 .filter(name -> !name.isEmpty())
-                .map(name ->
-                        new GossipSecretCreator.SecretNames(namespace, name, arguments.get(ControllerFlags.DEPLOYMENT)))
-                .map(names -> new GossipSecretCreator(client, events, scheduler, names));
+                .map(name -> new GossipSecretCreator(client, events, scheduler, namespace, name));
         WebhookMode mode = arguments.get(ControllerFlags.WEBHOOK_MODE);
         webhookOnlyServices =
                 mode == WebhookMode.ONLYWEBHOOK ? Optional.of(new WebhookServiceCache(client)) : Optional.empty();

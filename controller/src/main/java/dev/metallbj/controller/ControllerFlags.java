@@ -35,7 +35,7 @@ final class ControllerFlags {
                     "deployment",
                     ValueType.text("NAME"),
                     "",
-                    "Name of this controller's Deployment, which is set as the owner of the gossip key Secret.")
+                    "Name of this controller's Deployment, whose Pods do not count as conflicting controllers.")
             .orElseFrom("METALLB_DEPLOYMENT");
     static final Flag<WebhookMode> WEBHOOK_MODE = Flag.of(
             "webhook-mode",

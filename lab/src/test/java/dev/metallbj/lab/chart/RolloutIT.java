@@ -42,7 +42,7 @@ class RolloutIT {
     @BeforeEach
     void start() {
         cluster = new ChartCluster(directory);
-        node = new SimulatedNode(cluster);
+        node = new SimulatedNode(cluster, "garbagecollector");
     }
 
     @AfterEach
@@ -61,6 +61,19 @@ class RolloutIT {
     @Tag("slow")
     void helm4KeepsTheOldControllerUntilTheNewOneIsReady() {
         upgradeThisChart(cluster.helm(4));
+    }
+
+    @Test
+    void theGossipKeyOutlivesAReplacedDeployment() {
+        cluster.helm().run("install", "metallb", Charts.CHART, "-n", SYSTEM, NO_WEBHOOK, "--wait");
+        var secret = cluster.client().secrets().inNamespace(SYSTEM).withName("metallb-memberlist");
+        ChartCluster.await(() -> "the Secret", () -> secret.get() != null);
+        var key = secret.require().getData();
+
+        String deployment = cluster.kubectl("get", "deployment/metallb-controller", "-n", SYSTEM, "-o=yaml");
+        cluster.kubectl("replace", "--force", "--cascade=foreground", "-f", Charts.file(directory, deployment));
+        cluster.kubectl("rollout", "status", "deployment/metallb-controller", "-n", SYSTEM);
+        assertEquals(key, secret.require().getData());
     }
 
     /** With server-side apply, the rollback must take the CRD's CA bundle back from MetalLB's controller. */

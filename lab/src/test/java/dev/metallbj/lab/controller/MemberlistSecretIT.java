@@ -12,8 +12,6 @@ import dev.metallbj.speaker.membership.config.GossipKeyDerivation;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -33,36 +31,9 @@ class MemberlistSecretIT {
     @AutoClose
     private static ControllerCluster cluster;
 
-    private static Deployment deployment;
-
     @BeforeAll
     static void start() {
         cluster = ControllerCluster.start();
-        Map<String, String> labels = Map.of("app", "metallb");
-        deployment = cluster.client()
-                .resource(new DeploymentBuilder()
-                        .withNewMetadata()
-                        .withNamespace(SYSTEM)
-                        .withName(DEPLOYMENT)
-                        .endMetadata()
-                        .withNewSpec()
-                        .withNewSelector()
-                        .withMatchLabels(labels)
-                        .endSelector()
-                        .withNewTemplate()
-                        .withNewMetadata()
-                        .withLabels(labels)
-                        .endMetadata()
-                        .withNewSpec()
-                        .addNewContainer()
-                        .withName("controller")
-                        .withImage("example.com/controller")
-                        .endContainer()
-                        .endSpec()
-                        .endTemplate()
-                        .endSpec()
-                        .build())
-                .create();
     }
 
     @AfterEach
@@ -71,21 +42,15 @@ class MemberlistSecretIT {
     }
 
     @Test
-    void theSecretIsCreatedOnceAndOwnedByTheDeployment() {
+    void theSecretIsCreatedOnceAndHasNoOwner() {
         cluster.startController("--ml-secret-name=made", "--deployment=" + DEPLOYMENT);
         Secret created = awaitSecret("made");
         String text = key(created);
         assertEquals(22, text.length(), text);
         assertEquals(16, Base64.getDecoder().decode(text).length);
         assertTrue(GossipKeyDerivation.of(text.getBytes(UTF_8)).isPresent());
-        List<OwnerReference> owners = created.getMetadata().getOwnerReferences();
-        assertEquals(1, owners.size());
-        assertEquals(
-                "apps/v1 Deployment " + DEPLOYMENT,
-                owners.getFirst().getApiVersion() + " " + owners.getFirst().getKind() + " "
-                        + owners.getFirst().getName());
-        assertEquals(deployment.getMetadata().getUid(), owners.getFirst().getUid());
-        cluster.awaitEvent(SYSTEM, DEPLOYMENT, "MemberlistSecretCreated", "made");
+        assertEquals(List.of(), created.getMetadata().getOwnerReferences());
+        cluster.awaitEvent(SYSTEM, "made", "MemberlistSecretCreated");
         cluster.stopController();
 
         cluster.runController("--ml-secret-name=made", "--deployment=" + DEPLOYMENT);
@@ -122,9 +87,24 @@ class MemberlistSecretIT {
     }
 
     @Test
-    void theSecretHasNoOwnerIfTheDeploymentIsMissing() {
-        cluster.startController("--ml-secret-name=orphan", "--deployment=absent");
-        assertEquals(List.of(), awaitSecret("orphan").getMetadata().getOwnerReferences());
+    void anExistingSecretLosesOnlyItsOwningDeployment() {
+        cluster.server().manifests().applyText("""
+                apiVersion: v1
+                kind: Secret
+                metadata:
+                  name: owned
+                  ownerReferences:
+                  - {apiVersion: apps/v1, kind: Deployment, name: controller, uid: a}
+                  - {apiVersion: example.com/v1, kind: SealedSecret, name: gossip, uid: b}
+                stringData: {secretkey: earlier}
+                """, SYSTEM, Map.of());
+        List<OwnerReference> other =
+                awaitSecret("owned").getMetadata().getOwnerReferences().subList(1, 2);
+        cluster.startController("--ml-secret-name=owned", "--deployment=" + DEPLOYMENT);
+        await(
+                "one owner",
+                () -> awaitSecret("owned").getMetadata().getOwnerReferences().equals(other));
+        assertEquals("earlier", key(awaitSecret("owned")));
     }
 
     @Test

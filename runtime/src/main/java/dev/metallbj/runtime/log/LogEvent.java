@@ -45,7 +45,6 @@ public enum LogEvent {
     LEADER_LOST("leaderLost"),
     MEMBERLIST_SECRET_CREATED("memberlistSecretCreated"),
     MEMBERLIST_SECRET_INVALID("memberlistSecretInvalid"),
-    MEMBERLIST_SECRET_WITHOUT_OWNER("memberlistSecretWithoutOwner"),
     MEMBERS("members"),
     MISSING_METADATA("missingMetadata"),
     NOT_ALLOWED("notAllowed"),

@@ -10,18 +10,19 @@ import dev.metallbj.runtime.kubernetes.events.EventRecorder;
 import dev.metallbj.runtime.kubernetes.events.ObjectRef;
 import dev.metallbj.runtime.log.LogEvent;
 import dev.metallbj.text.EventReason;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
-import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.net.HttpURLConnection;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -30,20 +31,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Creates the gossip key Secret if it does not exist. A background task retries until it succeeds; the
- * role does not allow watching the Secret. An existing Secret is never changed, even if it is invalid, because running
- * speakers have already read it.
+ * role does not allow watching the Secret. An existing key is never changed, even if it is invalid, because running
+ * speakers have already read it. For the same reason, the Secret must outlive the controller's Deployment.
  */
 public final class GossipSecretCreator {
-
-    /**
-     * Identifies the Secret and its owner.
-     *
-     * @param namespace the controller's namespace
-     * @param secret the value of {@code --ml-secret-name}
-     * @param deployment the value of {@code --deployment}, or empty. It owns the Secret, so that uninstalling deletes
-     *     the Secret too.
-     */
-    public record SecretNames(String namespace, String secret, String deployment) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(GossipSecretCreator.class);
 
@@ -53,34 +44,31 @@ public final class GossipSecretCreator {
     // The first retries come quickly, because the speaker Pods cannot start without the Secret.
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(5));
 
-    /** Only the metadata is needed, and the typed Deployment would load hundreds of classes. */
-    private static final ResourceDefinitionContext DEPLOYMENTS = new ResourceDefinitionContext.Builder()
-            .withGroup("apps")
-            .withVersion("v1")
-            .withKind("Deployment")
-            .withPlural("deployments")
-            .withNamespaced(true)
-            .build();
-
     private final KubernetesClient client;
     private final EventRecorder events;
-    private final SecretNames names;
+    private final String namespace;
+    private final String name;
     private final BackgroundScheduler scheduler;
     private final RetryLog retryLog;
     private int failures;
 
     /** Creates an instance that does nothing until {@link #start} is called. */
     public GossipSecretCreator(
-            KubernetesClient client, EventRecorder events, BackgroundScheduler scheduler, SecretNames names) {
+            KubernetesClient client,
+            EventRecorder events,
+            BackgroundScheduler scheduler,
+            String namespace,
+            String name) {
         this.client = client;
         this.events = events;
         this.scheduler = scheduler;
-        this.names = names;
+        this.namespace = namespace;
+        this.name = name;
         this.retryLog = new RetryLog(
                 LOG,
                 "secret",
-                names.namespace() + "/" + names.secret(),
-                "cannot create the memberlist Secret yet, trying again");
+                namespace + "/" + name,
+                "cannot create or update the memberlist Secret yet, trying again");
     }
 
     /** Starts the background task and returns immediately. */
@@ -88,7 +76,7 @@ public final class GossipSecretCreator {
         scheduler.repeat(this::attempt);
     }
 
-    /** Returns the delay until the next attempt, or empty once the Secret exists. */
+    /** Returns the delay until the next attempt, or empty once there is nothing left to do. */
     private Optional<Duration> attempt() {
         try {
             ensure();
@@ -105,38 +93,33 @@ public final class GossipSecretCreator {
 
     /** Throws {@link KubernetesClientException} if the attempt must be retried. */
     private void ensure() {
-        Optional<Secret> existing = Optional.ofNullable(client.secrets()
-                .inNamespace(names.namespace())
-                .withName(names.secret())
-                .get());
+        Optional<Secret> existing = Optional.ofNullable(
+                client.secrets().inNamespace(namespace).withName(name).get());
         if (existing.isPresent()) {
+            removeDeploymentOwner(existing.get());
             check(existing.get());
             return;
         }
-        Optional<HasMetadata> owner = owner();
         Secret created;
         try {
-            created = client.resource(secret(owner)).create();
+            created = client.resource(secret()).create();
         } catch (KubernetesClientException e) {
             if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
                 // Another replica created it first, for example during a rolling update.
-                LOG.atDebug().addKeyValue("secret", names.secret()).log("the memberlist Secret exists already");
+                LOG.atDebug().addKeyValue("secret", name).log("the memberlist Secret exists already");
                 return;
             }
             throw e;
         }
         LOG.atInfo()
                 .addKeyValue("event", LogEvent.MEMBERLIST_SECRET_CREATED)
-                .addKeyValue("secret", names.namespace() + "/" + names.secret())
-                .addKeyValue(
-                        "owner",
-                        owner.map(one -> "deployment/" + names.deployment()).orElse(""))
+                .addKeyValue("secret", namespace + "/" + name)
                 .log("created the gossip key Secret");
         events.record(
-                ObjectRef.of(owner.orElse(created)),
+                ObjectRef.of(created),
                 EventRecorder.Type.NORMAL,
                 EventReason.MEMBERLIST_SECRET_CREATED,
-                "Created the Secret " + names.secret() + ", which holds the speakers' gossip key");
+                "Created the Secret " + name + ", which holds the speakers' gossip key");
     }
 
     private void check(Secret secret) {
@@ -153,66 +136,46 @@ public final class GossipSecretCreator {
                 + " a new one";
         LOG.atWarn()
                 .addKeyValue("event", LogEvent.MEMBERLIST_SECRET_INVALID)
-                .addKeyValue("secret", names.namespace() + "/" + names.secret())
+                .addKeyValue("secret", namespace + "/" + name)
                 .addKeyValue("problem", problem)
                 .log("the memberlist Secret has no usable key and was left unchanged; " + fix);
         events.record(
                 ObjectRef.of(secret),
                 EventRecorder.Type.WARNING,
                 EventReason.MEMBERLIST_SECRET_INVALID,
-                "Secret " + names.secret() + ": " + problem + "; " + fix);
+                "Secret " + name + ": " + problem + "; " + fix);
     }
 
-    /**
-     * Returns the owning Deployment. If it is missing or RBAC denies reading it, logs a warning and returns empty,
-     * because the speakers need the Secret even without an owner.
-     */
-    private Optional<HasMetadata> owner() {
-        if (names.deployment().isEmpty()) {
-            return Optional.empty();
+    /** Removes the owner reference that MetalLB and earlier releases set. Other owners, such as a SealedSecret, stay. */
+    private void removeDeploymentOwner(Secret secret) {
+        List<OwnerReference> owners = new ArrayList<>(secret.getMetadata().getOwnerReferences());
+        if (!owners.removeIf(owner -> "Deployment".equals(owner.getKind()))) {
+            return;
         }
-        String cause = "it does not exist";
+        Map<String, Object> metadata =
+                Map.of("resourceVersion", secret.getMetadata().getResourceVersion(), "ownerReferences", owners);
+        String patch = client.getKubernetesSerialization().asJson(Map.of("metadata", metadata));
         try {
-            HasMetadata found = client.genericKubernetesResources(DEPLOYMENTS)
-                    .inNamespace(names.namespace())
-                    .withName(names.deployment())
-                    .get();
-            if (found != null) {
-                return Optional.of(found);
-            }
+            client.resource(secret).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
         } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
                 throw e;
             }
-            cause = Causes.line(e);
+            // Roles that were written for an earlier release lack this permission, and must keep working.
+            LOG.atWarn()
+                    .addKeyValue("secret", namespace + "/" + name)
+                    .log("the gossip key Secret will be deleted with the controller's Deployment; remove its"
+                            + " ownerReferences, or allow the controller to patch it and restart the controller");
         }
-        LOG.atWarn()
-                .addKeyValue("event", LogEvent.MEMBERLIST_SECRET_WITHOUT_OWNER)
-                .addKeyValue("deployment", names.namespace() + "/" + names.deployment())
-                .addKeyValue("cause", cause)
-                .log("the memberlist Secret has no owner reference and will remain after"
-                        + " uninstallation; set --deployment to the name of this controller's Deployment");
-        return Optional.empty();
     }
 
-    private Secret secret(Optional<HasMetadata> owner) {
+    private Secret secret() {
         return new SecretBuilder()
                 .withNewMetadata()
-                .withNamespace(names.namespace())
-                .withName(names.secret())
-                .withOwnerReferences(
-                        owner.map(GossipSecretCreator::reference).stream().toList())
+                .withNamespace(namespace)
+                .withName(name)
                 .endMetadata()
                 .withStringData(Map.of(KEY, newKey()))
-                .build();
-    }
-
-    private static OwnerReference reference(HasMetadata deployment) {
-        return new OwnerReferenceBuilder()
-                .withApiVersion(deployment.getApiVersion())
-                .withKind(deployment.getKind())
-                .withName(deployment.getMetadata().getName())
-                .withUid(deployment.getMetadata().getUid())
                 .build();
     }
 
