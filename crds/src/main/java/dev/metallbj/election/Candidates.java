@@ -47,7 +47,7 @@ final class Candidates {
         }
         // A speaker that is known only from its frames has published no metadata, and has received none from this
         // speaker. The two elect the same winner only if neither uses the metadata.
-        boolean allReported = snapshot.rules().bestReachFirst()
+        boolean allReported = snapshot.rules().includes(RuleSet.SET_6)
                 && nodes.keySet().stream().allMatch(name -> snapshot.reach(name).isPresent());
         nodes.forEach(
                 (name, node) -> scores.put(name, score(node, allReported ? snapshot.reach(name) : Optional.empty())));
@@ -104,11 +104,11 @@ final class Candidates {
         RuleSet rules = snapshot.rules();
         int preference = 0;
         for (Layer2Advertisement advertisement : advertisements) {
-            if (rules.preferredNodes() && advertisement.selectsNode(node.labels())) {
+            if (rules.includes(RuleSet.CLASSIC) && advertisement.selectsNode(node.labels())) {
                 preference += advertisement.preference(node.labels());
             }
         }
-        boolean isCordoned = rules.cordonedLast() && node.unschedulable();
+        boolean isCordoned = rules.includes(RuleSet.SET_1) && node.unschedulable();
         Forwarding forwarding = snapshot.forwarding(node, reach);
         if (reach.isEmpty()) {
             return new Score(false, forwarding, 0, isCordoned, preference);

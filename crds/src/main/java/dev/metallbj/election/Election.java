@@ -67,7 +67,7 @@ public final class Election {
      */
     public static ServiceView withSharers(
             ServiceView service, List<ServiceView> all, Placement placement, RuleSet rules) {
-        if (all.size() < 2 || !rules.allServicesDecide() || !isAdvertised(service, placement, rules)) {
+        if (all.size() < 2 || !rules.includes(RuleSet.SET_6) || !isAdvertised(service, placement, rules)) {
             return service;
         }
         return service.withSharedIp(new SharedIp(all.stream()
@@ -151,7 +151,7 @@ public final class Election {
 
     private static List<Layer2Advertisement> selectForService(
             List<Layer2Advertisement> all, ServiceView service, RuleSet rules) {
-        if (!rules.serviceSelectors()) {
+        if (!rules.includes(RuleSet.CLASSIC_0_16)) {
             return all;
         }
         List<Layer2Advertisement> matching = new ArrayList<>(all.size());
@@ -166,7 +166,7 @@ public final class Election {
     // Two Services on one address could otherwise be announced by two nodes.
     private static boolean isForbiddenBySharedIp(
             ServiceView service, List<Layer2Advertisement> advertisements, RuleSet rules) {
-        if (!rules.sharedIpRule() || !service.sharesIp()) {
+        if (!rules.includes(RuleSet.CLASSIC) || !service.sharesIp()) {
             return false;
         }
         for (Layer2Advertisement advertisement : advertisements) {

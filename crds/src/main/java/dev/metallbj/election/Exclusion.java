@@ -32,7 +32,7 @@ public enum Exclusion {
     NO_INTERFACE(
             "none of the allowed interfaces is up",
             "",
-            (node, scope) -> scope.nodes.rules().interfacesUp()
+            (node, scope) -> scope.nodes.rules().includes(RuleSet.SET_1)
                     && !scope.nodes.isAnyUp(node.name(), Candidates.interfacesOf(node, scope.advertisements)));
 
     /**

@@ -188,7 +188,7 @@ public final class NodeSnapshot {
      * Returns the node that owns the address and alone may announce it; empty if none does or the rule set ignores it.
      */
     public Optional<String> ownerOf(IpAddress address) {
-        String owner = rules.addressesOfNodes() ? nodes.owners.get(address) : null;
+        String owner = rules.includes(RuleSet.SET_6) ? nodes.owners.get(address) : null;
         boolean isServiceIp = owner != null
                 && !servicesFirst.isEmpty()
                 && servicesFirst.contains(NetworkDigest.of(address).digest());
@@ -212,7 +212,7 @@ public final class NodeSnapshot {
 
     /** Returns the candidates for Services with these advertisements and IPs. */
     Candidates candidates(List<Layer2Advertisement> advertisements, List<IpAddress> addresses) {
-        List<AddressKind> kinds = rules.bestReachFirst()
+        List<AddressKind> kinds = rules.includes(RuleSet.SET_6)
                 ? addresses.stream().map(metadata.networks::of).toList()
                 : List.of();
         List<Candidates> present = candidatesCache;

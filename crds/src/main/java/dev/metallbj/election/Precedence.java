@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Ranks candidates by the criteria that depend on the individual Service: its endpoints and its home node (rule set 3),
- * and the Services that share its IP (rule set 6). {@link Candidates} has the shared criteria.
+ * Ranks candidates by the criteria that depend on the individual Service: its endpoints, its home node and the
+ * Services that share its IP. {@link Candidates} has the shared criteria.
  */
 final class Precedence {
     private final ServiceView service;
@@ -19,8 +19,8 @@ final class Precedence {
     Precedence(ServiceView service, NodeSnapshot snapshot) {
         RuleSet rules = snapshot.rules();
         this.service = service;
-        this.readyEndpointsFirst = rules.readyEndpointsFirst() && service.trafficPolicy() == TrafficPolicy.LOCAL;
-        this.home = rules.homes() ? service.home() : Optional.empty();
+        this.readyEndpointsFirst = rules.includes(RuleSet.SET_6) && service.trafficPolicy() == TrafficPolicy.LOCAL;
+        this.home = rules.includes(RuleSet.SET_6) ? service.home() : Optional.empty();
     }
 
     /** Returns the names with the home node added. */

@@ -24,7 +24,7 @@ final class RuleLevel {
     private static final List<RuleSet> OLDEST_FIRST = List.of(RuleSet.values());
 
     /** The level of the last constant of {@link RuleSet}. */
-    static final int NEWEST = UP_TO_0_15 + OLDEST_FIRST.size() - 1;
+    static final int NEWEST = OLDEST_FIRST.getLast().level;
 
     /** The level of a tag without a version (empty, {@code latest} or a commit): the newest known release. */
     static final int UNKNOWN = UP_TO_0_16_1;
@@ -71,8 +71,12 @@ final class RuleLevel {
         return Math.max(level, 0);
     }
 
+    /** Returns the oldest rule set that has at least this level, or the newest one if there is none. */
     static RuleSet rules(int level) {
-        return OLDEST_FIRST.get(Math.min(level, NEWEST) - UP_TO_0_15);
+        return OLDEST_FIRST.stream()
+                .filter(rules -> rules.level >= level)
+                .findFirst()
+                .orElse(OLDEST_FIRST.getLast());
     }
 
     /**

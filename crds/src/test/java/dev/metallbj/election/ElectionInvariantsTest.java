@@ -117,7 +117,7 @@ final class ElectionInvariantsTest {
                     .sum();
         }
 
-        /** An independent implementation of the criteria of rule set 2. A higher value ranks first. */
+        /** An independent implementation of the criteria of behaviour 5.7. A higher value ranks first. */
         int rank(String name) {
             NodeView node = nodes.stream()
                     .filter(one -> one.name().equals(name))
@@ -221,7 +221,7 @@ final class ElectionInvariantsTest {
                         .findFirst()
                         .orElseThrow();
                 assertTrue(cluster.live().contains(name));
-                assertTrue(!cluster.rules().interfacesUp() || cluster.hasInterface(name));
+                assertTrue(!cluster.rules().includes(RuleSet.SET_1) || cluster.hasInterface(name));
                 assertTrue(!node.networkUnavailable() || cluster.rules().ranksByForwarding());
                 assertTrue(!node.labels().containsKey(NodeView.EXCLUDE_LABEL));
                 if (cluster.service().trafficPolicy() == TrafficPolicy.LOCAL) {
@@ -247,27 +247,16 @@ final class ElectionInvariantsTest {
     }
 
     @Test
-    void setTwoOnlyRanksByReachability() {
+    void setSixRanksByReadyEndpointsAndReachabilityAndBreaksTiesByHomeNode() {
         forEachCluster((cluster, random) -> {
             List<String> before = ranking(cluster.under(RuleSet.SET_1).decide());
-            List<String> expected = new ArrayList<>(before);
-            expected.sort(Comparator.comparingInt(cluster::rank).reversed());
-            assertEquals(expected, ranking(cluster.under(RuleSet.SET_2).decide()));
-            return !expected.equals(before);
-        });
-    }
-
-    @Test
-    void setThreeRanksReadyEndpointsFirstAndBreaksTiesByHomeNode() {
-        forEachCluster((cluster, random) -> {
-            List<String> before = ranking(cluster.under(RuleSet.SET_2).decide());
             List<String> expected = new ArrayList<>(before);
             expected.sort(Comparator.comparing(cluster::isEnding)
                     .thenComparing(Comparator.comparingInt(cluster::rank).reversed())
                     .thenComparing(cluster::isCordoned)
                     .thenComparing(Comparator.comparingInt(cluster::preference).reversed())
                     .thenComparing(Comparator.comparing(cluster::isHome).reversed()));
-            assertEquals(expected, ranking(cluster.under(RuleSet.SET_3).decide()));
+            assertEquals(expected, ranking(cluster.under(RuleSet.SET_6).decide()));
             return !expected.equals(before);
         });
     }

@@ -261,14 +261,14 @@ final class ElectionTest {
     }
 
     @Test
-    void underSetTwoNodesInTheNetworkOfTheAddressComeFirst() {
+    void underSetSixNodesInTheNetworkOfTheAddressComeFirst() {
         reach = Map.of(
                 FIRST, on("eth0", BOTH, "198.51.100.0/24"),
                 SECOND, on("eth1", BOTH, "192.0.2.0/24", "203.0.113.0/24"),
                 THIRD, on("eth0", BOTH, "192.0.2.0/25"));
         rules = RuleSet.SET_1;
         assertEquals(ORDER.nodes(), announce(EVERYWHERE).ranking());
-        rules = RuleSet.SET_2;
+        rules = RuleSet.SET_6;
         assertEquals(List.of(SECOND, THIRD, FIRST), announce(EVERYWHERE).ranking());
         Layer2Advertisement eth0 = advertisement().interfaces("eth0").build();
         assertEquals(List.of(THIRD, FIRST, SECOND), announce(eth0).ranking(), "only where it may be announced");
@@ -281,8 +281,8 @@ final class ElectionTest {
     }
 
     @Test
-    void underSetTwoNodesThatReplyInAllFamiliesRankFirst() {
-        rules = RuleSet.SET_2;
+    void underSetSixNodesThatReplyInAllFamiliesRankFirst() {
+        rules = RuleSet.SET_6;
         reach = Map.of(FIRST, on("eth0", IPV4), SECOND, on("eth0", BOTH), THIRD, on("eth0", BOTH));
         assertEquals(ORDER.nodes(), announce(EVERYWHERE).ranking(), "the service has IPv4 only");
         service = new ServiceView(
@@ -299,8 +299,8 @@ final class ElectionTest {
     }
 
     @Test
-    void underSetTwoAStartingNodeRanksLastUnlessOnlyItIsInTheSubnet() {
-        rules = RuleSet.SET_2;
+    void underSetSixAStartingNodeRanksLastUnlessOnlyItIsInTheSubnet() {
+        rules = RuleSet.SET_6;
         NodeReachability there = on("eth0", BOTH, "192.0.2.0/24");
         NodeReachability starting = new NodeReachability(true, true, there.interfaces());
         reach = Map.of(FIRST, starting, SECOND, there, THIRD, there);
@@ -313,8 +313,8 @@ final class ElectionTest {
      * A speaker that is not in gossip has no reports from the others either, and both sides must elect the same node.
      */
     @Test
-    void underSetTwoReportsAreIgnoredWhileOneIsMissing() {
-        rules = RuleSet.SET_2;
+    void underSetSixReportsAreIgnoredWhileOneIsMissing() {
+        rules = RuleSet.SET_6;
         reach = Map.of(SECOND, on("eth0", BOTH, "192.0.2.0/24"), THIRD, on("eth0", BOTH));
         assertEquals(ORDER.nodes(), announce(EVERYWHERE).ranking());
         members = Members.of(Set.of(SECOND, THIRD));
@@ -323,11 +323,11 @@ final class ElectionTest {
     }
 
     @Test
-    void underSetTwoAnAddressOfANodeIsAnnouncedByItAlone() {
+    void underSetSixAnAddressOfANodeIsAnnouncedByItAlone() {
         change(new NodeView(THIRD, node(THIRD).labels(), false, false, List.of(IP)));
         rules = RuleSet.SET_1;
         assertEquals(ORDER.nodes(), announce(EVERYWHERE).ranking());
-        rules = RuleSet.SET_2;
+        rules = RuleSet.SET_6;
         assertEquals(List.of(THIRD), announce(EVERYWHERE).ranking());
         members = Members.of(Set.of(FIRST, SECOND));
         assertEquals(

@@ -43,7 +43,7 @@ final class SharedIpElectionTest {
 
     @Test
     void olderRuleSetsElectForEachServiceAlone() {
-        rules = RuleSet.SET_5;
+        rules = RuleSet.SET_1;
         ServiceView first = local("dns-a", "n1", "n2");
         assertSame(first, Election.withSharers(first, List.of(first, local("dns-b", "n2")), placement, rules));
     }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * Checks on three nodes that the election prefers nodes that can announce an IP (rule set 2, behaviour 5). Each test
+ * Checks on three nodes that the election prefers nodes that can announce an IP (behaviour 5.7). Each test
  * restores the cluster.
  */
 @NeedsLab

@@ -2,6 +2,7 @@ package dev.metallbj.speaker.layer2;
 
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.Pool;
+import dev.metallbj.election.RuleSet;
 import dev.metallbj.speaker.layer2.listen.CaptureFilter;
 import dev.metallbj.speaker.layer2.members.Fence;
 import dev.metallbj.speaker.layer2.members.GossipAddress;
@@ -241,7 +242,7 @@ public final class Announcer {
      */
     public void leave(boolean isReplaced) {
         leaving = true;
-        boolean stays = isReplaced && sendsProbes && planner.rules().standsIn();
+        boolean stays = isReplaced && sendsProbes && planner.rules().includes(RuleSet.SET_6);
         planner.leave(stays);
         nodesChanged = true;
         // In the first two cases, gossip continues until other nodes have taken over.
@@ -249,7 +250,7 @@ public final class Announcer {
             ownMetadata.replaced();
             return;
         }
-        if (planner.rules().reportsHoldings()) {
+        if (planner.rules().includes(RuleSet.SET_6)) {
             ownMetadata.leaving();
             return;
         }

@@ -180,13 +180,13 @@ public final class ElectionModel {
     }
 
     private Decision decide(ServiceInfo service, UnaryOperator<ServiceInfo> change) {
-        if (nodes.rules().allServicesDecide() && sharing(service).size() > 1) {
+        if (nodes.rules().includes(RuleSet.SET_6) && sharing(service).size() > 1) {
             return elect(view(change.apply(service))
                     .map(own -> Placement.of(snapshot.config(), own)
                             .map(placement -> Election.withSharers(own, sharerViews(service), placement, nodes.rules()))
                             .orElse(own)));
         }
-        for (ServiceInfo candidate : nodes.rules().firstServiceDecides() ? sharing(service) : List.of(service)) {
+        for (ServiceInfo candidate : nodes.rules().includes(RuleSet.SET_1) ? sharing(service) : List.of(service)) {
             if (decideAlone(change.apply(candidate)) instanceof Decision.Announce decision) {
                 return decision;
             }

@@ -12,6 +12,7 @@ import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
 import dev.metallbj.controller.placement.choice.HomeCandidates;
 import dev.metallbj.controller.placement.choice.HomeTable;
 import dev.metallbj.election.Decision;
+import dev.metallbj.election.RuleSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -123,7 +124,7 @@ public final class PlanCommands {
         if (election.forwarding(node).compareTo(election.forwarding(winner)) > 0) {
             return "the node " + election.forwarding(node).text();
         }
-        return election.rules().homes()
+        return election.rules().includes(RuleSet.SET_6)
                 ? "other election rules take precedence, and they prefer " + winner
                 : "the rule set in use does not support home nodes";
     }

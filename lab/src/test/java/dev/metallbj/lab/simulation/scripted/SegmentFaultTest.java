@@ -127,7 +127,7 @@ class SegmentFaultTest {
         script.assertOutageAtMost(0);
     }
 
-    /** One node is outside the network of the IPs, so rule sets 1 and 2 elect different nodes. */
+    /** One node is outside the network of the IPs, so rule set 1 and later ones elect different nodes. */
     @Test
     void rollingUpdateFromRuleSetOneLeavesEachIpWithOneOwner() {
         Script script = new Script("older=3 rules=1 " + TWO_NETWORKS);

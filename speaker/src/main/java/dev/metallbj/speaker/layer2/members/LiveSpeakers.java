@@ -7,6 +7,7 @@ import dev.metallbj.election.NodeReachability.ReachableInterface;
 import dev.metallbj.election.NodeSnapshot;
 import dev.metallbj.election.ReadinessTracker;
 import dev.metallbj.election.RuleNegotiation;
+import dev.metallbj.election.RuleSet;
 import dev.metallbj.speaker.layer2.ownership.ClusterView;
 import dev.metallbj.speaker.layer2.ownership.ElectionViews;
 import dev.metallbj.speaker.layer2.telemetry.AnnouncementLog;
@@ -151,7 +152,7 @@ public final class LiveSpeakers {
                         group.meta(other).ifPresent(meta -> up.put(other, MetadataConverter.interfacesUp(meta))));
         return new NodeSnapshot(cluster.nodes(), leaving ? live : live.with(node), ignoreExcludeLabel, rules.rules())
                 .withInterfacesUp(up)
-                .withReach(reach(group, own, rules.rules().reportsHoldings()));
+                .withReach(reach(group, own, rules.rules().includes(RuleSet.SET_6)));
     }
 
     private NodeSnapshot withoutFailures(NodeSnapshot snapshot, GroupSnapshot group, MemberMeta own) {

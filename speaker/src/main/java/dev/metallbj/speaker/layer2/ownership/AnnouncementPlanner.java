@@ -107,7 +107,7 @@ public final class AnnouncementPlanner {
                 .filter(name -> !name.equals(node))
                 .collect(Collectors.toSet());
         unannounced.follow(group, current.members());
-        foreign.setEnabled(sendsProbes && current.rules().wireCheck() && group.phase() != Phase.OFF);
+        foreign.setEnabled(sendsProbes && current.rules().includes(RuleSet.SET_1) && group.phase() != Phase.OFF);
     }
 
     private boolean isAssigned(IpAddress ip) {
@@ -446,7 +446,7 @@ public final class AnnouncementPlanner {
     private ServiceView settled(String name, ServiceView view, long now) {
         // Called under every rule set, because it also ends the delays that began under a newer one.
         ServiceView settled = newEndpoints.settled(name, view, now);
-        return elections.rules().readyEndpointsFirst() ? settled : view;
+        return elections.rules().includes(RuleSet.SET_6) ? settled : view;
     }
 
     private void reportIfUnannounced(ServiceState service, ServiceView view, Decision decision, long now) {

@@ -3,6 +3,7 @@ package dev.metallbj.speaker.layer2.ownership;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.Decision;
 import dev.metallbj.election.Placement;
+import dev.metallbj.election.RuleSet;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.speaker.layer2.ownership.ForeignHosts.History;
 import dev.metallbj.speaker.layer2.plan.AnnouncementPlan;
@@ -84,7 +85,7 @@ final class PlanBuilder {
         }
         boolean away = owner.equals(node)
                 && held.values().stream().noneMatch(PlanBuilder::isPassingOn)
-                && context.elections.rules().homes()
+                && context.elections.rules().includes(RuleSet.SET_6)
                 && view.home().filter(home -> home.name().equals(node)).isEmpty();
         return new AnnouncementPlan.Announce(
                 coverage,

@@ -2,6 +2,7 @@ package dev.metallbj.speaker.layer2.ownership;
 
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.election.Decision;
+import dev.metallbj.election.RuleSet;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.speaker.layer2.standin.StandIns;
 import dev.metallbj.speaker.layer2.sync.Holder;
@@ -167,7 +168,7 @@ final class ServiceSituation implements Situation {
     @Override
     public Knowledge knowledge(String speaker) {
         // Under older rules, an exiting speaker leaves the group at once, and then gets no more reports.
-        boolean hasLeft = context.exit == Exit.LEAVING && !context.rules().reportsHoldings();
+        boolean hasLeft = context.exit == Exit.LEAVING && !context.rules().includes(RuleSet.SET_6);
         return hasLeft ? Knowledge.NONE : context.sync.knowledge(speaker);
     }
 
@@ -267,7 +268,7 @@ final class ServiceSituation implements Situation {
             case FAILED_OVER -> true;
         };
         return mayStay
-                && context.elections.rules().reportsHoldings()
+                && context.elections.rules().includes(RuleSet.SET_6)
                 && election.apply(view.withHome(Optional.of(new HomeNode(node, 0))))
                         .winnerIfAny()
                         .equals(Optional.of(node));
@@ -340,7 +341,9 @@ final class ServiceSituation implements Situation {
 
     @Override
     public boolean mayHaveStandIn(String node) {
-        return context.elections.rules().standsIn() && !isMember(node) && context.standIns.isPossible(node, now);
+        return context.elections.rules().includes(RuleSet.SET_6)
+                && !isMember(node)
+                && context.standIns.isPossible(node, now);
     }
 
     @Override

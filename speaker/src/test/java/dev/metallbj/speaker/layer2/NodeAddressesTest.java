@@ -20,14 +20,14 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Tests what rule set 2 adds, on one of two speakers (behaviour 5, rule sets). */
-class RuleSetTwoTest {
+/** Tests how the nodes' own addresses affect one of two speakers (behaviour 5.7 and 5.8). */
+class NodeAddressesTest {
     private static final String V6 = "2001:db8::77";
     private static final String MAC = "02:00:5e:10:00:02";
 
     private final AnnouncerFixture bench = new AnnouncerFixture();
 
-    RuleSetTwoTest() {
+    NodeAddressesTest() {
         bench.cluster.node("node-2", Map.of());
         bench.links = new Links(List.of(AnnouncerFixture.dualStack(2, "eth0", MAC)), Map.of());
         setPeer(Set.of(IpFamily.values()), Set.of());
