@@ -82,18 +82,23 @@ public final class GossipMember implements AutoCloseable {
     /** Returns metadata of a typical size. */
     private static MemberMeta meta() {
         List<MemberMeta.Interface> interfaces = List.of(
-                new MemberMeta.Interface("eth0", MacAddress.parse("02:00:00:00:00:01"), reach("198.51.100.0")),
-                new MemberMeta.Interface("eth1", MacAddress.parse("02:00:00:00:00:02"), reach("203.0.113.0")),
-                new MemberMeta.Interface("br-lan", MacAddress.parse("02:00:00:00:00:03"), reach("192.0.2.0")));
+                link("eth0", "02:00:00:00:00:01", "198.51.100.0"),
+                link("eth1", "02:00:00:00:00:02", "203.0.113.0"),
+                link("br-lan", "02:00:00:00:00:03", "192.0.2.0"));
         return new MemberMeta(RuleNegotiation.NEWEST, RuleNegotiation.NEWEST, false, interfaces, false);
     }
 
-    private static Optional<MemberMeta.Reach> reach(String network) {
-        return Optional.of(new MemberMeta.Reach(
-                Set.of(IpFamily.values()),
-                List.of(
-                        NetworkDigest.containing(IpAddress.parse(network), 24),
-                        NetworkDigest.containing(IpAddress.parse("2001:db8:51::"), 64))));
+    private static MemberMeta.Interface link(String name, String mac, String network) {
+        return new MemberMeta.Interface(
+                name,
+                MacAddress.parse(mac),
+                Optional.of(new MemberMeta.Reach(
+                        Set.of(IpFamily.values()),
+                        List.of(
+                                NetworkDigest.containing(IpAddress.parse(network), 24),
+                                NetworkDigest.containing(IpAddress.parse("2001:db8:51::"), 64)))),
+                Optional.empty(),
+                false);
     }
 
     public String node() {

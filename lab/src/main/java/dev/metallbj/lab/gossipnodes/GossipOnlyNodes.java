@@ -90,7 +90,11 @@ public final class GossipOnlyNodes implements AutoCloseable {
                 RuleNegotiation.NEWEST,
                 false,
                 List.of(new MemberMeta.Interface(
-                        INTERFACE, MacAddress.parse(node.addresses().mac()), Optional.of(reach))),
+                        INTERFACE,
+                        MacAddress.parse(node.addresses().mac()),
+                        Optional.of(reach),
+                        Optional.empty(),
+                        false)),
                 false);
         List<SpeakerPod> pods = pods();
         // The member's thread and sockets inherit the network namespace of the thread that starts it.

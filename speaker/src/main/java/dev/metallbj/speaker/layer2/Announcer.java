@@ -416,7 +416,6 @@ public final class Announcer {
                 speakers.rulesInUse(),
                 table.size() > 0,
                 planner.servicesFirst(),
-                planner.standsInFor(),
                 planner.gatewaysInPools(),
                 now);
         boolean listens = !dependencies.open().open(IpFamily.IPV4).isEmpty()

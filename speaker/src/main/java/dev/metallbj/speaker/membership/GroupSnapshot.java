@@ -74,7 +74,7 @@ public record GroupSnapshot(Phase phase, long joinedAt, Map<String, Peer> peers,
 
         /** Returns whether the speaker has reported that it is exiting and that another will start on its node. */
         public boolean isReplaced() {
-            return meta.filter(reported -> reported.absence().isReplaced()).isPresent();
+            return meta.filter(MemberMeta::isReplaced).isPresent();
         }
     }
 

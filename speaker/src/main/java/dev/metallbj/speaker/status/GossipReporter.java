@@ -21,7 +21,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -59,6 +58,7 @@ public final class GossipReporter {
     /** Peers that are dead in gossip but send proof frames, with the monotonic time of the last evidence. */
     private final Map<String, Long> blocked = new ConcurrentHashMap<>();
 
+    private final Set<String> standInFor = ConcurrentHashMap.newKeySet();
     private final FlapTracker flaps = new FlapTracker();
     private final Map<String, Instant> deadSince = new HashMap<>();
     private Optional<Instant> heartbeat = Optional.empty();
@@ -101,6 +101,13 @@ public final class GossipReporter {
         }
     }
 
+    /** Records whether this speaker stands in for a peer. */
+    void standInChanged(String peer, boolean isActive) {
+        if (isActive ? standInFor.add(peer) : standInFor.remove(peer)) {
+            schedule();
+        }
+    }
+
     private void schedule() {
         if (scheduled.compareAndSet(false, true)) {
             machine.timer().after(REPORT_DELAY, () -> {
@@ -136,7 +143,7 @@ public final class GossipReporter {
                         !own.truncated(),
                         interfaces(own),
                         isReporter ? Map.copyOf(deadSince) : Map.of(),
-                        Optional.of(standInFor(own, group)),
+                        Optional.of(Set.copyOf(standInFor)),
                         heartbeat,
                         Optional.of(FailoverTime.effective(FailoverTime.of(own).orElse(FailoverTime.DEFAULT), group))),
                 Stream.concat(blockedPeers(group).stream(), isReporter ? flapping.stream() : Stream.of())
@@ -196,13 +203,6 @@ public final class GossipReporter {
                         "gossip cannot reach node " + peer + ", whose speaker still sends proof frames",
                         "Allow TCP and UDP port " + port + " between all nodes"))
                 .toList();
-    }
-
-    private static Set<String> standInFor(MemberMeta own, GroupSnapshot group) {
-        Set<Integer> digests = own.absence().standsInFor();
-        return group.peers().keySet().stream()
-                .filter(peer -> digests.contains(MemberMeta.StandInState.digest(peer)))
-                .collect(Collectors.toUnmodifiableSet());
     }
 
     private static List<UsableInterface> interfaces(MemberMeta own) {

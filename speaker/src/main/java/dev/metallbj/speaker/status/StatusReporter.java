@@ -121,6 +121,11 @@ public final class StatusReporter implements AnnouncedServices {
         gossip.ifPresent(reporter -> reporter.probed(peer, replied));
     }
 
+    @Override
+    public void standInChanged(String peer, boolean isActive) {
+        gossip.ifPresent(reporter -> reporter.standInChanged(peer, isActive));
+    }
+
     /** Reports the result of parsing the pools and L2Advertisements. */
     public void configParsed(ParsedConfig parsed) {
         machine.owner().execute(() -> {

@@ -117,9 +117,19 @@ class NodeAddressesTest {
     }
 
     private void setPeer(Set<IpFamily> families, Set<Integer> servicesFirst) {
-        MemberMeta.Interface eth0 =
-                new MemberMeta.Interface("eth0", FakeGossip.mac(2), Optional.of(new Reach(families, List.of())));
-        MemberMeta meta = new MemberMeta(2, 2, false, List.of(eth0), false, false, servicesFirst);
+        MemberMeta.Interface eth0 = new MemberMeta.Interface(
+                "eth0", FakeGossip.mac(2), Optional.of(new Reach(families, List.of())), Optional.empty(), false);
+        MemberMeta meta = new MemberMeta(
+                2,
+                2,
+                false,
+                List.of(eth0),
+                false,
+                false,
+                servicesFirst,
+                false,
+                MemberMeta.Takeovers.NONE,
+                MemberMeta.GatewayDigests.NONE);
         bench.gossip.peer("node-2", new Peer(Status.ALIVE, Optional.of(meta), 0, 0));
     }
 

@@ -119,8 +119,9 @@ class FailoverTimeTest {
                             false,
                             false,
                             Set.of(),
-                            MemberMeta.StandInState.NONE,
-                            new MemberMeta.Takeovers(false, written, false, false));
+                            false,
+                            new MemberMeta.Takeovers(false, written, false, false),
+                            MemberMeta.GatewayDigests.NONE);
                     assertEquals(
                             Duration.ofMillis(read),
                             FailoverTime.of(MemberMetaCodec.decode(MemberMetaCodec.encode(meta))

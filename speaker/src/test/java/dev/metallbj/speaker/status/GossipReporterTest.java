@@ -17,10 +17,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class GossipReporterTest {
+    private final Queue<Runnable> timers = new ArrayDeque<>();
+    private final List<NodeReport> reports = new ArrayList<>();
+
     @ParameterizedTest
     @CsvSource(textBlock = """
             JOINED,   3, ALIVE ALIVE,     false
@@ -34,12 +39,7 @@ class GossipReporterTest {
             STARTING, 3, DEAD DEAD,       false
             """)
     void onlyASpeakerThatIsCutOffKeepsWriting(Phase phase, int speakers, String statuses, boolean isCutOff) {
-        Queue<Runnable> timers = new ArrayDeque<>();
-        var machine = new BatchedWrites.Scheduling(
-                Runnable::run, (_, task) -> timers.add(task), Runnable::run, () -> 0, () -> 0);
-        List<NodeReport> reports = new ArrayList<>();
-        GossipReporter reporter = new GossipReporter(
-                "a", false, 7946, () -> speakers, machine, new NodeReportAggregator("1.0.0", machine, reports::add));
+        GossipReporter reporter = newReporter(speakers);
         Map<String, Peer> peers = new HashMap<>();
         for (String status : statuses.isEmpty() ? List.<String>of() : List.of(statuses.split(" "))) {
             peers.put("peer-" + peers.size(), new Peer(Status.valueOf(status), Optional.empty(), 0, 0));
@@ -52,5 +52,33 @@ class GossipReporterTest {
                 isCutOff,
                 reports.getLast().election().flatMap(ElectionReport::heartbeat).isPresent());
         assertEquals(isCutOff, !timers.isEmpty(), "another report is scheduled");
+    }
+
+    @Test
+    void reportsAStandInUntilItEnds() {
+        GossipReporter reporter = newReporter(1);
+        reporter.changed(
+                new MemberMeta(1, 1, false, List.of(), false), new GroupSnapshot(Phase.JOINED, 0, Map.of(), 0, 0));
+        timers.remove().run();
+
+        reporter.standInChanged("b", true);
+        reporter.standInChanged("c", true);
+        assertEquals(Set.of("b", "c"), nextReportedStandIns());
+        reporter.standInChanged("b", false);
+        assertEquals(Set.of("c"), nextReportedStandIns());
+    }
+
+    private Set<String> nextReportedStandIns() {
+        while (!timers.isEmpty()) {
+            timers.remove().run();
+        }
+        return reports.getLast().election().flatMap(ElectionReport::standInFor).orElseThrow();
+    }
+
+    private GossipReporter newReporter(int speakers) {
+        var machine = new BatchedWrites.Scheduling(
+                Runnable::run, (_, task) -> timers.add(task), Runnable::run, () -> 0, () -> 0);
+        return new GossipReporter(
+                "a", false, 7946, () -> speakers, machine, new NodeReportAggregator("1.0.0", machine, reports::add));
     }
 }

@@ -47,7 +47,7 @@ final class MetadataConverter {
         return one.truncated() == other.truncated()
                 && one.starting() == other.starting()
                 && one.takeovers().isBooting() == other.takeovers().isBooting()
-                && one.absence().isReplaced() == other.absence().isReplaced()
+                && one.isReplaced() == other.isReplaced()
                 && one.takeovers().isLeaving() == other.takeovers().isLeaving()
                 && one.servicesFirst().equals(other.servicesFirst())
                 && one.gateways().equals(other.gateways())

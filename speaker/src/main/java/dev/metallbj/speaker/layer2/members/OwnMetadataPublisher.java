@@ -12,7 +12,6 @@ import dev.metallbj.speaker.membership.meta.InterfaceSelection;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
 import dev.metallbj.speaker.membership.meta.MemberMeta.GatewayDigests;
 import dev.metallbj.speaker.membership.meta.MemberMeta.Reach;
-import dev.metallbj.speaker.membership.meta.MemberMeta.StandInState;
 import dev.metallbj.speaker.membership.meta.MemberMetaCodec;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.speaker.netlink.OwnAddresses;
@@ -52,7 +51,7 @@ public final class OwnMetadataPublisher {
     private Set<String> failed = Set.of();
     private boolean starting = true;
     private boolean booting;
-    private StandInState absence = StandInState.NONE;
+    private boolean isReplaced;
     private boolean isLeaving;
     private GatewayDigests gateways = GatewayDigests.NONE;
     private OwnAddresses local = OwnAddresses.NONE;
@@ -155,7 +154,7 @@ public final class OwnMetadataPublisher {
 
     /** Records that another speaker will follow this one on its node. */
     public void replaced() {
-        absence = new StandInState(true, absence.standsInFor());
+        isReplaced = true;
     }
 
     /**
@@ -170,7 +169,6 @@ public final class OwnMetadataPublisher {
      *
      * @param rules the rule set in use
      * @param servicesFirst as in {@link MemberMeta}
-     * @param standsInFor as in {@link StandInState}
      * @param gatewaysInPools see {@link MemberMeta#gateways}
      */
     public void publish(
@@ -178,13 +176,11 @@ public final class OwnMetadataPublisher {
             int rules,
             boolean announces,
             Set<Integer> servicesFirst,
-            Set<Integer> standsInFor,
             GatewayDigests gatewaysInPools,
             long now) {
         if (group.phase() == Phase.OFF) {
             return;
         }
-        absence = new StandInState(absence.isReplaced(), standsInFor);
         gateways = gatewaysInPools;
         boolean isAlone = hasAloneFlag(group, announces, now);
         boolean interfacesMayWait = rules == 0
@@ -213,7 +209,7 @@ public final class OwnMetadataPublisher {
                 listed.truncated(),
                 starting,
                 servicesFirst,
-                absence,
+                isReplaced,
                 new MemberMeta.Takeovers(isLeaving, failoverTime.gossiped(), failoverTime.isStarting(), booting),
                 gateways);
     }

@@ -260,11 +260,6 @@ public final class AnnouncementPlanner {
         context.standIns.interfaceRepaired(name, now);
     }
 
-    /** Returns the nodes for which this speaker stands in, as it gossips them. */
-    public Set<Integer> standsInFor() {
-        return context.standIns.gossiped();
-    }
-
     /** Returns the digests of the Node addresses that a Service had first. */
     public Set<Integer> servicesFirst() {
         return servicesFirst.known();

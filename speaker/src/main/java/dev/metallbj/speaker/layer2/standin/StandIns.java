@@ -11,7 +11,6 @@ import dev.metallbj.speaker.layer2.probe.Target;
 import dev.metallbj.speaker.layer2.standin.SpoofChecker.Result;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
-import dev.metallbj.speaker.membership.meta.MemberMeta.StandInState;
 import dev.metallbj.speaker.membership.meta.SpoofCheckAck;
 import dev.metallbj.speaker.netlink.Link;
 import java.time.Duration;
@@ -507,17 +506,6 @@ public final class StandIns {
     /** Returns when {@link #collectSpoofChecks} has work next. */
     public long nextSpoofCheck() {
         return spoofChecker.nextDue();
-    }
-
-    /** Returns the value of {@link StandInState#standsInFor} for this speaker. */
-    public Set<Integer> gossiped() {
-        Set<Integer> nodes = new HashSet<>();
-        absent.forEach((name, node) -> {
-            if (node.active) {
-                nodes.add(StandInState.digest(name));
-            }
-        });
-        return nodes;
     }
 
     /** Returns when the node last showed that it works, or {@link Long#MIN_VALUE}. */

@@ -38,6 +38,9 @@ public interface AnnouncedServices {
     /** Reports whether a node that is dead in gossip has proven that its speaker runs. */
     default void deadPeerProbed(String peer, boolean isProven) {}
 
+    /** Called when this speaker begins or ends standing in for a node. */
+    default void standInChanged(String peer, boolean isActive) {}
+
     /** Called after every Service has been evaluated once. This node announces no Service that was not yet reported. */
     void allDecided();
 

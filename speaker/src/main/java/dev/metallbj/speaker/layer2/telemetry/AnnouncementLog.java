@@ -8,6 +8,7 @@ import dev.metallbj.runtime.report.Move.Cause;
 import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.layer2.plan.Notice.ConflictEnded;
 import dev.metallbj.speaker.layer2.plan.Origin;
+import dev.metallbj.speaker.layer2.standin.StandInChange;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.text.EventReason;
 import dev.metallbj.text.SpeakerFact;
@@ -253,6 +254,10 @@ public final class AnnouncementLog {
             return;
         }
         problems.apply(notice);
+        if (notice instanceof Notice.StandIn(StandInChange change)) {
+            // Not queued: a report that lists a dead peer without its stand-in would look like an outage.
+            listener.standInChanged(change.node(), change.kind() == StandInChange.Kind.BEGUN);
+        }
         if (!(notice instanceof ConflictEnded over) || over.isSolved()) {
             pending.add(() -> notices.write(notice));
         }

@@ -5,11 +5,9 @@ import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.election.RuleSet;
 import dev.metallbj.speaker.ethernet.MacAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.zip.CRC32;
 
 /**
  * The metadata that a speaker gossips about itself. A MetalLB speaker is recognized by having none.
@@ -22,7 +20,7 @@ import java.util.zip.CRC32;
  * @param truncated whether interfaces were omitted, in which case a missing interface means nothing
  * @param starting whether its Node has not been Ready since it started
  * @param servicesFirst the Node addresses that a Service had first, as digests from {@link NetworkDigest#of}
- * @param absence whether it is being replaced, and the nodes for which it stands in
+ * @param isReplaced whether it is exiting and another speaker will follow on its node (behaviour 6.9)
  * @param takeovers what other speakers need to take over its IPs
  * @param gateways the addresses in pools that belong to routers
  */
@@ -34,7 +32,7 @@ public record MemberMeta(
         boolean truncated,
         boolean starting,
         Set<Integer> servicesFirst,
-        StandInState absence,
+        boolean isReplaced,
         Takeovers takeovers,
         GatewayDigests gateways) {
     /** The first rule set whose speakers report their holdings. */
@@ -69,31 +67,6 @@ public record MemberMeta(
     }
 
     /**
-     * The stand-in state of a speaker (behaviour 6.9).
-     *
-     * @param isReplaced whether it is exiting and another speaker will follow on its node
-     * @param standsInFor the nodes for which it replies, by {@link #digest}; at most {@link #MAX_NODES}
-     */
-    public record StandInState(boolean isReplaced, Set<Integer> standsInFor) {
-        /** The speaker is not being replaced, and stands in for no node. */
-        public static final StandInState NONE = new StandInState(false, Set.of());
-
-        /** The maximum number of nodes in {@link #standsInFor}. */
-        public static final int MAX_NODES = 8;
-
-        public StandInState {
-            standsInFor = Set.copyOf(standsInFor);
-        }
-
-        /** Returns a node's identifier in the metadata: the CRC-32 of its name. */
-        public static int digest(String node) {
-            CRC32 sum = new CRC32();
-            sum.update(node.getBytes(StandardCharsets.UTF_8));
-            return (int) sum.getValue();
-        }
-    }
-
-    /**
      * One interface.
      *
      * @param name at most 15 bytes of UTF-8, as in Linux
@@ -103,14 +76,9 @@ public record MemberMeta(
      */
     public record Interface(
             String name, MacAddress mac, Optional<Reach> reach, Optional<IpAddress> address, boolean hasFailed) {
-        /** Creates one as a speaker of rule set 2 or 3 reports it. */
-        public Interface(String name, MacAddress mac, Optional<Reach> reach) {
-            this(name, mac, reach, Optional.empty(), false);
-        }
-
-        /** Creates one as a speaker of rule set 1 reports it. */
+        /** Creates an interface of which only the name and MAC address are known. */
         public Interface(String name, MacAddress mac) {
-            this(name, mac, Optional.empty());
+            this(name, mac, Optional.empty(), Optional.empty(), false);
         }
     }
 
@@ -161,54 +129,19 @@ public record MemberMeta(
         return interfaces.stream().anyMatch(Interface::hasFailed);
     }
 
-    /** Creates the metadata of a speaker that reports no gateways. */
-    public MemberMeta(
-            int newestRules,
-            int rulesInUse,
-            boolean announcedAlone,
-            List<Interface> interfaces,
-            boolean truncated,
-            boolean starting,
-            Set<Integer> servicesFirst,
-            StandInState absence,
-            Takeovers takeovers) {
-        this(
-                newestRules,
-                rulesInUse,
-                announcedAlone,
-                interfaces,
-                truncated,
-                starting,
-                servicesFirst,
-                absence,
-                takeovers,
-                GatewayDigests.NONE);
-    }
-
-    /** Creates the metadata of a speaker of rule set 2. */
-    public MemberMeta(
-            int newestRules,
-            int rulesInUse,
-            boolean announcedAlone,
-            List<Interface> interfaces,
-            boolean truncated,
-            boolean starting,
-            Set<Integer> servicesFirst) {
-        this(
-                newestRules,
-                rulesInUse,
-                announcedAlone,
-                interfaces,
-                truncated,
-                starting,
-                servicesFirst,
-                StandInState.NONE,
-                Takeovers.NONE);
-    }
-
-    /** Creates the metadata of a speaker of rule set 1. */
+    /** Creates metadata with only the fields that every release sends. */
     public MemberMeta(
             int newestRules, int rulesInUse, boolean announcedAlone, List<Interface> interfaces, boolean truncated) {
-        this(newestRules, rulesInUse, announcedAlone, interfaces, truncated, false, Set.of());
+        this(
+                newestRules,
+                rulesInUse,
+                announcedAlone,
+                interfaces,
+                truncated,
+                false,
+                Set.of(),
+                false,
+                Takeovers.NONE,
+                GatewayDigests.NONE);
     }
 }

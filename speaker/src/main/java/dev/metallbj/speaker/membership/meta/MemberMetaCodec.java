@@ -9,7 +9,6 @@ import dev.metallbj.memberlist.wire.Bytes;
 import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.membership.meta.MemberMeta.Interface;
 import dev.metallbj.speaker.membership.meta.MemberMeta.Reach;
-import dev.metallbj.speaker.membership.meta.MemberMeta.StandInState;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -40,12 +39,11 @@ public final class MemberMetaCodec {
     private static final int RULES_IN_USE_OFFSET = 5;
     private static final int HEADER_LENGTH = 6;
 
-    // The tags 5, 7 and 9 and the flags 16 and 32 are reserved, because older speakers send them.
+    // The tags 5, 6, 7 and 9 and the flags 16 and 32 are reserved, because older speakers send them.
     private static final int TAG_FLAGS = 1;
     private static final int TAG_INTERFACE = 2;
     private static final int TAG_REACH = 3;
     private static final int TAG_SERVICES_FIRST = 4;
-    private static final int TAG_STANDS_IN = 6;
     private static final int TAG_ADDRESS = 8;
     private static final int TAG_FAILED = 10;
     private static final int TAG_FAILOVER_TIME = 11;
@@ -62,9 +60,6 @@ public final class MemberMetaCodec {
 
     private static final int DIGEST_LENGTH = 4;
 
-    /** A digest, and a byte that only rule set 3 used. */
-    private static final int STAND_IN_LENGTH = DIGEST_LENGTH + 1;
-
     private static final int NETWORK_LENGTH = 1 + DIGEST_LENGTH;
     /** Added to the prefix length of an IPv6 network. */
     private static final int IPV6 = 0x80;
@@ -75,12 +70,11 @@ public final class MemberMetaCodec {
     private static final int FLAGS_FIELD_LENGTH = FIELD_HEADER_LENGTH + 1;
     private static final int MAX_NAME_LENGTH = 15;
 
-    /** The bytes that remain for interfaces with the most stand-in entries and a failover time. */
-    static final int INTERFACES_LENGTH = MAX_LENGTH
-            - HEADER_LENGTH
-            - FLAGS_FIELD_LENGTH
-            - (FIELD_HEADER_LENGTH + StandInState.MAX_NODES * STAND_IN_LENGTH)
-            - (FIELD_HEADER_LENGTH + Long.BYTES);
+    /** The bytes that are kept free for the failover time, the boot flag, failed interfaces and address digests. */
+    private static final int OTHER_FIELDS_LENGTH = 52;
+
+    /** The bytes that remain for interfaces. */
+    static final int INTERFACES_LENGTH = MAX_LENGTH - HEADER_LENGTH - FLAGS_FIELD_LENGTH - OTHER_FIELDS_LENGTH;
 
     private MemberMetaCodec() {}
 
@@ -117,8 +111,7 @@ public final class MemberMetaCodec {
         buffer[NEWEST_RULES_OFFSET] = (byte) meta.newestRules();
         buffer[RULES_IN_USE_OFFSET] = (byte) meta.rulesInUse();
         // The flags are known only at the end, but are placed first, where truncation cannot remove them.
-        int end = writeStandsIn(
-                buffer, HEADER_LENGTH + FLAGS_FIELD_LENGTH, meta.absence().standsInFor());
+        int end = HEADER_LENGTH + FLAGS_FIELD_LENGTH;
         end = writeNumber(buffer, end, TAG_FAILOVER_TIME, meta.takeovers().failoverMillis());
         if (meta.takeovers().isBooting()) {
             buffer[end] = TAG_BOOTING;
@@ -147,7 +140,7 @@ public final class MemberMetaCodec {
         buffer[HEADER_LENGTH + 2] = (byte) ((meta.announcedAlone() ? FLAG_ANNOUNCED_ALONE : 0)
                 | (truncated ? FLAG_TRUNCATED : 0)
                 | (meta.starting() ? FLAG_STARTING : 0)
-                | (meta.absence().isReplaced() ? FLAG_REPLACED : 0)
+                | (meta.isReplaced() ? FLAG_REPLACED : 0)
                 | (meta.takeovers().isLeaving() ? FLAG_LEAVING : 0)
                 | (meta.takeovers().isBusyStarting() ? FLAG_BUSY_STARTING : 0));
         return Bytes.of(buffer, 0, end);
@@ -225,20 +218,6 @@ public final class MemberMetaCodec {
         return buffer.position();
     }
 
-    private static int writeStandsIn(byte[] target, int at, Set<Integer> nodes) {
-        if (nodes.isEmpty()) {
-            return at;
-        }
-        ByteBuffer value = ByteBuffer.wrap(target).position(at + FIELD_HEADER_LENGTH);
-        nodes.stream()
-                .sorted()
-                .limit(StandInState.MAX_NODES)
-                .forEach(node -> value.putInt(node).put((byte) 0));
-        target[at] = TAG_STANDS_IN;
-        target[at + 1] = (byte) (value.position() - at - FIELD_HEADER_LENGTH);
-        return value.position();
-    }
-
     // Writes the lowest digests first, so that all speakers omit the same ones.
     private static int writeDigests(byte[] target, int at, int tag, Set<Integer> digests) {
         int maxCount = Math.min(MAX_FIELD_LENGTH, MAX_LENGTH - at - FIELD_HEADER_LENGTH) / DIGEST_LENGTH;
@@ -312,7 +291,6 @@ public final class MemberMetaCodec {
         private long failoverMillis;
         private final Map<Integer, IpAddress> addresses = new HashMap<>();
         private final Set<Integer> failed = new HashSet<>();
-        private final Set<Integer> standsInFor = new HashSet<>();
 
         Decoder(byte[] bytes) {
             this.bytes = bytes;
@@ -347,7 +325,7 @@ public final class MemberMetaCodec {
                     truncated,
                     starting,
                     servicesFirst,
-                    new StandInState(replaced, standsInFor),
+                    replaced,
                     new MemberMeta.Takeovers(isLeaving, failoverMillis, isBusyStarting, isBooting),
                     new MemberMeta.GatewayDigests(nextHops, claimedByRouter));
         }
@@ -381,12 +359,6 @@ public final class MemberMetaCodec {
                 readDigests(at, length, nextHops);
             } else if (tag == TAG_CLAIMED_BY_ROUTER) {
                 readDigests(at, length, claimedByRouter);
-            } else if (tag == TAG_STANDS_IN) {
-                for (int i = at;
-                        i + STAND_IN_LENGTH <= at + length && standsInFor.size() < StandInState.MAX_NODES;
-                        i += STAND_IN_LENGTH) {
-                    standsInFor.add(ByteBuffer.wrap(bytes).getInt(i));
-                }
             } else if (tag == TAG_INTERFACE) {
                 readInterface(at, length).ifPresentOrElse(interfaces::add, () -> truncated = true);
             }

@@ -24,7 +24,7 @@ final class SpeakerMacsTest {
 
     @Test
     void aProxyThatHasRepliedForAMemberIsNotThatMember() {
-        var eth0 = new MemberMeta.Interface("eth0", GOSSIPED, Optional.empty());
+        var eth0 = new MemberMeta.Interface("eth0", GOSSIPED);
         join(Optional.of(new MemberMeta(1, 1, false, List.of(eth0), false)));
 
         assertEquals(Optional.of(NODE), nodeOf(GOSSIPED));
@@ -40,10 +40,10 @@ final class SpeakerMacsTest {
 
     @Test
     void remembersOnlyTheLatestAddressesOfDeletedInterfaces() {
-        var eth0 = new MemberMeta.Interface("eth0", GOSSIPED, Optional.empty());
+        var eth0 = new MemberMeta.Interface("eth0", GOSSIPED);
         long first = MacAddress.parse("02:00:00:00:01:00").bits();
         for (int i = 0; i <= SpeakerMacs.MAX_ADDRESSES_PER_NODE; i++) {
-            var bridge = new MemberMeta.Interface("br-" + i, new MacAddress(first + i), Optional.empty());
+            var bridge = new MemberMeta.Interface("br-" + i, new MacAddress(first + i));
             join(Optional.of(new MemberMeta(1, 1, false, List.of(eth0, bridge), false)));
         }
 

@@ -61,7 +61,17 @@ class NodeAddressPrecedenceTest {
     }
 
     private static GroupSnapshot groupGossiping(Set<Integer> digests) {
-        MemberMeta meta = new MemberMeta(2, 2, false, List.of(), false, false, digests);
+        MemberMeta meta = new MemberMeta(
+                2,
+                2,
+                false,
+                List.of(),
+                false,
+                false,
+                digests,
+                false,
+                MemberMeta.Takeovers.NONE,
+                MemberMeta.GatewayDigests.NONE);
         Peer peer = new Peer(Status.ALIVE, Optional.of(meta), 0, 0);
         return new GroupSnapshot(Phase.JOINED, 0, Map.of("node-2", peer), 0, 0);
     }

@@ -12,7 +12,6 @@ import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
-import dev.metallbj.speaker.membership.meta.MemberMeta.StandInState;
 import dev.metallbj.speaker.membership.meta.MemberMeta.Takeovers;
 import dev.metallbj.speaker.netlink.Links;
 import java.time.Duration;
@@ -47,7 +46,16 @@ final class StandInsTest {
     private void follow(Status status, boolean isReplaced) {
         GroupSnapshot before = segments.group();
         MemberMeta meta = new MemberMeta(
-                6, 6, false, List.of(), false, false, Set.of(), new StandInState(isReplaced, Set.of()), Takeovers.NONE);
+                6,
+                6,
+                false,
+                List.of(),
+                false,
+                false,
+                Set.of(),
+                isReplaced,
+                Takeovers.NONE,
+                MemberMeta.GatewayDigests.NONE);
         Map<String, Peer> peers = Map.of(NODE, new Peer(status, Optional.of(meta), 0, 0));
         segments.follow(new GroupSnapshot(Phase.JOINED, 0, peers, 0, 0), OpenInterfaces.NONE, Links.NONE);
         standIns.follow(before, Set.of(NODE), 0);

@@ -10,11 +10,9 @@ import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.membership.meta.MemberMeta.Interface;
 import dev.metallbj.speaker.membership.meta.MemberMeta.Reach;
-import dev.metallbj.speaker.membership.meta.MemberMeta.StandInState;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +23,7 @@ class InterfaceSelectionTest {
         for (int count = 2; count <= 120; count++) {
             List<Interface> all = vlans(count);
             List<Interface> preferred = List.of(all.getLast(), all.getFirst());
-            MemberMeta read = gossip(all, preferred, StandInState.MAX_NODES);
+            MemberMeta read = gossip(all, preferred);
             assertTrue(read.interfaces().containsAll(preferred), count + " interfaces");
             assertEquals(read.interfaces().size() < count, read.truncated(), count + " interfaces");
         }
@@ -34,31 +32,30 @@ class InterfaceSelectionTest {
     @Test
     void fourteenInterfacesFitInTheirOwnOrder() {
         List<Interface> all = vlans(14);
-        assertEquals(all, gossip(all, List.of(all.getLast()), 0).interfaces());
+        assertEquals(all, gossip(all, List.of(all.getLast())).interfaces());
     }
 
     @Test
     void theElectionKnowsTheSubnetsOf19InterfacesAndTheNamesOf25() {
         List<Interface> preferred = vlans(1);
-        MemberMeta withSubnets = gossip(vlans(19), preferred, 0);
+        MemberMeta withSubnets = gossip(vlans(19), preferred);
         assertFalse(withSubnets.truncated());
         assertTrue(withSubnets.interfaces().stream().allMatch(one -> one.reach().isPresent()));
-        assertFalse(gossip(vlans(25), preferred, 0).truncated());
-        assertTrue(gossip(vlans(26), preferred, 0).truncated());
+        assertFalse(gossip(vlans(25), preferred).truncated());
+        assertTrue(gossip(vlans(26), preferred).truncated());
     }
 
     @Test
     void theLastPreferredInterfacesAreOmittedIfThereAreTooMany() {
         List<Interface> all = vlans(40);
-        MemberMeta read = gossip(all, all.reversed(), 0);
+        MemberMeta read = gossip(all, all.reversed());
         assertEquals(all.reversed().subList(0, 14), read.interfaces());
         assertTrue(read.truncated());
     }
 
-    private static MemberMeta gossip(List<Interface> all, List<Interface> preferred, int standIns) {
+    private static MemberMeta gossip(List<Interface> all, List<Interface> preferred) {
         InterfaceSelection selection = InterfaceSelection.of(
                 all, preferred.stream().map(Interface::name).toList());
-        Set<Integer> standsInFor = IntStream.range(0, standIns).boxed().collect(Collectors.toSet());
         MemberMeta meta = new MemberMeta(
                 6,
                 6,
@@ -67,8 +64,9 @@ class InterfaceSelectionTest {
                 selection.truncated(),
                 false,
                 Set.of(),
-                new StandInState(true, standsInFor),
-                new MemberMeta.Takeovers(false, 2_000, false, false));
+                true,
+                new MemberMeta.Takeovers(false, 2_000, false, false),
+                MemberMeta.GatewayDigests.NONE);
         return MemberMetaCodec.decode(MemberMetaCodec.encode(meta)).orElseThrow();
     }
 

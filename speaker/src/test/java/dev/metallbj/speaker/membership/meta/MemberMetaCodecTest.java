@@ -12,7 +12,6 @@ import dev.metallbj.memberlist.wire.Bytes;
 import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.membership.meta.MemberMeta.Interface;
 import dev.metallbj.speaker.membership.meta.MemberMeta.Reach;
-import dev.metallbj.speaker.membership.meta.MemberMeta.StandInState;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -40,6 +39,21 @@ final class MemberMetaCodecTest {
         return NetworkDigest.containing(IpAddress.parse(address), prefixLength);
     }
 
+    private static MemberMeta meta(
+            List<Interface> interfaces, boolean isStarting, Set<Integer> servicesFirst, boolean isReplaced) {
+        return new MemberMeta(
+                2,
+                2,
+                false,
+                interfaces,
+                false,
+                isStarting,
+                servicesFirst,
+                isReplaced,
+                MemberMeta.Takeovers.NONE,
+                MemberMeta.GatewayDigests.NONE);
+    }
+
     /** Returns encodings and the metadata that they stand for. */
     static Stream<Arguments> vectors() {
         return Stream.of(
@@ -52,20 +66,8 @@ final class MemberMetaCodecTest {
                 Arguments.of(
                         "6d6c6a 01 01 01  01 01 00  02 0a 02005e005301 65746830  02 08 ffffffffffff c3a9",
                         new MemberMeta(1, 1, false, List.of(ETH0, new Interface("é", MacAddress.BROADCAST)), false)),
-                Arguments.of(
-                        "6d6c6a 01 02 02  01 01 04", new MemberMeta(2, 2, false, List.of(), false, true, Set.of())),
-                Arguments.of(
-                        "6d6c6a 01 03 03  01 01 08  06 05 13f21c5f 00",
-                        new MemberMeta(
-                                3,
-                                3,
-                                false,
-                                List.of(),
-                                false,
-                                false,
-                                Set.of(),
-                                new StandInState(true, Set.of(StandInState.digest("node-1"))),
-                                MemberMeta.Takeovers.NONE)),
+                Arguments.of("6d6c6a 01 02 02  01 01 04", meta(List.of(), true, Set.of(), false)),
+                Arguments.of("6d6c6a 01 02 02  01 01 08", meta(List.of(), false, Set.of(), true)),
                 Arguments.of(
                         "6d6c6a 01 04 04  01 01 00  0b 08 0000000000000506"
                                 + "  02 0a 02005e005301 65746830  08 05 00 c6336407",
@@ -82,8 +84,9 @@ final class MemberMetaCodecTest {
                                 false,
                                 false,
                                 Set.of(),
-                                StandInState.NONE,
-                                new MemberMeta.Takeovers(false, 0x506, false, false))),
+                                false,
+                                new MemberMeta.Takeovers(false, 0x506, false, false),
+                                MemberMeta.GatewayDigests.NONE)),
                 Arguments.of(
                         "6d6c6a 01 07 07  01 01 00  0e 00",
                         new MemberMeta(
@@ -94,8 +97,9 @@ final class MemberMetaCodecTest {
                                 false,
                                 false,
                                 Set.of(),
-                                MemberMeta.StandInState.NONE,
-                                new MemberMeta.Takeovers(false, 0, false, true))),
+                                false,
+                                new MemberMeta.Takeovers(false, 0, false, true),
+                                MemberMeta.GatewayDigests.NONE)),
                 Arguments.of(
                         "6d6c6a 01 05 05  01 01 40  02 0a 02005e005301 65746830  02 0a 02005e005301 65746831  0a 01 01",
                         new MemberMeta(
@@ -106,8 +110,9 @@ final class MemberMetaCodecTest {
                                 false,
                                 false,
                                 Set.of(),
-                                StandInState.NONE,
-                                new MemberMeta.Takeovers(true, 0, false, false))),
+                                false,
+                                new MemberMeta.Takeovers(true, 0, false, false),
+                                MemberMeta.GatewayDigests.NONE)),
                 Arguments.of(
                         "6d6c6a 01 06 06  01 01 02  02 0a 02005e005301 65746830  08 05 00 c6336407"
                                 + "  03 0b 03 18 c6336400 c0 b1a5822a",
@@ -122,17 +127,21 @@ final class MemberMetaCodecTest {
                                 false,
                                 false,
                                 Set.of(),
-                                MemberMeta.StandInState.NONE,
+                                false,
                                 MemberMeta.Takeovers.NONE,
                                 new MemberMeta.GatewayDigests(Set.of(0xc000_0201), Set.of(0x0102_0304)))),
                 Arguments.of(
                         "6d6c6a 01 02 02  01 01 00  04 08 01020304 c6336407",
-                        new MemberMeta(2, 2, false, List.of(), false, false, Set.of(0x0102_0304, 0xc633_6407))),
+                        meta(List.of(), false, Set.of(0x0102_0304, 0xc633_6407), false)),
                 Arguments.of(
                         "6d6c6a 01 02 02  01 01 00  02 0a 02005e005301 65746830  02 0a 02005e005301 65746831"
                                 + "  03 00  03 0b 03 18 c6336400 c0 b1a5822a",
                         new MemberMeta(
-                                2, 2, false, List.of(ETH0, new Interface("eth1", MAC, Optional.of(REACH))), false)));
+                                2,
+                                2,
+                                false,
+                                List.of(ETH0, new Interface("eth1", MAC, Optional.of(REACH), Optional.empty(), false)),
+                                false)));
     }
 
     @ParameterizedTest
@@ -154,7 +163,7 @@ final class MemberMetaCodecTest {
                 Arguments.of(
                         "the flags and fields of older speakers",
                         "6d6c6a 01 03 02  01 01 30  05 10 0000000000000102 0000000000000304"
-                                + "  07 08 0000000000000506  09 08 0000000000000708",
+                                + "  06 05 13f21c5f 3c  07 08 0000000000000506  09 08 0000000000000708",
                         plain),
                 Arguments.of(
                         "the address after the reach, as older speakers write it",
@@ -181,7 +190,11 @@ final class MemberMetaCodecTest {
                                 2,
                                 false,
                                 List.of(new Interface(
-                                        "eth0", MAC, Optional.of(new Reach(Set.of(IpFamily.IPV4), List.of())))),
+                                        "eth0",
+                                        MAC,
+                                        Optional.of(new Reach(Set.of(IpFamily.IPV4), List.of())),
+                                        Optional.empty(),
+                                        false)),
                                 false)),
                 Arguments.of("an empty interface", "6d6c6a 01 03 02  02 00", cut),
                 Arguments.of("a name of 16 bytes", "6d6c6a 01 03 02  02 16 02005e005301" + "61".repeat(16), cut),
@@ -216,14 +229,6 @@ final class MemberMetaCodecTest {
     }
 
     @Test
-    void ignoresTheStandInDurationOfRuleSetThree() {
-        Bytes encoded = bytes("6d6c6a 01 03 03  01 01 08  06 05 13f21c5f 3c");
-        assertEquals(
-                Set.of(StandInState.digest("node-1")),
-                MemberMetaCodec.decode(encoded).orElseThrow().absence().standsInFor());
-    }
-
-    @Test
     void encodesAsManyInterfacesAsFit() {
         List<Interface> many = interfaces(30);
         Bytes bytes = MemberMetaCodec.encode(new MemberMeta(1, 1, true, many, false));
@@ -238,8 +243,7 @@ final class MemberMetaCodecTest {
         assertEquals(Optional.of(large), MemberMetaCodec.decode(MemberMetaCodec.encode(large)));
 
         List<Interface> many = reaching("interface-%05d", 21);
-        MemberMeta read = MemberMetaCodec.decode(
-                        MemberMetaCodec.encode(new MemberMeta(2, 2, false, many, false, false, Set.of(1, 2, 3))))
+        MemberMeta read = MemberMetaCodec.decode(MemberMetaCodec.encode(meta(many, false, Set.of(1, 2, 3), false)))
                 .orElseThrow();
         assertFalse(read.truncated());
         assertEquals(interfaces(21), read.interfaces(), "their reach has no room");
@@ -256,7 +260,9 @@ final class MemberMetaCodecTest {
                                         network("10.0." + i + ".1", 24),
                                         network("2001:db8:1:" + i + "::1", 64),
                                         network("2001:db8:2:" + i + "::1", 64),
-                                        network("fd00:1:1:" + i + "::1", 64))))))
+                                        network("fd00:1:1:" + i + "::1", 64)))),
+                        Optional.empty(),
+                        false))
                 .toList();
     }
 

@@ -10,7 +10,6 @@ import dev.metallbj.memberlist.wire.Bytes;
 import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.membership.meta.MemberMeta.Interface;
 import dev.metallbj.speaker.membership.meta.MemberMeta.Reach;
-import dev.metallbj.speaker.membership.meta.MemberMeta.StandInState;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -92,8 +91,9 @@ final class MemberMetaFuzzTest {
                 meta.truncated(),
                 meta.starting(),
                 Set.of(),
-                meta.absence(),
-                meta.takeovers());
+                meta.isReplaced(),
+                meta.takeovers(),
+                MemberMeta.GatewayDigests.NONE);
     }
 
     private MemberMeta meta() {
@@ -120,12 +120,13 @@ final class MemberMetaFuzzTest {
                 random.nextInt(4) == 0,
                 random.nextBoolean(),
                 servicesFirst,
-                random.nextBoolean() ? StandInState.NONE : absence(),
+                random.nextBoolean(),
                 new MemberMeta.Takeovers(
                         random.nextBoolean(),
                         random.nextBoolean() ? 0 : random.nextLong(),
                         random.nextBoolean(),
-                        random.nextBoolean()));
+                        random.nextBoolean()),
+                MemberMeta.GatewayDigests.NONE);
     }
 
     private Optional<IpAddress> address() {
@@ -134,14 +135,6 @@ final class MemberMetaFuzzTest {
             case 1 -> Optional.of(new IpAddress(0x2001_0db8_0000_0000L, random.nextLong()));
             default -> Optional.empty();
         };
-    }
-
-    private StandInState absence() {
-        Set<Integer> nodes = new HashSet<>();
-        for (int i = random.nextInt(StandInState.MAX_NODES); i > 0; i--) {
-            nodes.add(random.nextInt());
-        }
-        return new StandInState(random.nextBoolean(), nodes);
     }
 
     private Reach reach() {
