@@ -110,7 +110,7 @@ public final class ClaimListener {
 
     private void acknowledge(Claim check, Links own, long now) {
         own.byName(check.interfaceName())
-                .map(link -> new SpoofCheckAck(check.source(), Optional.of(new Receiver(link.name(), link.mac()))))
+                .map(link -> new SpoofCheckAck(check.source(), new Receiver(link.name(), link.mac())))
                 .ifPresent(ack -> speaker(check.source(), now).ifPresent(speaker -> gossip.send(speaker, ack)));
     }
 

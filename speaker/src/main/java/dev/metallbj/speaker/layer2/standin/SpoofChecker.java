@@ -123,12 +123,6 @@ final class SpoofChecker {
         Optional.ofNullable(segments.get(interfaceName)).ifPresent(segment -> segment.isExpectedToPass = true);
     }
 
-    /** Returns whether a check is running on the interface. */
-    boolean isChecking(String interfaceName) {
-        Segment segment = segments.get(interfaceName);
-        return segment != null && !segment.frames.isEmpty();
-    }
-
     /** Returns the interfaces that are due for a periodic check. */
     List<String> due(long now) {
         return segments.values().stream()

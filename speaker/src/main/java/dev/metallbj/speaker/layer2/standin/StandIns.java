@@ -357,14 +357,10 @@ public final class StandIns {
 
     /** Records that another speaker has received an anti-spoofing check. */
     public void spoofCheckAcknowledged(SpoofCheckAck ack) {
-        List<String> senders = segments.links().values().stream()
+        segments.links().values().stream()
                 .filter(link -> link.mac().equals(ack.station()))
                 .map(Link::name)
-                .toList();
-        senders.stream()
-                .filter(each -> ack.receiver()
-                        .map(receiver -> leadsTo(each, receiver))
-                        .orElseGet(() -> senders.size() == 1 || spoofChecker.isChecking(each)))
+                .filter(name -> leadsTo(name, ack.receiver()))
                 .forEach(spoofChecker::acknowledged);
     }
 

@@ -14,9 +14,9 @@ import java.util.Optional;
  *
  * @param station the MAC address of the interface that sent the check
  * @param receiver identifies the segment, which {@code station} does not, because all VLANs of a NIC share a MAC
- *     address. Speakers up to 0.3.0 omit it
+ *     address
  */
-public record SpoofCheckAck(MacAddress station, Optional<Receiver> receiver) implements DirectMessage {
+public record SpoofCheckAck(MacAddress station, Receiver receiver) implements DirectMessage {
     private static final byte[] HEADER = {'m', 'l', 'j', 1};
     private static final int RECEIVER_OFFSET = HEADER.length + MacAddress.LENGTH;
     private static final int NAME_LENGTH_OFFSET = RECEIVER_OFFSET + MacAddress.LENGTH;
@@ -27,16 +27,14 @@ public record SpoofCheckAck(MacAddress station, Optional<Receiver> receiver) imp
 
     @Override
     public Bytes encode() {
-        byte[] name = receiver.map(Receiver::name).orElse("").getBytes(UTF_8);
-        byte[] bytes = Arrays.copyOf(HEADER, receiver.isPresent() ? NAME_OFFSET + name.length : RECEIVER_OFFSET);
+        byte[] name = receiver.name.getBytes(UTF_8);
+        byte[] bytes = Arrays.copyOf(HEADER, NAME_OFFSET + name.length);
         station.writeTo(bytes, HEADER.length);
-        receiver.ifPresent(known -> {
-            known.mac.writeTo(bytes, RECEIVER_OFFSET);
-            ByteBuffer.wrap(bytes)
-                    .position(NAME_LENGTH_OFFSET)
-                    .put((byte) name.length)
-                    .put(name);
-        });
+        receiver.mac.writeTo(bytes, RECEIVER_OFFSET);
+        ByteBuffer.wrap(bytes)
+                .position(NAME_LENGTH_OFFSET)
+                .put((byte) name.length)
+                .put(name);
         return Bytes.of(bytes, 0, bytes.length);
     }
 
@@ -46,23 +44,15 @@ public record SpoofCheckAck(MacAddress station, Optional<Receiver> receiver) imp
      */
     public static Optional<SpoofCheckAck> decode(Bytes message) {
         byte[] bytes = message.toArray();
-        if (bytes.length < RECEIVER_OFFSET || !Arrays.equals(bytes, 0, HEADER.length, HEADER, 0, HEADER.length)) {
-            return Optional.empty();
-        }
-        MacAddress station = MacAddress.ofBytes(bytes, HEADER.length);
-        return bytes.length == RECEIVER_OFFSET
-                ? Optional.of(new SpoofCheckAck(station, Optional.empty()))
-                : readReceiver(bytes).map(receiver -> new SpoofCheckAck(station, Optional.of(receiver)));
-    }
-
-    private static Optional<Receiver> readReceiver(byte[] bytes) {
-        if (bytes.length < NAME_OFFSET) {
+        if (bytes.length < NAME_OFFSET || !Arrays.equals(bytes, 0, HEADER.length, HEADER, 0, HEADER.length)) {
             return Optional.empty();
         }
         int length = Byte.toUnsignedInt(bytes[NAME_LENGTH_OFFSET]);
-        return bytes.length < NAME_OFFSET + length
-                ? Optional.empty()
-                : Optional.of(new Receiver(
-                        new String(bytes, NAME_OFFSET, length, UTF_8), MacAddress.ofBytes(bytes, RECEIVER_OFFSET)));
+        if (bytes.length < NAME_OFFSET + length) {
+            return Optional.empty();
+        }
+        Receiver receiver =
+                new Receiver(new String(bytes, NAME_OFFSET, length, UTF_8), MacAddress.ofBytes(bytes, RECEIVER_OFFSET));
+        return Optional.of(new SpoofCheckAck(MacAddress.ofBytes(bytes, HEADER.length), receiver));
     }
 }

@@ -69,7 +69,8 @@ final class HoldingReportTest {
 
     @Test
     void distinguishesTheMessageTypes() {
-        SpoofCheckAck ack = new SpoofCheckAck(MacAddress.parse("02:00:5e:10:02:02"), Optional.empty());
+        MacAddress mac = MacAddress.parse("02:00:5e:10:02:02");
+        SpoofCheckAck ack = new SpoofCheckAck(mac, new SpoofCheckAck.Receiver("eth0", mac));
 
         assertEquals(Optional.of(ack), DirectMessage.decode(ack.encode()));
         SilenceReport pause = new SilenceReport(Duration.ofMillis(770), true);

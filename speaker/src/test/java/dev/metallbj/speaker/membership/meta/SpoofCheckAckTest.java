@@ -13,17 +13,17 @@ class SpoofCheckAckTest {
     private static final String WITHOUT_RECEIVER = "6d6c6a01" + "020000000001";
     private static final String COMPLETE = WITHOUT_RECEIVER + "020000000002" + "04" + "65746831";
     private static final MacAddress STATION = MacAddress.parse("02:00:00:00:00:01");
-    private static final SpoofCheckAck ACK = new SpoofCheckAck(
-            STATION, Optional.of(new SpoofCheckAck.Receiver("eth1", MacAddress.parse("02:00:00:00:00:02"))));
+    private static final SpoofCheckAck ACK =
+            new SpoofCheckAck(STATION, new SpoofCheckAck.Receiver("eth1", MacAddress.parse("02:00:00:00:00:02")));
 
     @Test
-    void beginsWithTheBytesThatOlderSpeakersRead() {
+    void encodesTheDocumentedFormat() {
         assertEquals(COMPLETE, HexFormat.of().formatHex(ACK.encode().toArray()));
     }
 
     @Test
-    void readsOlderAndNewerFormats() {
-        assertEquals(Optional.of(new SpoofCheckAck(STATION, Optional.empty())), decode(WITHOUT_RECEIVER));
+    void requiresTheReceiverAndIgnoresExtraBytes() {
+        assertEquals(Optional.empty(), decode(WITHOUT_RECEIVER));
         assertEquals(Optional.of(ACK), decode(COMPLETE));
         assertEquals(Optional.of(ACK), decode(COMPLETE + "ffff"));
     }
