@@ -1,5 +1,6 @@
 package dev.metallbj.lab.release;
 
+import static java.util.function.Predicate.not;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,14 +20,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Upgrades from each earlier release and rolls back while a client uses a Service, which keeps its IP. With the previous
- * release, no request is lost and the IP does not move. With older ones, it may move, but ends with one announcer.
+ * Upgrades from each earlier release and rolls back while a client uses a Service, which keeps its IP. From 0.4.0
+ * on, no request is lost and the IP does not move. With older releases, it may move, but ends with one announcer.
  */
 @NeedsCluster
 class RollbackE2eIT {
@@ -41,9 +43,36 @@ class RollbackE2eIT {
 
     private static final int NODES = 3;
 
+    /** The oldest release from which an upgrade moves no IP. */
+    private static final Release FIRST_WITHOUT_MOVES = Release.named("0.4.0");
+
+    /** This release only stores the BGP objects. */
+    private static final Release WITHOUT_BGP = Release.named("0.1.0");
+
+    static Stream<Release> recentReleases() {
+        return Release.all().stream()
+                .dropWhile(not(FIRST_WITHOUT_MOVES::equals))
+                .filter(not(Release.previous()::equals));
+    }
+
+    static Stream<Release> earlyReleases() {
+        return Release.all().stream().takeWhile(not(FIRST_WITHOUT_MOVES::equals));
+    }
+
     @Test
     void upgradeFromThePreviousReleaseAndRollbackDoNotMoveTheIp() throws IOException {
-        Path release = Release.previous().build();
+        assertRoundTripMovesNoIp(Release.previous().build(), Duration.ZERO);
+    }
+
+    @ParameterizedTest
+    @MethodSource("recentReleases")
+    @Tag("release")
+    void upgradeFromARecentReleaseAndRollbackDoNotMoveTheIp(Release from) throws IOException {
+        assertRoundTripMovesNoIp(from.build(), ELECTION_CHANGE_TIME);
+    }
+
+    /** @param watchTime how long to keep watching after the upgrade, while a newer rule set takes effect */
+    private static void assertRoundTripMovesNoIp(Path release, Duration watchTime) throws IOException {
         try (LocalCluster cluster = startCluster(release)) {
             Installation installation = new Installation(cluster);
             String ip = install(installation, release);
@@ -52,6 +81,9 @@ class RollbackE2eIT {
             Disruptions disturbances = new Disruptions(cluster, installation, ip);
 
             assertNoMove("upgrade", upgrade(disturbances));
+            if (watchTime.isPositive()) {
+                assertNoMove("after the upgrade", disturbances.none(watchTime));
+            }
             assertEquals(ip, installation.awaitAddress());
             router.awaitNodes(ip, NODES);
             awaitPlugin(cluster, ip);
@@ -64,12 +96,12 @@ class RollbackE2eIT {
         }
     }
 
-    /** @param bgpNodes the nodes that advertise the IP with that release; the first release only stores the BGP objects */
     @ParameterizedTest
-    @CsvSource({"0.4.0, 3", "0.3.0, 3", "0.2.0, 3", "0.1.0-bgp, 3", "0.1.0, 0"})
+    @MethodSource("earlyReleases")
     @Tag("release")
-    void upgradeFromAnOlderReleaseAndRollbackEndWithOneAnnouncer(String name, int bgpNodes) throws IOException {
-        Path release = Release.named(name).build();
+    void upgradeFromAnEarlyReleaseAndRollbackEndWithOneAnnouncer(Release from) throws IOException {
+        Path release = from.build();
+        int bgpNodes = from.equals(WITHOUT_BGP) ? 0 : NODES;
         try (LocalCluster cluster = startCluster(release)) {
             Installation installation = new Installation(cluster);
             String ip = install(installation, release);
