@@ -1,13 +1,14 @@
 #!/bin/bash
-# Runs the soak tests in list.txt and writes their results to lab/soak/results.md. Each test's output goes to
+# Runs the soak tests in list.txt and writes their results to target/soak/results.md. Each test's output goes to
 # target/soak/NAME.log.
 #
 # Usage: lab/soak/soak.sh [PREFIX...]
 #   PREFIX  selects the tests whose names start with it; default: all tests
 set -u
 cd "$(dirname "$0")/../.." || exit 2
-page=lab/soak/results.md
+page=target/soak/results.md
 mkdir -p target/soak
+[ -e "$page" ] || echo '# Soak test results' >"$page"
 failed=0
 version=$(sed -n 's/^  <version>\(.*\)<.version>$/\1/p' pom.xml)
 

@@ -19,8 +19,7 @@ public final class Manual {
             "helm/metallb/README.md",
             "memberlist/README.md",
             "lab/README.md",
-            "lab/manifests/README.md",
-            "lab/soak/results.md");
+            "lab/manifests/README.md");
 
     private Manual() {}
 
