@@ -115,10 +115,13 @@ jobs:
           name: release
       - name: Convert the pushed digests to sha256sum format
         run: awk '{ sub("sha256:", "", $2); print $2 "  " $1 }' pushed | tee pushed.sha256
+      # In a private repository, attestations need GitHub Enterprise Cloud.
       - uses: actions/attest@v4
+        if: ${{ !github.event.repository.private }}
         with:
           subject-checksums: pushed.sha256
       - uses: actions/attest@v4
+        if: ${{ !github.event.repository.private }}
         with:
           subject-path: files/*
       - run: gh release create "$GITHUB_REF_NAME" --verify-tag --title "$GITHUB_REF_NAME" --notes-file files/ADVISORIES.md files/*
