@@ -33,13 +33,13 @@ help:
 ##@ Try
 .PHONY: demo demo-bgp cluster
 
-demo: demo-tools apiserver dist $(IF_NATIVE) ## Run the layer 2 demo in network namespaces. KEEP=1 leaves it running; NATIVE=1 uses the native binary.
+demo: linux-root demo-tools apiserver dist $(IF_NATIVE) ## Run the layer 2 demo in network namespaces. KEEP=1 leaves it running; NATIVE=1 uses the native binary.
 	@$(PACKAGE) -Pdemo -Ddemo.args='$(if $(KEEP),--keep)'
 
-demo-bgp: demo-tools routers apiserver dist $(IF_NATIVE) ## Run the BGP demo with a real router.
+demo-bgp: linux-root demo-tools routers apiserver dist $(IF_NATIVE) ## Run the BGP demo with a real router.
 	@$(PACKAGE) -Pdemo -Ddemo.args=--bgp
 
-cluster: cluster-parts $(if $(IS_NATIVE),native,image) ## Install the image and chart on a local three-node cluster, then drain, fail and upgrade nodes. KEEP=1 leaves it running.
+cluster: linux-root cluster-parts $(if $(IS_NATIVE),native,image) ## Install the image and chart on a local three-node cluster, then drain, fail and upgrade nodes. KEEP=1 leaves it running.
 	@$(LAB_JAVA) dev.metallbj.lab.cluster.product.ClusterDemo $(if $(KEEP),--keep)
 
 ##@ Test
@@ -123,7 +123,7 @@ bench: network routers apiserver dist $(if $(QUICK),$(IF_NATIVE),native-componen
 	@$(PACKAGE) -Pbench -Dbench.dist='$(CURDIR)/target/$(if $(IS_NATIVE),native,image/installed)/components' \
 		-Dbench.args='$(if $(QUICK),--quick) $(if $(ONLY),--only=$(ONLY)) $(if $(DOCS),--docs)'
 
-bench-quick: ## Run a selection of the benchmarks with few samples (4 minutes).
+bench-quick: ## Run a selection of the benchmarks with few samples (about 5 minutes).
 	@$(MAKE) bench QUICK=1
 
 lint-workflows: ## Check the GitHub Actions workflows.
@@ -203,10 +203,14 @@ release: registry test-release ## Run test-release, then publish the images, cha
 	@release/address.sh '$(REGISTRY)'
 
 # Prerequisites
-.PHONY: toolchain demo-tools test-tools registry docker setup network browser routers apiserver trainer helm previous cluster-parts
+.PHONY: toolchain linux-root demo-tools test-tools registry docker setup network browser routers apiserver trainer helm previous cluster-parts
 
 toolchain:
 	@$(PACKAGES) java
+
+linux-root:
+	@[ "$$(uname)" = Linux ] || { echo "The demo needs Linux, but this system is $$(uname). Run it in a Linux virtual machine." >&2; exit 2; }
+	@[ -n '$(IS_ROOT)' ] || { echo "The demo needs root to create network namespaces. Run it as root, for example: sudo make $(strip $(MAKECMDGOALS) $(MAKEOVERRIDES))" >&2; exit 2; }
 
 # Each of these is one command, so that it reports all missing software at once.
 demo-tools:

@@ -15,7 +15,7 @@ compile() {
   ../setup/packages.sh go
   rm -f "$dir"/.actionlint.[0-9]* # left by an interrupted build
   echo "Compiling actionlint $version into $dir" >&2
-  CGO_ENABLED=0 GOFLAGS=-mod=readonly go build -trimpath -ldflags '-s -w' -o "$dir/.actionlint.$$" github.com/rhysd/actionlint/cmd/actionlint
+  CGO_ENABLED=0 GOFLAGS=-mod=readonly go_build "$dir" -trimpath -ldflags '-s -w' -o "$dir/.actionlint.$$" github.com/rhysd/actionlint/cmd/actionlint
   mv "$dir/.actionlint.$$" "$dir/actionlint" # atomic, so that Ctrl-C leaves no partial binary
 }
 

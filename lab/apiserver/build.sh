@@ -63,7 +63,7 @@ build() { # build PROGRAM PACKAGE
   tick "$start" &
   local ticker=$!
   trap "kill $ticker" EXIT
-  go build -trimpath -tags "$tags" -ldflags "-s -w $flags" -o "$dir/.$1.$$" "$2"
+  go_build "$dir" -trimpath -tags "$tags" -ldflags "-s -w $flags" -o "$dir/.$1.$$" "$2"
   kill "$ticker"
   trap - EXIT
   mv "$dir/.$1.$$" "$dir/$1" # atomic, so that Ctrl-C leaves no partial binary

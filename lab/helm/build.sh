@@ -32,7 +32,7 @@ compile() {
   for package in "${kubernetes[@]}"; do
     flags="$flags -X $module/$package.k8sVersionMajor=1 -X $module/$package.k8sVersionMinor=34"
   done
-  CGO_ENABLED=0 GOFLAGS=-mod=readonly go build -trimpath -ldflags "-s -w $flags" -o "$dir/.helm.$$" "$module/cmd/helm"
+  CGO_ENABLED=0 GOFLAGS=-mod=readonly go_build "$dir" -trimpath -ldflags "-s -w $flags" -o "$dir/.helm.$$" "$module/cmd/helm"
   mv "$dir/.helm.$$" "$dir/helm" # atomic, so that Ctrl-C leaves no partial binary
 }
 

@@ -4,9 +4,11 @@
 #
 # Usage: lab/setup/conda.sh DIR PACKAGE=VERSION...
 set -euo pipefail
+# shellcheck source=lab/setup/cache.sh
+. "$(dirname "${BASH_SOURCE[0]}")/cache.sh"
 dir=$(realpath "$1")
 shift
-conda=$(command -v micromamba || command -v mamba || command -v conda) || exit 1
+conda=$(find_conda) || exit 1
 
 echo "Installing $* from conda-forge into $dir" >&2
 rm -rf "$dir/conda" # left by an interrupted installation

@@ -57,7 +57,8 @@ golang-go                1.21    go     go-nocgo=1.24.13
 '
 
 toolchain() { grep "^$1 " <<<"$toolchains"; }
-has_conda() { command -v micromamba || command -v mamba || command -v conda; } >/dev/null
+has_apt() { command -v apt-get >/dev/null; }
+has_conda() { find_conda >/dev/null; }
 
 is_recent() { # is_recent PACKAGE TEXT_WITH_VERSION
   local minimum
@@ -109,7 +110,7 @@ apt_packages() {
 
 install_with_apt() {
   local available
-  command -v apt-get >/dev/null && [ "$(id -u)" -eq 0 ] || return 0
+  has_apt && [ "$(id -u)" -eq 0 ] || return 0
   echo "Installing Debian packages, if available, with their services disabled: ${packages[*]}" >&2
   lab/setup/apt.sh update || return 0
   mapfile -t available < <(apt_packages)
@@ -131,23 +132,38 @@ install_with_conda() (
   done
 )
 
+# Prints the commands that install what is missing. They have no pipes or redirections, so they also work after sudo.
+install_commands() {
+  local package from_apt='' needs_conda='' micromamba=/usr/local/bin/micromamba
+  local releases=https://github.com/mamba-org/micromamba-releases/releases
+  [ "$(uname)" = Linux ] || return 0
+  ! has_apt || from_apt=$(apt_packages | paste -sd ' ')
+  for package in "${packages[@]}"; do
+    if [[ " $from_apt " != *" $package "* ]] && toolchain "$package" >/dev/null && ! has_conda; then needs_conda=yes; fi
+  done
+  [ -z "$needs_conda" ] || is_present curl || from_apt="${from_apt:+$from_apt }ca-certificates curl"
+  if has_apt && [ -n "$from_apt" ]; then
+    echo 'apt-get update'
+    echo "apt-get install -y --no-install-recommends $from_apt"
+  fi
+  if [ -n "$needs_conda" ]; then
+    echo "curl -fsSL -o $micromamba $releases/latest/download/micromamba-linux-$(uname -m | sed s/x86_//)"
+    echo "chmod 755 $micromamba"
+  fi
+}
+
 report_missing() {
-  local available package
+  local commands sudo='' as_root=' as root'
+  if [ -n "${SUDO_USER:-}" ] || { [ "$(id -u)" -ne 0 ] && is_present sudo; }; then sudo='sudo ' as_root=''; fi
   echo "This software is missing:"
   printf '  %s\n' "${descriptions[@]}"
-  if command -v apt-get >/dev/null; then
-    available=$(apt_packages | paste -sd ' ')
-    [ -z "$available" ] || printf '%s\n' 'Install these packages as root:' "  apt-get install --no-install-recommends $available"
-  else
-    echo "Install it with your distribution's package manager."
+  has_apt || echo "Install it with your system's package manager."
+  commands=$(install_commands)
+  [[ $commands != *micromamba* ]] || echo "With micromamba, make downloads the JDK, Maven, Go, Kubernetes and Helm."
+  if [ -n "$commands" ]; then
+    echo "Run these commands$as_root, and then repeat your make command:"
+    while read -r; do echo "  $sudo$REPLY"; done <<<"$commands"
   fi
-  for package in "${packages[@]}"; do
-    if [[ " ${available:-} " != *" $package "* ]] && toolchain "$package" >/dev/null && ! has_conda; then
-      echo "For the JDK, Maven, Go, Kubernetes and Helm, it is enough to install micromamba and run make again:"
-      echo '  bash <(curl -fsSL https://micro.mamba.pm/install.sh)'
-      break
-    fi
-  done
   [ "$status" -ne 0 ] || echo "Continuing. The tests that need it will be skipped."
 }
 

@@ -118,6 +118,7 @@ class PackageInstallationIT {
                 .redirectErrorStream(true);
         builder.environment().put("APT_CONFIG", root.resolve("apt.conf").toString());
         builder.environment().put("DPKG_ADMINDIR", root.resolve("var/lib/dpkg").toString());
+        builder.environment().remove("SUDO_USER");
         return builder.start();
     }
 
