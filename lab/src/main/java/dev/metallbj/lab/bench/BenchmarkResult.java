@@ -9,10 +9,10 @@ import java.util.List;
  * The result of one benchmark.
  *
  * @param name the name for {@code --only}
- * @param machineState the state of the machine just before the benchmark
+ * @param load the load average just before the benchmark
  * @param took the total duration, including setup
  */
-record BenchmarkResult(String name, String title, List<Row> rows, MachineState machineState, Duration took) {
+record BenchmarkResult(String name, String title, List<Row> rows, double load, Duration took) {
     /** Counts the missed targets. */
     long missed() {
         return rows.stream()

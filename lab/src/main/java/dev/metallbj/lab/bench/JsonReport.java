@@ -25,8 +25,7 @@ import java.util.List;
  *   <li>{@code begin}: the start of the run, in UTC
  *   <li>{@code effort}: {@code FULL}, or {@code QUICK} for few samples
  *   <li>{@code seconds}: the duration, including lab setup
- *   <li>{@code loadBefore} and {@code pureWorkMillis}: the one-minute load average and the duration of the
- *       {@link CalibrationLoop}, just before the benchmark
+ *   <li>{@code loadBefore}: the one-minute load average just before the benchmark
  *   <li>{@code machine}: {@code cores}, {@code memoryMiB}, {@code kernel} and {@code java}
  *   <li>{@code rows}: the scenarios, each with a {@code subject} and its {@code measures}
  * </ul>
@@ -35,7 +34,6 @@ import java.util.List;
  *
  * <ul>
  *   <li>{@code name}, {@code value} and {@code unit}, which is empty for a count or a ratio
- *   <li>{@code perPureWork}: a time divided by the calibration time, or a rate as the count per calibration time
  *   <li>{@code below} or {@code atLeast}: the target, if there is one; {@code held} is whether it was met
  * </ul>
  */
@@ -122,21 +120,19 @@ final class JsonReport {
         benchmark.put("name", result.name());
         benchmark.put("title", result.title());
         benchmark.put("seconds", result.took().toMillis() / MILLIS_PER_SECOND);
-        benchmark.put("loadBefore", result.machineState().load());
-        benchmark.put("pureWorkMillis", result.machineState().pureWorkMillis());
+        benchmark.put("loadBefore", result.load());
         ArrayNode rows = benchmark.putArray("rows");
         for (Row row : result.rows()) {
             ObjectNode node = rows.addObject().put("subject", row.subject());
             ArrayNode measures = node.putArray("measures");
-            row.measures().forEach(measure -> add(measures.addObject(), measure, result.machineState()));
+            row.measures().forEach(measure -> add(measures.addObject(), measure));
         }
     }
 
-    private static void add(ObjectNode node, Measure measure, MachineState surroundings) {
+    private static void add(ObjectNode node, Measure measure) {
         node.put("name", measure.name());
         node.put("value", measure.value());
         node.put("unit", measure.unit());
-        surroundings.ratio(measure).ifPresent(ratio -> node.put("perPureWork", ratio));
         measure.limit()
                 .ifPresent(limit -> node.put(measure.isMinimum() ? "atLeast" : "below", limit)
                         .put("held", !measure.missed()));

@@ -10,10 +10,11 @@ import java.util.List;
  *
  * @param effort {@link Effort#QUICK} with {@code --quick}
  * @param only the names in {@code --only=NAME,NAME}; empty selects the published benchmarks, or with {@code --quick}
- *     those that have a {@link BenchmarkDefinition#quickTime}
+ *     {@link #QUICK_BENCHMARKS}
  * @param docs whether the results replace the published ones
  */
 record Options(Effort effort, List<String> only, boolean docs) {
+    static final List<String> QUICK_BENCHMARKS = List.of("arp", "rest", "requests", "failover-repeated");
     static final String USAGE =
             "usage: Bench [--quick] [--only=NAME,...] [--docs]; --docs publishes the results: lab/bench/bench.json, docs/reference/performance.md";
 
@@ -45,12 +46,10 @@ record Options(Effort effort, List<String> only, boolean docs) {
         return new Options(effort, List.copyOf(only), docs);
     }
 
-    boolean wants(BenchmarkDefinition figure) {
+    boolean wants(BenchmarkDefinition benchmark) {
         if (!only.isEmpty()) {
-            return only.contains(figure.name());
+            return only.contains(benchmark.name());
         }
-        return effort == Effort.FULL
-                ? PerformancePage.BENCHMARKS.contains(figure.name())
-                : figure.quickTime().isPresent();
+        return (effort == Effort.FULL ? PerformancePage.BENCHMARKS : QUICK_BENCHMARKS).contains(benchmark.name());
     }
 }

@@ -14,19 +14,26 @@ final class RemovedBenchmarks {
             "planned", "StandInIT",
             "speaker-gone", "StandInIT",
             "start", "StandInIT",
+            "status-page", "ManyServicesPageIT",
             "wire-check", "NetworkTypesIT");
 
     /** The benchmarks that measure the most similar work. */
-    static final Map<String, String> BENCHMARKS = Map.of(
-            "allocator", "assignment",
-            "answers", "arp",
-            "bgp-routes", "bgp-outage",
-            "edits", "assignment",
-            "gossip", "rest",
-            "ndp", "arp",
-            "parts", "arp",
-            "planning", "assignment",
-            "starts", "limits");
+    static final Map<String, String> BENCHMARKS = Map.ofEntries(
+            Map.entry("allocator", "assignment"),
+            Map.entry("answers", "arp"),
+            Map.entry("bgp-routes", "bgp-outage"),
+            Map.entry("edits", "assignment"),
+            Map.entry("failover", "failover-repeated"),
+            Map.entry("flags", "startup"),
+            Map.entry("footprint", "startup"),
+            Map.entry("gossip", "rest"),
+            Map.entry("ndp", "arp"),
+            Map.entry("noise", "arp"),
+            Map.entry("parts", "arp"),
+            Map.entry("planning", "assignment"),
+            Map.entry("scale", "failover-large"),
+            Map.entry("service", "assignment"),
+            Map.entry("starts", "limits"));
 
     private RemovedBenchmarks() {}
 

@@ -1,6 +1,5 @@
 package dev.metallbj.lab.cluster;
 
-import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.network.AddressPlan;
 import dev.metallbj.lab.network.NetworkSegment;
 import dev.metallbj.lab.network.Relay;
@@ -16,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Runs Debian's {@code docker-registry} on a segment, over plain HTTP, until the run ends. Thread-safe. */
@@ -52,13 +50,6 @@ public final class Registry {
     private Registry(Relay relay, Path data) {
         this.relay = relay;
         this.data = data;
-    }
-
-    /** Returns the reason why the registry cannot run, or empty if it can. */
-    public static Optional<String> missing() {
-        return Commands.find(COMMAND).isPresent()
-                ? Optional.empty()
-                : Optional.of("no " + COMMAND + " (Debian has a package of that name)");
     }
 
     /**

@@ -5,7 +5,6 @@ import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.lab.component.MetricsScrape;
-import dev.metallbj.lab.run.Await;
 import dev.metallbj.memberlist.AgentSettings;
 import dev.metallbj.memberlist.state.Parameters;
 import dev.metallbj.memberlist.wire.Encryption;
@@ -25,10 +24,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -101,10 +98,6 @@ public final class GossipMember implements AutoCloseable {
                 false);
     }
 
-    public String node() {
-        return node;
-    }
-
     /** Returns the address that the member listens on. */
     public IpAddress address() {
         return address;
@@ -118,19 +111,6 @@ public final class GossipMember implements AutoCloseable {
     /** Returns the member's current view of the group. */
     public GroupSnapshot group() {
         return gossip.group();
-    }
-
-    /**
-     * Waits until each member sees {@code others} other members alive.
-     *
-     * @throws IllegalStateException after a minute
-     */
-    public static void awaitConvergence(Collection<GossipMember> members, int others) {
-        Await.require(
-                Duration.ofMillis(100),
-                Duration.ofMinutes(1),
-                () -> members.stream().allMatch(member -> member.group().live().size() == others),
-                () -> "not every member sees " + others + " live peers: " + members);
     }
 
     /** Returns whether this member sees another node in the given state. */
@@ -151,14 +131,6 @@ public final class GossipMember implements AutoCloseable {
      */
     public double metric(String series) {
         return scrape().value("metallb_memberlist_" + series).orElse(0);
-    }
-
-    /** Returns the sum of all series with this prefix after {@code metallb_memberlist_}. */
-    public double metrics(String prefix) {
-        return scrape().series().entrySet().stream()
-                .filter(series -> series.getKey().startsWith("metallb_memberlist_" + prefix))
-                .mapToDouble(Map.Entry::getValue)
-                .sum();
     }
 
     private MetricsScrape scrape() {

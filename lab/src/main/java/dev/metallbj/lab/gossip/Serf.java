@@ -81,10 +81,6 @@ public final class Serf {
         return address + ":" + RPC_PORT;
     }
 
-    public String node() {
-        return node;
-    }
-
     /** Returns the address that the agent listens on. */
     public IpAddress address() {
         return address;
@@ -136,16 +132,6 @@ public final class Serf {
     /** Restarts the agent with the same name and address, after {@link #kill} or {@link #leave}. */
     public void restart(IpAddress... join) {
         child = start(join);
-    }
-
-    /** Pauses the process (SIGSTOP). */
-    public void pause() {
-        child.pause();
-    }
-
-    /** Resumes the process (SIGCONT). */
-    public void resume() {
-        child.resume();
     }
 
     /** Returns the last lines of the log. */

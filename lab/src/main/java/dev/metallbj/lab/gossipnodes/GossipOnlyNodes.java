@@ -120,32 +120,11 @@ public final class GossipOnlyNodes implements AutoCloseable {
         return List.copyOf(pods);
     }
 
-    /**
-     * Waits until each member sees {@code others} other members alive.
-     *
-     * @throws IllegalStateException after a minute
-     */
-    public void awaitConvergence(int others) {
-        GossipMember.awaitConvergence(members.values(), others);
-    }
-
     /** Simulates a power failure: the node sends nothing, not even ICMP port unreachable. Its API objects remain. */
     public void cut(LabNode node) {
         host.namespace().ip("addr", "del", prefix(node), "dev", INTERFACE);
         poweredOff.add(node);
         member(node).close();
-    }
-
-    /** Stops a speaker as a DaemonSet does: the member leaves gracefully, and its Pod is deleted. */
-    public void stop(LabNode node) throws InterruptedException {
-        member(node).leave();
-        node.deleteSpeakerPod(lab.namespace());
-    }
-
-    /** Creates a new Pod after {@link #stop}, and rejoins the group. */
-    public void restart(LabNode node) {
-        node.addSpeakerPod(lab.namespace());
-        start(node);
     }
 
     private GossipMember member(LabNode node) {

@@ -139,11 +139,6 @@ public final class LabNode {
 
     /** Creates a running speaker Pod object, as the DaemonSet controller and the kubelet would. */
     public void addSpeakerPod(String namespace) {
-        addSpeakerPod(namespace, SpeakerImage.OURS);
-    }
-
-    /** Like {@link #addSpeakerPod(String)}, with another image, such as MetalLB's or another version's. */
-    public void addSpeakerPod(String namespace, SpeakerImage image) {
         speakerPodUid = client.pods()
                 .inNamespace(namespace)
                 .resource(new PodBuilder()
@@ -159,7 +154,7 @@ public final class LabNode {
                         .withHostNetwork(true)
                         .addNewContainer()
                         .withName("speaker")
-                        .withImage(image.image())
+                        .withImage("metallb-java/speaker")
                         .endContainer()
                         .endSpec()
                         .build())

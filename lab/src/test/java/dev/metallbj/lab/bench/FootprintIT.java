@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests that limits of 100m CPU and 100 MiB are enough for both components with 1,300 Services. Startup gets more CPU,
- * because at 100m it would be the longest wait of all tests; {@code make bench ONLY=footprint} measures it.
+ * because at 100m it would be the longest wait of all tests; {@code make bench ONLY=startup} measures it.
  *
  * <p>The components come from the image. Without its AOT caches, their classes take memory that the kernel cannot
  * reclaim, and the controller's peak is within 5 MiB of the limit.

@@ -11,8 +11,6 @@ import dev.metallbj.lab.bench.measure.Effort;
 import dev.metallbj.lab.bench.measure.MarkdownTable;
 import dev.metallbj.lab.bench.measure.Measure;
 import dev.metallbj.lab.bench.measure.Row;
-import dev.metallbj.lab.bench.reply.ArpLatencyBenchmark;
-import dev.metallbj.lab.bench.reply.ArpNoiseBenchmark;
 import dev.metallbj.lab.project.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -132,37 +129,14 @@ class PerformancePageTest {
     }
 
     @Test
-    void quickBenchmarksTakeAtMostFiveMinutes() {
-        assertTrue(Bench.quickSeconds() <= 300, Bench.quickSeconds() + " s");
-    }
-
-    @Test
-    void onlyTimesAndRatesAreNormalizedByTheCalibration() {
-        MachineState slow = new MachineState(0, 200);
-        assertEquals(OptionalDouble.of(5), slow.ratio(Measure.of("start", 1, "s")));
-        assertEquals(OptionalDouble.of(0.01), slow.ratio(Measure.of("p50", 2, "ms")));
-        assertEquals(OptionalDouble.of(10_000), slow.ratio(Measure.of("answers", 50_000, "1/s")));
-        assertEquals(OptionalDouble.empty(), slow.ratio(Measure.of("RSS", 100, "MiB")));
-        assertEquals(OptionalDouble.empty(), slow.ratio(Measure.of("threads", 30, "")));
-    }
-
-    @Test
-    void theCalibrationLoopIsUnchanged() {
-        assertEquals(CalibrationLoop.RESULT, CalibrationLoop.loop());
-    }
-
-    @Test
-    void theJsonReportHasComparableResults(@TempDir Path directory) throws IOException {
+    void theJsonReportCanBeReadBack(@TempDir Path directory) throws IOException {
         Path file = directory.resolve("bench.json");
         JsonReport.write(file, MACHINE, Effort.QUICK, Instant.EPOCH, List.of(result(0.5)));
 
         JsonNode figure = new ObjectMapper().readTree(file.toFile()).at("/figures/0");
-        assertEquals(100, figure.path("pureWorkMillis").asDouble());
         assertEquals(12.5, figure.path("seconds").asDouble());
         JsonNode measure = figure.at("/rows/1/measures/0");
-        assertEquals(0.02, measure.path("perPureWork").asDouble());
         assertFalse(measure.path("held").asBoolean());
-        assertFalse(figure.at("/rows/1/measures/1").has("perPureWork"));
         var expected = new PublishedResult("arp", Instant.EPOCH, MACHINE, Effort.QUICK, 0.5, ROWS);
         assertEquals(List.of(expected), JsonReport.read(file));
     }
@@ -172,22 +146,15 @@ class PerformancePageTest {
     }
 
     private static BenchmarkResult result(double load) {
-        return new BenchmarkResult("arp", "ARP", ROWS, new MachineState(load, 100), Duration.ofMillis(12_500));
+        return new BenchmarkResult("arp", "ARP", ROWS, load, Duration.ofMillis(12_500));
     }
 
     @Test
-    void optionsSelectBenchmarksAndRejectUnknownNames() {
-        BenchmarkDefinition arp = BenchmarkDefinition.quick("arp", "ARP", 15, new ArpLatencyBenchmark());
-        BenchmarkDefinition noise = BenchmarkDefinition.of("noise", "requests for others", new ArpNoiseBenchmark());
-        var names = List.of("arp", "noise");
+    void optionsSelectTheEffortAndRejectUnknownNames() {
+        var names = List.of("arp", "heap");
         assertEquals(Effort.QUICK, Options.parse(List.of("--quick"), names).effort());
-        assertFalse(Options.parse(List.of(), names).wants(noise));
-        assertFalse(Options.parse(List.of("--only=arp"), names).wants(noise));
-        assertFalse(Options.parse(List.of("--quick"), names).wants(noise));
-        assertTrue(Options.parse(List.of("--quick"), names).wants(arp));
-        assertTrue(Options.parse(List.of("--quick", "--only=noise"), names).wants(noise));
         var unknown =
                 assertThrows(IllegalArgumentException.class, () -> Options.parse(List.of("--only=unknown"), names));
-        assertEquals("unknown benchmark \"unknown\"; valid names: [arp, noise]", unknown.getMessage());
+        assertEquals("unknown benchmark \"unknown\"; valid names: [arp, heap]", unknown.getMessage());
     }
 }

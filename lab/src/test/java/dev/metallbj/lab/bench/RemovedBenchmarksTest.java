@@ -11,14 +11,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RemovedBenchmarksTest {
     private final List<String> printed = new ArrayList<>();
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "gossip-cut,interfaces,partition,pause,start,wire-check",
+                "failover,flags,footprint,noise,scale,service,status-page"
+            })
+    void removedNamesAreAcceptedAndSelectNoBenchmark(String names) {
+        assertEquals(List.of(), select("--only=" + names));
+        assertEquals(names.split(",").length, printed.size(), printed::toString);
+    }
+
     @Test
-    void removedNamesAreAcceptedAndSelectNoBenchmark() {
-        assertEquals(List.of(), select("--only=gossip-cut,interfaces,partition,pause,start,wire-check"));
-        assertEquals(6, printed.size(), printed::toString);
+    void aQuickRunSelectsOnlyExistingBenchmarks() {
+        assertEquals(Options.QUICK_BENCHMARKS, select("--quick"));
+        assertEquals(List.of("heap"), select("--quick", "--only=heap,footprint"));
     }
 
     @Test
@@ -46,8 +59,8 @@ class RemovedBenchmarksTest {
         }
     }
 
-    private List<String> select(String argument) {
-        return Bench.select(Options.parse(List.of(argument), Bench.names()), printed::add).stream()
+    private List<String> select(String... arguments) {
+        return Bench.select(Options.parse(List.of(arguments), Bench.names()), printed::add).stream()
                 .map(BenchmarkDefinition::name)
                 .toList();
     }

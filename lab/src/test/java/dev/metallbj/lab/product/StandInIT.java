@@ -50,7 +50,7 @@ class StandInIT {
     private static final String V4 = "192.0.2.53";
     private static final String V6 = "2001:db8:100::53";
 
-    /** Six times the failover time on an idle machine ({@code make bench ONLY=failover}). */
+    /** Six times the failover time on an idle machine ({@code make bench ONLY=failover-repeated}). */
     private static final Duration FAILOVER_LIMIT = Duration.ofSeconds(2);
 
     /** How long the IPs may stay on a node without evidence that its speaker is coming back. */

@@ -18,12 +18,10 @@ final class SingleIpLab implements AutoCloseable {
             "{apiVersion: v1, kind: Service, metadata: {name: one}, spec: {type: LoadBalancer, ports: [{port: 80}]}}";
 
     private final Lab lab;
-    private final ComponentProcess speaker;
     private final IpAddress ip;
 
-    private SingleIpLab(Lab lab, ComponentProcess speaker, IpAddress ip) {
+    private SingleIpLab(Lab lab, IpAddress ip) {
         this.lab = lab;
-        this.speaker = speaker;
         this.ip = ip;
     }
 
@@ -41,7 +39,7 @@ final class SingleIpLab implements AutoCloseable {
             IpAddress ip = address(lab);
             // The controller is no longer needed, and would compete for the CPU.
             controller.stop();
-            return new SingleIpLab(lab, speaker, ip);
+            return new SingleIpLab(lab, ip);
         } catch (RuntimeException | Error e) {
             lab.close();
             throw e;
@@ -56,10 +54,6 @@ final class SingleIpLab implements AutoCloseable {
 
     Lab lab() {
         return lab;
-    }
-
-    ComponentProcess speaker() {
-        return speaker;
     }
 
     /** Returns the announced IP. */

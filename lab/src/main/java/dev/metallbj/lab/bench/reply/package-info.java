@@ -1,4 +1,4 @@
-/** Benchmarks of the latency and CPU cost of a speaker's ARP replies. */
+/** Benchmarks of the latency of a speaker's ARP replies. */
 @NullMarked
 package dev.metallbj.lab.bench.reply;
 

@@ -8,7 +8,6 @@ import dev.metallbj.lab.run.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
@@ -16,34 +15,27 @@ import java.util.function.LongFunction;
 /** Measures one component from its start until it has settled, and then while it is idle. Not thread-safe. */
 final class ComponentFootprint {
     private static final Duration TIMEOUT = Duration.ofMinutes(8);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     /**
      * Each probe costs a few of the 100 ms of CPU time that the component has per second. The kubelet probes less
      * often.
      */
-    private static final Duration THROTTLED_POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
+    /** The time left for gratuitous ARP and Events. More than 5 s, the interval of native memory trimming. */
+    private static final Duration SETTLE_PERIOD = Duration.ofSeconds(7);
+
+    private static final Duration IDLE_PERIOD = Duration.ofSeconds(5);
     private static final double MIB = 1 << 20;
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final ComponentProcess component;
-    private final Optional<Cgroup> limits;
-    private final IdlePeriods periods;
+    private final Cgroup limits;
     private final long begin = System.nanoTime();
 
-    /**
-     * How long to observe a component after it has settled.
-     *
-     * @param before the time left for gratuitous ARP and Events; more than 5 s, the interval of native memory trimming
-     * @param measured the period over which idle CPU usage is then measured
-     */
-    record IdlePeriods(Duration before, Duration measured) {}
-
     /** Starts timing a component that has just been started in the cgroup {@code limits}. */
-    ComponentFootprint(ComponentProcess component, Optional<Cgroup> limits, IdlePeriods periods) {
+    ComponentFootprint(ComponentProcess component, Cgroup limits) {
         this.component = component;
         this.limits = limits;
-        this.periods = periods;
     }
 
     /**
@@ -64,21 +56,19 @@ final class ComponentFootprint {
                 .ifPresent(time -> measures.add(Measure.of("first address", (time - begin) / NANOS_PER_SECOND, "s")));
         measures.add(Measure.of("settled", settledAfter, "s"));
         measures.add(Measure.of("CPU time", cpu, "s"));
-        Await.pause(periods.before);
+        Await.pause(SETTLE_PERIOD);
         measures.addAll(memory());
         measures.add(Measure.of("CPU at rest", idlePerMinute(), "s/min"));
-        limits.ifPresent(cgroup -> measures.addAll(limited(cgroup)));
+        measures.add(Measure.of("cgroup peak", limits.memoryPeak() / MIB, "MiB"));
+        measures.add(Measure.of("OOM kills", (double) limits.oomKills(), "").below(1));
         return measures;
     }
 
     private void await(String failure, BooleanSupplier condition) {
-        Duration pace = limits.isPresent() ? THROTTLED_POLL_INTERVAL : POLL_INTERVAL;
-        boolean holds = Await.every(pace, TIMEOUT, () -> !alive() || condition.getAsBoolean());
+        boolean holds = Await.every(POLL_INTERVAL, TIMEOUT, () -> !alive() || condition.getAsBoolean());
         if (!holds || !alive()) {
-            String kills =
-                    limits.map(cgroup -> ", OOM kills: " + cgroup.oomKills()).orElse("");
             throw new IllegalStateException(component + " " + failure + " after " + seconds() + " s, exit code "
-                    + component.process().exitCode() + kills + "; its log ends with:\n"
+                    + component.process().exitCode() + ", OOM kills: " + limits.oomKills() + "; its log ends with:\n"
                     + component.process().logTail(20));
         }
     }
@@ -110,13 +100,7 @@ final class ComponentFootprint {
 
     private double idlePerMinute() {
         double before = cpuSeconds();
-        Await.pause(periods.measured);
-        return (cpuSeconds() - before) * 60 / periods.measured.toSeconds();
-    }
-
-    private static List<Measure> limited(Cgroup cgroup) {
-        return List.of(
-                Measure.of("cgroup peak", cgroup.memoryPeak() / MIB, "MiB"),
-                Measure.of("OOM kills", (double) cgroup.oomKills(), "").below(1));
+        Await.pause(IDLE_PERIOD);
+        return (cpuSeconds() - before) * 60 / IDLE_PERIOD.toSeconds();
     }
 }

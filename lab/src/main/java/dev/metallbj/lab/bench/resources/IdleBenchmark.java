@@ -33,6 +33,7 @@ import java.util.function.Consumer;
  */
 public final class IdleBenchmark implements Measurement {
     private static final int TYPICAL_SERVICES = 1_300;
+    private static final int FEW_SERVICES = 20;
     private static final int NODES = 3;
     private static final Duration TIMEOUT = Duration.ofMinutes(20);
 
@@ -66,7 +67,7 @@ public final class IdleBenchmark implements Measurement {
             List<Cluster> clusters = Build.compared(effort).stream()
                     .map(build -> start(build, run, progress))
                     .toList();
-            for (int count : List.of(0, TYPICAL_SERVICES)) {
+            for (int count : effort == Effort.FULL ? List.of(0, TYPICAL_SERVICES) : List.of(FEW_SERVICES)) {
                 progress.step(count + " Services; waiting until nothing has been written for a minute");
                 clusters.forEach(cluster -> cluster.services.grow(count));
                 long probesEnd = System.nanoTime()

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 
 /**
  * Starts both components, limited to 100m and 100Mi, in a large typical cluster, and in one with ten times the Services,
@@ -59,10 +58,10 @@ public final class ResourceLimitsBenchmark implements Measurement {
             for (ClusterSize size : List.of(TYPICAL_SIZE, many.timesNodes(nodeFactor))) {
                 cluster.grow(size);
                 // QUICK is enough, because the "rest" benchmark measures idle CPU usage.
-                FootprintRuns runs = new FootprintRuns(lab, cluster.nodes(), Effort.QUICK, progress);
-                Row controller = runs.controller(size.toString(), true, size.services(), UnaryOperator.identity());
+                FootprintRuns runs = new FootprintRuns(lab, cluster.nodes(), progress);
+                Row controller = runs.controller(size.toString(), size.services());
                 rows.accept(compared("controller", controller, typicalCpu));
-                Row speaker = runs.speaker(size.toString(), true, UnaryOperator.identity());
+                Row speaker = runs.speaker(size.toString());
                 rows.accept(compared("speaker", speaker, typicalCpu));
                 if (size.equals(TYPICAL_SIZE)) {
                     progress.step("applying one more pool");

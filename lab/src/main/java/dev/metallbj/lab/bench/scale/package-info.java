@@ -1,4 +1,4 @@
-/** Benchmarks of the API requests and frames that the components send per Service in large clusters. */
+/** Benchmarks of the API requests that the components send per Service. */
 @NullMarked
 package dev.metallbj.lab.bench.scale;
 

@@ -1,17 +1,14 @@
 package dev.metallbj.lab.bench;
 
-import java.util.function.LongSupplier;
-
 /**
- * A fixed single-threaded loop of integer arithmetic and cached memory reads. Its duration is the reference that makes
- * results from different machines comparable. Never change it: that would invalidate all earlier ratios.
+ * A fixed single-threaded loop of integer arithmetic and cached memory reads. Its duration shows the speed of a core.
  */
 final class CalibrationLoop {
     private static final int WORDS = 1 << 12;
     private static final int STEPS = 10_000_000;
     private static final long SEED = 0x9E3779B97F4A7C15L;
     /** The expected result, which detects changes to the loop. */
-    static final long RESULT = 3424150718621835452L;
+    private static final long RESULT = 3424150718621835452L;
 
     /** The first rounds warm up the JIT compiler. */
     private static final int ROUNDS = 7;
@@ -27,15 +24,11 @@ final class CalibrationLoop {
      * @throws IllegalStateException if the loop has been changed
      */
     static double millis() {
-        return millis(System::nanoTime);
-    }
-
-    static double millis(LongSupplier nanoTime) {
         long shortest = Long.MAX_VALUE;
         for (int round = 0; round < ROUNDS; round++) {
-            long begin = nanoTime.getAsLong();
+            long begin = System.nanoTime();
             long result = loop();
-            shortest = Math.min(shortest, nanoTime.getAsLong() - begin);
+            shortest = Math.min(shortest, System.nanoTime() - begin);
             if (result != RESULT) {
                 throw new IllegalStateException("the calibration loop returned " + result + ", not " + RESULT);
             }
@@ -44,7 +37,7 @@ final class CalibrationLoop {
     }
 
     /** Each step depends on the previous one, so that neither the compiler nor the CPU can parallelize them. */
-    static long loop() {
+    private static long loop() {
         long[] words = new long[WORDS];
         long state = SEED;
         for (int i = 0; i < WORDS; i++) {
