@@ -57,6 +57,12 @@ final class BgpLauncher {
         }
     }
 
+    void routesChanged() {
+        if (isRunning()) {
+            announcer.orElseThrow().clusterChanged();
+        }
+    }
+
     void leave(boolean isReplaced) {
         if (isRunning()) {
             announcer.orElseThrow().leave(isReplaced);

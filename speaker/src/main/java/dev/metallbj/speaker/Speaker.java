@@ -19,12 +19,14 @@ import dev.metallbj.runtime.log.JsonLogging;
 import dev.metallbj.runtime.log.LogEvent;
 import dev.metallbj.runtime.metrics.ClientMetrics;
 import dev.metallbj.runtime.metrics.Metrics;
+import dev.metallbj.runtime.thread.WorkThreads;
 import dev.metallbj.speaker.SpeakerFlags.OnConflict;
 import dev.metallbj.speaker.bgp.BgpAnnouncer;
 import dev.metallbj.speaker.cluster.ClusterCaches;
 import dev.metallbj.speaker.cluster.PodMembers;
 import dev.metallbj.speaker.datapath.DataPathCheck;
 import dev.metallbj.speaker.datapath.ProcReader;
+import dev.metallbj.speaker.datapath.RouteCache;
 import dev.metallbj.speaker.layer2.Announcer;
 import dev.metallbj.speaker.layer2.AnnouncerDependencies;
 import dev.metallbj.speaker.layer2.AnnouncerLoop;
@@ -97,6 +99,8 @@ public final class Speaker {
     private final Inbox inbox = new Inbox();
     private final BgpLauncher bgp = new BgpLauncher();
     private final NeighborTableReader neighbors = new NeighborTableReader();
+    private final RouteCache routes = new RouteCache(
+            new ProcReader(ProcReader.PROC)::routes, WorkThreads.scheduledOnDemand("routes"), this::routesChanged);
     private final KubernetesClient client;
     private final EventRecorder events;
     private final ClusterCaches cluster;
@@ -131,7 +135,10 @@ public final class Speaker {
                 cluster::ownNodeUid,
                 version(),
                 clientMetrics);
-        cluster.onConfig(reports::configParsed);
+        cluster.onConfig(parsed -> {
+            routes.refresh();
+            reports.configParsed(parsed);
+        });
 
         agent = gossipAddress.isEmpty()
                 ? Optional.empty()
@@ -144,10 +151,7 @@ public final class Speaker {
         agent.ifPresent(member -> member.observe(election::changed));
         gossip = agent.<Gossip>map(Function.identity()).orElse(Gossip.OFF);
 
-        links = new LinkMonitor(ExcludeFile.read(ExcludeFile.DEFAULT_PATH, LOG::warn), () -> {
-            inbox.wake();
-            bgp.linksChanged();
-        });
+        links = new LinkMonitor(ExcludeFile.read(ExcludeFile.DEFAULT_PATH, LOG::warn), this::linksChanged);
         announced = new AnnounceMetrics(metrics, node);
         loop = new AnnouncerLoop(newAnnouncer(), inbox, health.loop("announcer"), ready);
     }
@@ -179,6 +183,17 @@ public final class Speaker {
             Thread.currentThread().interrupt();
         }
         return CommandLine.OK;
+    }
+
+    private void linksChanged() {
+        inbox.wake();
+        bgp.linksChanged();
+        routes.follow(links.links());
+    }
+
+    private void routesChanged() {
+        inbox.wake();
+        bgp.routesChanged();
     }
 
     private ClusterCaches newCaches(ClientMetrics clientMetrics) {
@@ -233,7 +248,7 @@ public final class Speaker {
                         links::links,
                         carrier(gossipAddress, links),
                         neighbors,
-                        new ProcReader(ProcReader.PROC)::gateways,
+                        routes::gateways,
                         captures,
                         inbox,
                         cluster,
@@ -251,6 +266,7 @@ public final class Speaker {
                 node,
                 new DataPathCheck.Sources(
                         links::network,
+                        routes::routes,
                         cluster::configInUse,
                         cluster::nodes,
                         gossip::group,
@@ -268,6 +284,7 @@ public final class Speaker {
         // Listeners start first, so that a port conflict is reported early. The caches, which trigger all work, start
         // last.
         MetricsHttp.start(flags, metrics, () -> new ClusterAccess(client, MetricsHttp.PATH));
+        routes.start();
         links.start();
         neighbors.get(); // The first read loads classes, which must not delay the loop.
         ProofPreloader.run();
@@ -281,7 +298,15 @@ public final class Speaker {
                             flags,
                             namespace,
                             new BgpAnnouncer.Shared(
-                                    client, cluster, links::network, reports, events, metrics, announced, health)));
+                                    client,
+                                    cluster,
+                                    links::network,
+                                    routes::gateways,
+                                    reports,
+                                    events,
+                                    metrics,
+                                    announced,
+                                    health)));
         }
         cluster.start();
     }

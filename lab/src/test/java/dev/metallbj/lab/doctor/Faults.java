@@ -671,6 +671,7 @@ final class Faults {
                                             "link set router addrgenmode none",
                                             "link set uplink up",
                                             "link set router up",
+                                            "addr add 203.0.113.251/32 dev uplink",
                                             "route replace default dev uplink"));
                         })
                         .mentions("node-b", "eth0", "rp_filter")

@@ -43,6 +43,9 @@ class GatewayInPoolIT {
 
     private static final String WEB = "2001:db8:100::80";
 
+    /** A Service's IP through which node-a has a route, and which no other host has. */
+    private static final String VPN = "192.0.2.170";
+
     private static final String CONFIGURATION = """
             apiVersion: metallb.io/v1beta1
             kind: IPAddressPool
@@ -58,7 +61,7 @@ class GatewayInPoolIT {
             apiVersion: v1
             kind: Service
             metadata: {name: NAME, annotations: {metallb.io/loadBalancerIPs: "ADDRESS"}}
-            spec: {type: LoadBalancer, ipFamilies: [FAMILY], ports: [{port: 53, protocol: UDP}]}
+            spec: {type: LoadBalancer, externalTrafficPolicy: Local, ipFamilies: [FAMILY], ports: [{port: 53, protocol: UDP}]}
             """;
 
     @AutoClose
@@ -89,7 +92,9 @@ class GatewayInPoolIT {
                 .host()
                 .namespace()
                 .ipBatch(List.of(
-                        "route add 203.0.113.128/25 via 192.0.2.2", "route add 2001:db8:7::/64 via 2001:db8:100::2"));
+                        "route add 203.0.113.0/25 via " + VPN,
+                        "route add 203.0.113.128/25 via 192.0.2.2",
+                        "route add 2001:db8:7::/64 via 2001:db8:100::2"));
         wire = PacketCapture.onBridge(lab.segment(), "arp or icmp6");
         configure("192.0.2.240/24");
     }
@@ -132,7 +137,6 @@ class GatewayInPoolIT {
         request("web", WEB);
         product.awaitAnnouncer(WEB, List.of(lab.node("node-b")));
         awaitOutput("/doctor", "192.0.2.1 in pool \"lan\" is the gateway of node-a, node-b and node-c");
-        awaitOutput("/doctor", "2001:db8:100::2 in pool \"lan\" is the gateway of node-a,");
     }
 
     @Test
@@ -140,22 +144,35 @@ class GatewayInPoolIT {
     void theEventAndWhyNameTheGateway() {
         GATEWAYS.forEach(this::request);
         GATEWAYS.forEach((name, ip) -> {
-            product.awaitEvent("default", name, "AddressConflict: ");
-            String events = product.events("default", name).toString();
-            assertTrue(
-                    events.contains(ip + " is the address of a gateway") && events.contains("spec.addresses"), events);
-            awaitOutput("/why?service=default/" + name, "1 Service is not announced: " + ip + " in pool \"lan\" is");
+            String evidence = name.startsWith("of-one-node") ? "node \"node-a\" has a route" : "";
+            product.awaitEvent("default", name, "AddressConflict: " + ip + " is the address of a gateway (" + evidence);
+            awaitOutput(
+                    "/why?service=default/" + name,
+                    name.equals("of-one-node-v4")
+                            ? "1 Service is not announced: IP conflict: " + ip
+                            : "1 Service is not announced: " + ip + " in pool \"lan\" is");
+            assertTrue(product.events("default", name).toString().contains("spec.addresses"));
         });
         awaitOutput("/doctor", "a gateway (the IPv6 router with MAC " + router.mac() + ")");
     }
 
     @Test
     @Order(3)
+    void aServiceCanBeTheNextHopOfAStaticRoute() {
+        request("vpn", VPN);
+        product.awaitAnnouncer(VPN, List.of(lab.node("node-b")));
+        assertFalse(output("/doctor").contains(VPN), () -> output("/doctor"));
+        assertFalse(product.events("default", "vpn").toString().contains("AddressConflict"));
+    }
+
+    @Test
+    @Order(4)
     void neitherAMoveNorAStandInNorANewSpeakerClaimsIt() {
         LabNode owner = lab.node("node-b");
         for (LabNode home : List.of(lab.node("node-c"), owner)) {
             GATEWAYS.keySet().forEach(name -> ServiceHome.set(lab.kubernetes(), "default", name, home));
             product.moveIpTo(WEB, home);
+            product.moveIpTo(VPN, home);
             Await.pause(Duration.ofSeconds(1));
         }
         owner.terminateSpeakerPod(lab.namespace());
@@ -166,18 +183,21 @@ class GatewayInPoolIT {
                         .anyMatch(speaker -> speaker.log().stream()
                                 .anyMatch(line -> line.event().equals("standIn")))));
         product.awaitAnnouncedBy(WEB, owner, "eth0");
+        product.awaitAnnouncedBy(VPN, owner, "eth0");
         onlyTheRouterHasClaimedItsAddresses();
 
         product.startSpeaker(owner).awaitReady(Duration.ofSeconds(60));
         product.awaitAnnouncedBy(WEB, owner, "eth0");
+        product.awaitAnnouncedBy(VPN, owner, "eth0");
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void theSuggestedFixMovesTheServicesAndClearsTheProblem() {
         configure("192.0.2.200-192.0.2.220");
         request("default-route", "192.0.2.200");
         request("behind-link-local", "2001:db8:100::81");
+        request("of-one-node-v6", "2001:db8:100::82");
         for (String ip : List.of("192.0.2.200", "2001:db8:100::81")) {
             assertTrue(Await.until(TIMEOUT, () -> product.replyingNodes(ip).size() == 1), ip);
         }

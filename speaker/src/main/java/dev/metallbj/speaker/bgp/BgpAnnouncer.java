@@ -33,9 +33,9 @@ import dev.metallbj.speaker.bgp.socket.AddressSelector;
 import dev.metallbj.speaker.bgp.successor.SuccessorCheck;
 import dev.metallbj.speaker.cluster.ClusterCaches;
 import dev.metallbj.speaker.cluster.ClusterListener;
-import dev.metallbj.speaker.datapath.ProcReader;
 import dev.metallbj.speaker.layer2.ownership.ClusterView.Lookup;
 import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
+import dev.metallbj.speaker.netlink.Gateways;
 import dev.metallbj.speaker.netlink.NodeNetwork;
 import dev.metallbj.speaker.status.BgpStatuses;
 import dev.metallbj.speaker.status.OtherNodesRoutes;
@@ -81,6 +81,7 @@ public final class BgpAnnouncer implements ClusterListener {
             KubernetesClient client,
             ClusterCaches cluster,
             Supplier<NodeNetwork> network,
+            Supplier<Gateways> gateways,
             StatusReporter reports,
             EventRecorder events,
             Metrics metrics,
@@ -145,7 +146,7 @@ public final class BgpAnnouncer implements ClusterListener {
         localDelay = new LocalDelay(settings.localDelay());
         readiness = new ReadinessTracker(settings.bootDelay());
         sharedIps = new SharedIpTable(settings.node());
-        gateways = new GatewayFilter(settings.node(), cluster);
+        gateways = new GatewayFilter(settings.node(), shared.gateways(), cluster);
         // A speaker that is already ready stays ready when the first peer is created.
         starting = shared.health().readinessFailures().isEmpty()
                 ? Optional.empty()
@@ -228,7 +229,9 @@ public final class BgpAnnouncer implements ClusterListener {
         if (reconfigured) {
             caches.objects().ifPresentOrElse(this::configure, this::retryLater);
             routeLosses.nodesChanged();
-            followGateways();
+            if (gateways.follow(cluster.nodes())) {
+                cluster.forEachService(changedServices::add);
+            }
             followReadiness();
         }
         if (rules.isEmpty()) {
@@ -259,15 +262,6 @@ public final class BgpAnnouncer implements ClusterListener {
             schedule(Duration.ofNanos(next - now), this::clusterChanged);
         }
         readinessDue = next;
-    }
-
-    private void followGateways() {
-        Set<IpAddress> nodes = cluster.nodes().stream()
-                .flatMap(node -> node.addresses().stream())
-                .collect(Collectors.toSet());
-        if (gateways.follow(new ProcReader(ProcReader.PROC).gateways().routers(nodes))) {
-            cluster.forEachService(changedServices::add);
-        }
     }
 
     private void configure(BgpObjects objects) {

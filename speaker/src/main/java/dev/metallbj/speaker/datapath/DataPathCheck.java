@@ -13,6 +13,7 @@ import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.speaker.datapath.analysis.AdvertisedPool;
 import dev.metallbj.speaker.datapath.analysis.DataPathAnalyzer;
 import dev.metallbj.speaker.datapath.analysis.Finding;
+import dev.metallbj.speaker.datapath.analysis.KernelRoutes;
 import dev.metallbj.speaker.datapath.analysis.KernelSettings;
 import dev.metallbj.speaker.datapath.analysis.NetworkSnapshot;
 import dev.metallbj.speaker.datapath.analysis.Risk;
@@ -53,6 +54,7 @@ public final class DataPathCheck {
      * The inputs of the check. Each must be thread-safe and must not block.
      *
      * @param network the node's interfaces and addresses
+     * @param routes the node's routes
      * @param config the pools and advertisements in effect
      * @param nodes all nodes of the cluster, including this one
      * @param group the other speakers, which gossip their subnets
@@ -61,6 +63,7 @@ public final class DataPathCheck {
      */
     public record Sources(
             Supplier<NodeNetwork> network,
+            Supplier<KernelRoutes> routes,
             Supplier<Config> config,
             Supplier<Collection<NodeView>> nodes,
             Supplier<GroupSnapshot> group,
@@ -101,6 +104,7 @@ public final class DataPathCheck {
     private final Set<String> reportedOnNode = new HashSet<>();
     private Map<String, Finding> activeFindings = Map.of();
     private NodeNetwork lastNetwork = NodeNetwork.NONE;
+    private KernelRoutes lastRoutes = KernelRoutes.NONE;
     private Config lastConfig = Config.EMPTY;
     private Map<NetworkDigest, String> lastOtherSubnets = Map.of();
     private Set<String> lastAnnounced = Set.of();
@@ -153,18 +157,21 @@ public final class DataPathCheck {
 
     private void checkIfDue(long now) {
         NodeNetwork network = sources.network().get();
+        KernelRoutes routes = sources.routes().get();
         Config config = sources.config().get();
         Map<NetworkDigest, String> otherSubnets = otherSubnets(network);
         // In the usual case, all nodes are in the same subnets and the announced Services do not matter.
         Set<String> announced =
                 otherSubnets.isEmpty() ? Set.of() : sources.announced().get();
         boolean changed = !network.equals(lastNetwork)
+                || !routes.equals(lastRoutes)
                 || !config.equals(lastConfig)
                 || !otherSubnets.equals(lastOtherSubnets)
                 || !announced.equals(lastAnnounced);
         if (changed || now - checkedAt >= CHECK_INTERVAL.toNanos()) {
             checkedAt = now;
             lastNetwork = network;
+            lastRoutes = routes;
             lastConfig = config;
             lastOtherSubnets = otherSubnets;
             lastAnnounced = Set.copyOf(announced);
@@ -214,7 +221,7 @@ public final class DataPathCheck {
         for (Pool pool : config.pools()) {
             pools.add(new AdvertisedPool(pool, interfaces(config.advertisementsOf(pool.name()), labels)));
         }
-        return new NetworkSnapshot(links, network.addresses(), settings, files.routes(), pools);
+        return new NetworkSnapshot(links, network.addresses(), settings, lastRoutes, pools);
     }
 
     private Map<String, String> ownLabels() {

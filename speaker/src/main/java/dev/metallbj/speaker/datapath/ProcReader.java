@@ -2,7 +2,6 @@ package dev.metallbj.speaker.datapath;
 
 import dev.metallbj.speaker.datapath.analysis.KernelRoutes;
 import dev.metallbj.speaker.datapath.analysis.KernelSettings;
-import dev.metallbj.speaker.netlink.Gateways;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteOrder;
@@ -44,12 +43,6 @@ public final class ProcReader {
     public KernelRoutes routes() {
         return KernelRoutes.parse(lines("self/net/route"), ByteOrder.nativeOrder())
                 .withIpv6(lines("self/net/ipv6_route"));
-    }
-
-    /** Reads the gateways of the {@link #routes}. */
-    public Gateways gateways() {
-        KernelRoutes routes = routes();
-        return new Gateways(routes.firstGateways(), routes.nextHops());
     }
 
     /** Returns the whole seconds since the machine booted; empty if they cannot be read. */

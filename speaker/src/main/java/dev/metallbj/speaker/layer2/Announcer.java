@@ -1,7 +1,6 @@
 package dev.metallbj.speaker.layer2;
 
 import dev.metallbj.config.IpFamily;
-import dev.metallbj.config.Pool;
 import dev.metallbj.election.RuleSet;
 import dev.metallbj.speaker.layer2.listen.CaptureFilter;
 import dev.metallbj.speaker.layer2.members.Fence;
@@ -51,7 +50,6 @@ public final class Announcer {
     /** The longest time between two iterations. Timeouts that need not be exact rely on it. */
     private static final long MAX_IDLE_TIME = Duration.ofSeconds(1).toNanos();
 
-    private static final long GATEWAY_CHECK_INTERVAL = Duration.ofMinutes(1).toNanos();
     private static final long IDLE_LOG_INTERVAL = Duration.ofMinutes(10).toNanos();
 
     /** Limits the log lines and Events per iteration, so that they do not delay frames. */
@@ -108,8 +106,6 @@ public final class Announcer {
     private String unreadyReason = "not started";
     private Set<String> silentInterfaces = Set.of();
     private Gateways gateways = Gateways.NONE;
-    private List<Pool> poolsAtGatewayCheck = List.of();
-    private long nextGatewayCheck = Long.MIN_VALUE;
     private long nextIdleLog;
     private long iterationDueAt = Long.MAX_VALUE;
 
@@ -302,7 +298,10 @@ public final class Announcer {
         if (!inputs.links().all().equals(before.links().all())) {
             log.links(inputs.links().all());
         }
-        followGateways(!inputs.links().equals(before.links()));
+        Gateways previous = gateways;
+        gateways = dependencies.gateways().get();
+        nodesChanged |= !gateways.nextHops().equals(previous.nextHops())
+                || !gateways.defaults().equals(previous.defaults());
         planner.follow(
                 inputs.group(),
                 new AnnouncementPlanner.Network(
@@ -321,18 +320,6 @@ public final class Announcer {
                 planner.forEachInvolving(nodes, due::addUrgent, due::add);
             });
         }
-    }
-
-    private void followGateways(boolean haveLinksChanged) {
-        List<Pool> pools = dependencies.cluster().config().pools();
-        if (inputs.now() >= nextGatewayCheck || haveLinksChanged || !pools.equals(poolsAtGatewayCheck)) {
-            // Routes appear a moment after the addresses that they depend on.
-            nextGatewayCheck = inputs.now() + (haveLinksChanged ? MAX_IDLE_TIME : GATEWAY_CHECK_INTERVAL);
-            Gateways current = dependencies.gateways().get();
-            nodesChanged |= !current.nextHops().equals(gateways.nextHops());
-            gateways = current;
-        }
-        poolsAtGatewayCheck = pools;
     }
 
     /** Returns when the evaluation began; empty if no Service was due. */

@@ -76,7 +76,7 @@ record AnnouncerComponents(
                 standIn,
                 settings.failoverTime(),
                 notices);
-        ForeignHosts foreign = new ForeignHosts(settings.refuseConflicts(), notices);
+        ForeignHosts foreign = new ForeignHosts(settings.node(), settings.refuseConflicts(), notices);
         AnnouncementPlanner planner = new AnnouncementPlanner(context, foreign, settings.sendsProbes());
         AddressTable table = new AddressTable(metrics);
         ServiceAnnouncements services = new ServiceAnnouncements(cluster, planner, table, log);

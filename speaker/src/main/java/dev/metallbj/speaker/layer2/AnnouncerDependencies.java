@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  * @param links this node's interfaces
  * @param carrier the carrier state of the gossip interface, if it is known
  * @param neighborTable the kernel's neighbor table
- * @param gateways this node's gateways; called once a minute, and when the interfaces or the pools change
+ * @param gateways this node's gateways
  * @param events receives Events about Services
  * @param announced is notified of the Services that this node announces
  * @param nanoTime monotonic nanoseconds, on the same clock as the argument of {@link Announcer#iterate}

@@ -1,7 +1,6 @@
 package dev.metallbj.speaker.netlink;
 
 import dev.metallbj.config.IpAddress;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
@@ -10,28 +9,24 @@ import java.util.Set;
  *
  * @param byInterface one gateway for each interface that has any, which the interface check probes
  * @param nextHops the next hops of all routes, of both families
+ * @param defaults those of the default routes
  */
-public record Gateways(Map<String, IpAddress> byInterface, Set<IpAddress> nextHops) {
+public record Gateways(Map<String, IpAddress> byInterface, Set<IpAddress> nextHops, Set<IpAddress> defaults) {
     /** No route has a next hop. */
-    public static final Gateways NONE = new Gateways(Map.of(), Set.of());
+    public static final Gateways NONE = new Gateways(Map.of(), Set.of(), Set.of());
 
     /** The suggested fix for a pool that contains a gateway's address. */
     public static final String FIX = "Limit the pool's spec.addresses to addresses that no other host uses. Every"
             + " Service whose IP you remove gets another one. If a Service requests this IP, also change its"
-            + " annotation metallb.io/loadBalancerIPs or spec.loadBalancerIP";
+            + " annotation metallb.io/loadBalancerIPs or spec.loadBalancerIP. If no router has this IP, delete the route"
+            + " through it instead";
 
     private static final long LINK_LOCAL_PREFIX = 0xfe80_0000_0000_0000L;
 
     public Gateways {
         byInterface = Map.copyOf(byInterface);
         nextHops = Set.copyOf(nextHops);
-    }
-
-    /** Returns the next hops that are not nodes. Many network plugins route Pod traffic through the other nodes. */
-    public Set<IpAddress> routers(Set<IpAddress> nodeAddresses) {
-        Set<IpAddress> routers = new HashSet<>(nextHops);
-        routers.removeAll(nodeAddresses);
-        return routers;
+        defaults = Set.copyOf(defaults);
     }
 
     /** Returns whether an IPv6 router is known only by its link-local address, which hides its other addresses. */
@@ -39,8 +34,18 @@ public record Gateways(Map<String, IpAddress> byInterface, Set<IpAddress> nextHo
         return nextHops.stream().anyMatch(ip -> ip.high() == LINK_LOCAL_PREFIX);
     }
 
-    /** Returns the message of the Event and the log line for a Service that has a gateway's address. */
-    public static String refusal(IpAddress ip, String node) {
-        return ip + " is the address of a gateway, so node \"" + node + "\" does not announce it. " + FIX;
+    /**
+     * Returns the message of the Event and the log line for a Service that has a gateway's address.
+     *
+     * @param evidence what shows that it is a gateway's
+     */
+    public static String refusal(IpAddress ip, String evidence) {
+        return ip + " is the address of a gateway (" + evidence + "), so it is not announced. " + FIX;
+    }
+
+    /** Returns the {@link #refusal} for the next hop of a route on the node. */
+    public static String routeRefusal(IpAddress ip, String node, boolean isDefault) {
+        String route = isDefault ? "a route through it" : "a route through it, and another host replies for it";
+        return refusal(ip, "node \"" + node + "\" has " + route);
     }
 }

@@ -32,7 +32,7 @@ class GatewayTest {
     }
 
     @Test
-    void aNextHopIsRefusedWithoutGossipUntilTheRouteIsGone() {
+    void aDefaultGatewayIsRefusedWithoutGossipUntilTheRouteIsGone() {
         routeVia(IP);
         bench.cluster.service("web", IP, IPV6);
         bench.advance(Duration.ofSeconds(10));
@@ -48,7 +48,7 @@ class GatewayTest {
         assertTrue(bench.scrape().contains("address_conflict{ip=\"" + IP + "\"} 1"));
 
         bench.gateways = Gateways.NONE;
-        bench.advance(Duration.ofSeconds(61));
+        bench.advance(Duration.ofSeconds(1));
         assertTrue(bench.announces(IP));
         assertEquals(List.of(), problems());
         assertFalse(bench.scrape().contains("address_conflict{"));
@@ -76,19 +76,77 @@ class GatewayTest {
     }
 
     @Test
-    void anIpIsWithdrawnWhenAnotherSpeakerGossipsIt() {
-        AnnouncerFixture other = new AnnouncerFixture();
-        other.gateways = new Gateways(Map.of(), Set.of(IpAddress.parse(IP)));
-        var _ = new ReportingPeer(other, 3);
-        other.advance(Duration.ofSeconds(1));
+    void anotherNodesDefaultGatewayIsWithheldOnlyWhileItsSpeakerLives() {
         join();
         bench.cluster.service("web", IP);
         bench.advance(Duration.ofSeconds(3));
         assertTrue(bench.announces(IP));
 
-        bench.gossip.peer("node-2", new Peer(Status.ALIVE, other.gossip.metadata, bench.now, bench.now));
-        bench.iterate();
+        gossipRoute(Status.ALIVE, true);
         assertFalse(bench.announces(IP));
+        assertEvent("node \"node-2\" has a route through it)");
+
+        gossipRoute(Status.LEFT, true);
+        bench.advance(Duration.ofSeconds(2));
+        assertTrue(bench.announces(IP));
+    }
+
+    @Test
+    void aRouterKeepsItsAddressWhileTheOnlySpeakerThatKnowsItRestarts() {
+        join();
+        gossipRoute(Status.ALIVE, true);
+        createService();
+        for (Status status : List.of(Status.ALIVE, Status.LEFT, Status.ALIVE, Status.LEFT)) {
+            gossipRoute(status, true);
+            assertWithheldWhileTheRouterReplies();
+        }
+    }
+
+    @Test
+    void aStaticRouteThroughAServiceIpChangesNothing() {
+        join();
+        createService();
+        bench.advance(Duration.ofSeconds(3));
+        bench.gateways = route(IP, false);
+        gossipRoute(Status.ALIVE, false);
+        assertTrue(bench.announces(IP));
+        bench.advance(Duration.ofSeconds(70));
+        assertTrue(bench.announces(IP));
+        assertEquals(List.of(), problems());
+        assertEquals(Set.of(NetworkDigest.of(IpAddress.parse(IP)).digest()), gossiped(), "for speakers of 0.6.0");
+    }
+
+    @Test
+    void withoutProbesAStaticRouteDoesNotCount() {
+        bench.gateways = route(IP, false);
+        createService();
+        assertTrue(bench.announces(IP));
+    }
+
+    @Test
+    void theNextHopOfAStaticRouteIsWithheldUntilItStopsReplying() {
+        join();
+        gossipRoute(Status.ALIVE, false);
+        createService();
+        assertWithheldWhileTheRouterReplies();
+        assertEvent("node \"node-2\" has a route through it, and another host replies");
+
+        bench.advance(Duration.ofSeconds(20));
+        assertTrue(bench.announces(IP));
+        assertEquals(List.of(), problems());
+    }
+
+    @Test
+    void deletingAStaticRouteEndsTheRefusal() {
+        join();
+        bench.gateways = route(IP, false);
+        createService();
+        assertWithheldWhileTheRouterReplies();
+
+        bench.gateways = Gateways.NONE;
+        bench.advance(Duration.ofSeconds(1));
+        assertTrue(bench.announces(IP));
+        assertEquals(List.of(), problems());
     }
 
     @Test
@@ -157,7 +215,39 @@ class GatewayTest {
     }
 
     private void routeVia(String ip) {
-        bench.gateways = new Gateways(Map.of(), Set.of(IpAddress.parse(ip)));
+        bench.gateways = route(ip, true);
+    }
+
+    private static Gateways route(String nextHop, boolean isDefault) {
+        Set<IpAddress> ips = Set.of(IpAddress.parse(nextHop));
+        return new Gateways(Map.of(), ips, isDefault ? ips : Set.of());
+    }
+
+    private void gossipRoute(Status status, boolean isDefault) {
+        AnnouncerFixture other = new AnnouncerFixture();
+        other.gateways = route(IP, isDefault);
+        var _ = new ReportingPeer(other, 3);
+        other.advance(Duration.ofSeconds(1));
+        bench.gossip.peer("node-2", new Peer(status, other.gossip.metadata, bench.now, bench.now));
+        bench.iterate();
+    }
+
+    private void createService() {
+        bench.cluster.service("web", IP);
+        bench.serviceChanged("web");
+        bench.iterate();
+    }
+
+    private void assertWithheldWhileTheRouterReplies() {
+        for (int i = 0; i < 400; i++) {
+            assertFalse(bench.announces(IP));
+            assertTrue(bench.inbox.offer(new Claim(IpAddress.parse(IP), ROUTER, Claim.Form.REPLY, "eth0")));
+            bench.advance(Duration.ofMillis(50));
+        }
+    }
+
+    private void assertEvent(String part) {
+        assertTrue(bench.events.stream().anyMatch(event -> event.contains(part)), bench.events::toString);
     }
 
     private Set<Integer> gossiped() {

@@ -5,6 +5,7 @@ import dev.metallbj.config.IpFamily;
 import dev.metallbj.lab.simulation.network.Gateway;
 import dev.metallbj.lab.simulation.network.Port;
 import dev.metallbj.speaker.netlink.Carrier;
+import dev.metallbj.speaker.netlink.Gateways;
 import dev.metallbj.speaker.netlink.InterfaceExcludes;
 import dev.metallbj.speaker.netlink.LinkTable;
 import dev.metallbj.speaker.netlink.Links;
@@ -13,6 +14,7 @@ import dev.metallbj.speaker.netlink.wire.RouteMessage.LinkState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Replaces rtnetlink: it describes a node's ports to the production speaker. */
 final class NodeLinks {
@@ -66,11 +68,13 @@ final class NodeLinks {
     }
 
     /** The default route. */
-    Map<String, IpAddress> gateways(Cluster cluster) {
-        return cluster.gateway()
+    static Gateways gateways(Cluster cluster) {
+        Map<String, IpAddress> byInterface = cluster.gateway()
                 .map(Gateway::port)
                 .map(port -> Map.of(port.name(), port.address(IpFamily.IPV4)))
                 .orElse(Map.of());
+        Set<IpAddress> ips = Set.copyOf(byInterface.values());
+        return new Gateways(byInterface, ips, ips);
     }
 
     Optional<Carrier> gossipCarrier() {

@@ -36,7 +36,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -113,6 +112,7 @@ final class SpeakerProcess implements SimulatedSpeaker {
                         gossip.pauseDetector(),
                         gossip::dueAt));
         Duration standIn = cluster.layout().has(Layout.Option.NO_STAND_IN) ? Duration.ZERO : Duration.ofMinutes(2);
+        Gateways gateways = NodeLinks.gateways(cluster);
         announcer = new Announcer(
                 new AnnouncerSettings(
                         node.name(),
@@ -131,9 +131,7 @@ final class SpeakerProcess implements SimulatedSpeaker {
                         links::current,
                         links::gossipCarrier,
                         node.kernel()::neighbors,
-                        () -> new Gateways(
-                                links.gateways(cluster),
-                                Set.copyOf(links.gateways(cluster).values())),
+                        () -> gateways,
                         captures,
                         inbox,
                         reporter,

@@ -3,12 +3,14 @@ package dev.metallbj.speaker.datapath.analysis;
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import java.nio.ByteOrder;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringTokenizer;
 import java.util.stream.Collectors;
 
 /**
@@ -17,10 +19,12 @@ import java.util.stream.Collectors;
  * @param defaultInterface the interface of the IPv4 default route with the lowest metric, or empty if there is none
  * @param onLink the directly connected subnets and gateways
  * @param nextHops the gateways of all routes
+ * @param defaultGateways the gateways of the default routes
  */
-public record KernelRoutes(String defaultInterface, List<OnLink> onLink, Set<IpAddress> nextHops) {
+public record KernelRoutes(
+        String defaultInterface, List<OnLink> onLink, Set<IpAddress> nextHops, Set<IpAddress> defaultGateways) {
     /** An empty routing table. */
-    public static final KernelRoutes NONE = new KernelRoutes("", List.of(), Set.of());
+    public static final KernelRoutes NONE = new KernelRoutes("", List.of(), Set.of(), Set.of());
 
     private static final int DESTINATION = 1;
     private static final int GATEWAY = 2;
@@ -39,6 +43,7 @@ public record KernelRoutes(String defaultInterface, List<OnLink> onLink, Set<IpA
     public KernelRoutes {
         onLink = List.copyOf(onLink);
         nextHops = Set.copyOf(nextHops);
+        defaultGateways = Set.copyOf(defaultGateways);
     }
 
     /**
@@ -51,8 +56,9 @@ public record KernelRoutes(String defaultInterface, List<OnLink> onLink, Set<IpA
         long lowest = Long.MAX_VALUE;
         Set<OnLink> onLink = new LinkedHashSet<>();
         Set<IpAddress> nextHops = new HashSet<>();
+        Set<IpAddress> defaults = new HashSet<>();
         for (String line : lines) {
-            String[] words = line.trim().split("\\s+");
+            String[] words = words(line);
             try {
                 int flags = words.length > MASK ? Integer.parseInt(words[FLAGS], 16) : 0;
                 if ((flags & RTF_UP) == 0 || (flags & RTF_REJECT) != 0) {
@@ -71,22 +77,26 @@ public record KernelRoutes(String defaultInterface, List<OnLink> onLink, Set<IpA
                     IpAddress gateway = IpAddress.ofV4(bits(words[GATEWAY], order));
                     onLink.add(new OnLink(words[0], new Cidr(gateway, 32)));
                     nextHops.add(gateway);
+                    if (mask == 0) {
+                        defaults.add(gateway);
+                    }
                 }
             } catch (NumberFormatException _) {
                 // This is the header line.
             }
         }
-        return new KernelRoutes(defaultInterface, List.copyOf(onLink), nextHops);
+        return new KernelRoutes(defaultInterface, List.copyOf(onLink), nextHops, defaults);
     }
 
     /** Returns these routes and those in the lines of {@code /proc/net/ipv6_route}. Skips malformed lines. */
     public KernelRoutes withIpv6(List<String> lines) {
         Set<OnLink> all = new LinkedHashSet<>(onLink);
         Set<IpAddress> allNextHops = new HashSet<>(nextHops);
+        Set<IpAddress> defaults = new HashSet<>(defaultGateways);
         for (String line : lines) {
             // The columns are destination, prefix length, source, prefix length, gateway, metric, two counters, flags
             // and interface.
-            String[] words = line.trim().split("\\s+");
+            String[] words = words(line);
             try {
                 int flags = words.length == IPV6_COLUMNS ? Integer.parseUnsignedInt(words[8], 16) : 0;
                 if ((flags & (RTF_UP | RTF_REJECT | RTF_LOCAL)) != RTF_UP) {
@@ -96,6 +106,9 @@ public record KernelRoutes(String defaultInterface, List<OnLink> onLink, Set<IpA
                 if ((flags & RTF_GATEWAY) != 0) {
                     all.add(new OnLink(words[9], new Cidr(ipv6(words[4]), 128)));
                     allNextHops.add(ipv6(words[4]));
+                    if (length == 0) {
+                        defaults.add(ipv6(words[4]));
+                    }
                 } else if (length > 0) {
                     all.add(new OnLink(words[9], Cidr.containing(ipv6(words[0]), length)));
                 }
@@ -103,7 +116,7 @@ public record KernelRoutes(String defaultInterface, List<OnLink> onLink, Set<IpA
                 // A malformed line does not invalidate the others.
             }
         }
-        return new KernelRoutes(defaultInterface, List.copyOf(all), allNextHops);
+        return new KernelRoutes(defaultInterface, List.copyOf(all), allNextHops, defaults);
     }
 
     /** Returns the names of the interfaces through which the address is reachable without a router. */
@@ -114,6 +127,10 @@ public record KernelRoutes(String defaultInterface, List<OnLink> onLink, Set<IpA
                                 .equals(Cidr.containing(ip, route.network().prefixLength())))
                 .map(OnLink::interfaceName)
                 .collect(Collectors.toSet());
+    }
+
+    private static String[] words(String line) {
+        return Collections.list(new StringTokenizer(line)).toArray(String[]::new);
     }
 
     private static IpAddress ipv6(String hexadecimal) {

@@ -142,8 +142,10 @@ public final class ClaimListener {
         if (speaker.isPresent()) {
             processClaimOfNode(claim, speaker.get(), now);
         } else if (speaker(claim.mac(), now).isEmpty()
-                && context.sync().holders(claim.ip()).isEmpty()) {
+                && (context.sync().holders(claim.ip()).isEmpty()
+                        || holders.isEmpty() && foreign.isGateway(claim.ip()))) {
             // While another speaker holds the IP, this could be its frame with a rewritten source address.
+            // However, a speaker also holds a gateway's address, for which it does not reply.
             log.claimed(claim, now);
             if (claim.form() != Claim.Form.DUPLICATE_ADDRESS_DETECTION
                     && (foreign.isKnown(claim) || foreign.confirms(claim, now))) {

@@ -2,6 +2,7 @@ package dev.metallbj.speaker.layer2.ownership;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.Interfaces;
+import dev.metallbj.speaker.layer2.ownership.GatewayTracker.Route;
 import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.layer2.probe.AddressConflictTracker;
@@ -43,8 +44,8 @@ public final class ForeignHosts {
     /** The Services that do not announce an IP because another host uses it. */
     private final Map<IpAddress, Set<String>> refused = new HashMap<>();
 
-    /** The Services that do not announce an IP because it is the next hop of a route. */
-    private final Map<IpAddress, Set<String>> onNextHop = new HashMap<>();
+    /** The Services that do not announce an IP because it is a default gateway. */
+    private final Map<IpAddress, Set<String>> onDefaultGateway = new HashMap<>();
 
     private final Set<IpAddress> toDefend = new HashSet<>();
     private final Set<String> affected = new HashSet<>();
@@ -55,10 +56,10 @@ public final class ForeignHosts {
     private boolean enabled;
 
     /** @param refuses {@code --on-conflict refuse} */
-    public ForeignHosts(boolean refuses, Consumer<Notice> notices) {
+    public ForeignHosts(String node, boolean refuses, Consumer<Notice> notices) {
         this.refuses = refuses;
         this.notices = notices;
-        this.gateways = new GatewayTracker(notices);
+        this.gateways = new GatewayTracker(node, notices);
     }
 
     /** Returns whether a Service is waiting to announce the IP. */
@@ -66,9 +67,11 @@ public final class ForeignHosts {
         return refused.containsKey(ip) || !probes.waiting(ip).isEmpty();
     }
 
-    /** Returns whether the IP belongs to a gateway, as far as this speaker knows without a probe of its own. */
-    boolean isGateway(IpAddress ip) {
-        return gateways.isNextHop(ip) || enabled && gateways.isSuspect(ip);
+    /** Returns whether the IP may belong to a gateway, so that only {@link #admits} can allow a claim. */
+    public boolean isGateway(IpAddress ip) {
+        return enabled
+                ? gateways.isSuspect(ip)
+                : gateways.routeVia(ip).filter(Route::isDefault).isPresent();
     }
 
     /**
@@ -108,19 +111,23 @@ public final class ForeignHosts {
      */
     boolean admits(
             IpAddress ip, String service, History history, OpenInterfaces open, Interfaces interfaces, long now) {
-        if (gateways.isNextHop(ip)) {
-            refuseNextHop(ip, service);
+        if (gateways.routeVia(ip).filter(Route::isDefault).isPresent()) {
+            discardProbeResults(ip);
+            refuse(ip, service, onDefaultGateway);
             return false;
         }
-        if (onNextHop.remove(ip) != null) {
+        if (onDefaultGateway.remove(ip) != null) {
             notices.accept(new Notice.ConflictEnded(ip, true));
         }
         if (!enabled) {
             return true;
         }
         if (refuses(ip) && conflicts.isContested(ip)) {
-            refused.computeIfAbsent(ip, _ -> new HashSet<>()).add(service);
+            refuse(ip, service, refused);
             return false;
+        }
+        if (refused.containsKey(ip)) {
+            discardProbeResults(ip);
         }
         if (history == History.HERE) {
             return true;
@@ -135,22 +142,31 @@ public final class ForeignHosts {
     }
 
     private boolean refuses(IpAddress ip) {
-        return refuses || gateways.isClaimedByRouter(ip);
+        return refuses
+                || gateways.isClaimedByRouter(ip)
+                || gateways.routeVia(ip).isPresent();
     }
 
-    private void refuseNextHop(IpAddress ip, String service) {
-        refused.remove(ip);
-        forget(ip);
-        if (onNextHop.computeIfAbsent(ip, _ -> new HashSet<>()).add(service)) {
-            notices.accept(new Notice.GatewayRefused(service, ip));
+    private void refuse(IpAddress ip, String service, Map<IpAddress, Set<String>> byIp) {
+        if (byIp.computeIfAbsent(ip, _ -> new HashSet<>()).add(service)) {
+            gateways.routeVia(ip)
+                    .ifPresent(route ->
+                            notices.accept(new Notice.GatewayRefused(service, ip, route.node(), route.isDefault())));
         }
+    }
+
+    /** Discards what probes have shown, after a route has changed. */
+    private void discardProbeResults(IpAddress ip) {
+        refused.remove(ip);
+        probes.forgetIfOver(ip);
+        forget(ip);
     }
 
     /** Forgets a Service that this node does not announce. */
     void release(String service) {
         probes.release(service);
         release(service, refused, this::forget);
-        release(service, onNextHop, ip -> notices.accept(new Notice.ConflictEnded(ip, false)));
+        release(service, onDefaultGateway, ip -> notices.accept(new Notice.ConflictEnded(ip, false)));
     }
 
     private static void release(String service, Map<IpAddress, Set<String>> byIp, Consumer<IpAddress> onLast) {

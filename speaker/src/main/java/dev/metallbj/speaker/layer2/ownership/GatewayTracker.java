@@ -7,32 +7,50 @@ import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.meta.MemberMeta.GatewayDigests;
 import dev.metallbj.speaker.netlink.Gateways;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Tracks the addresses of the nodes' gateways, which no speaker may claim (behaviour 7.4). Not every node has a route
- * through every gateway, so speakers gossip those that are in a pool. Owned by the announcer's loop thread.
+ * Tracks the addresses of the nodes' next hops (behaviour 7.4). Not every node has every route, so speakers
+ * gossip those that are in a pool. Owned by the announcer's loop thread.
  */
 final class GatewayTracker {
     private static final int MAX_CLAIMED_BY_ROUTER = 32;
 
+    /**
+     * A node's route through an IP.
+     *
+     * @param isDefault whether the IP is withheld without a probe. Any other route may lead to a Service on purpose
+     */
+    record Route(String node, boolean isDefault) {}
+
+    private final String node;
     private final Consumer<Notice> notices;
 
     /** The IPv6 addresses that a router has advertised as its own, and that no speaker has claimed since. */
     private final SequencedSet<IpAddress> claimedByRouter = new LinkedHashSet<>();
 
-    private Set<IpAddress> own = Set.of();
-    private Set<IpAddress> inPools = Set.of();
-    private Set<Integer> gossiped = Set.of();
-    private Set<Integer> gossipedClaims = Set.of();
+    /** The routes of all nodes, by the digest of the next hop. */
+    private final Map<Integer, Route> routes = new HashMap<>();
+
+    private final Set<Integer> gossipedSuspects = new HashSet<>();
+    private final Set<IpAddress> inPools = new HashSet<>();
+    private Set<IpAddress> defaults = Set.of();
+    private Set<IpAddress> defaultsInPools = Set.of();
     private boolean hasLinkLocal;
 
-    GatewayTracker(Consumer<Notice> notices) {
+    GatewayTracker(String node, Consumer<Notice> notices) {
+        this.node = node;
         this.notices = notices;
     }
 
@@ -47,54 +65,63 @@ final class GatewayTracker {
             Config config,
             GroupSnapshot group,
             Predicate<IpAddress> isAssigned) {
-        own = gateways.routers(nodeAddresses);
+        defaults = gateways.defaults();
         hasLinkLocal = gateways.hasLinkLocal();
-        setInPools(own.stream()
-                .filter(ip -> config.poolOf(ip).isPresent() || isAssigned.test(ip))
-                .collect(Collectors.toSet()));
-        // A speaker that is down counts too, because its node may be the only one that uses the gateway.
-        gossiped = group.peers().values().stream()
-                .flatMap(peer -> peer.meta().stream())
-                .flatMap(meta -> meta.gateways().nextHops().stream())
-                .collect(Collectors.toSet());
-        gossipedClaims = group.peers().values().stream()
-                .filter(GroupSnapshot.Peer::isLive)
-                .flatMap(peer -> peer.meta().stream())
-                .flatMap(meta -> meta.gateways().claimed().stream())
-                .collect(Collectors.toSet());
+        inPools.clear();
+        routes.clear();
+        gossipedSuspects.clear();
+        for (IpAddress ip : gateways.nextHops()) {
+            // Many network plugins route Pod traffic through the other nodes.
+            if (!nodeAddresses.contains(ip)) {
+                inPools.add(ip);
+                routes.put(digest(ip), new Route(node, defaults.contains(ip)));
+            }
+        }
+        group.peers().forEach((name, peer) -> peer.meta().ifPresent(meta -> add(name, peer.isLive(), meta.gateways())));
+        removeUnused(config, isAssigned);
+    }
+
+    /** A speaker that is down may only be restarting, so its next hops still need a probe. */
+    private void add(String peer, boolean isLive, GatewayDigests gossiped) {
+        for (int digest : gossiped.nextHops()) {
+            Route route = new Route(peer, isLive && !gossiped.claimed().contains(digest));
+            routes.merge(digest, route, BinaryOperator.maxBy(Comparator.comparing(Route::isDefault)));
+        }
+        if (isLive) {
+            gossipedSuspects.addAll(gossiped.claimed());
+        }
     }
 
     /** Forgets the addresses that are in no pool, and that no Service has any more. */
     void removeUnused(Config config, Predicate<IpAddress> isAssigned) {
-        claimedByRouter.removeIf(ip -> config.poolOf(ip).isEmpty() && !isAssigned.test(ip));
-        if (!inPools.isEmpty()) {
-            setInPools(inPools.stream()
-                    .filter(ip -> config.poolOf(ip).isPresent() || isAssigned.test(ip))
-                    .collect(Collectors.toSet()));
-        }
-    }
-
-    private void setInPools(Set<IpAddress> current) {
-        if (!current.equals(inPools)) {
-            inPools = current;
+        Predicate<IpAddress> isUnused = ip -> config.poolOf(ip).isEmpty() && !isAssigned.test(ip);
+        claimedByRouter.removeIf(isUnused);
+        inPools.removeIf(isUnused);
+        Set<IpAddress> current = inPools.stream().filter(defaults::contains).collect(Collectors.toSet());
+        if (!current.equals(defaultsInPools)) {
+            defaultsInPools = current;
             notices.accept(new Notice.GatewaysInPools(current));
         }
     }
 
-    /** Returns the digests that this speaker gossips. */
+    /** Returns the digests to gossip. Version 0.6.0 probes no next hop, so the first set must have all of them. */
     GatewayDigests digests() {
-        return inPools.isEmpty() && claimedByRouter.isEmpty()
-                ? GatewayDigests.NONE
-                : new GatewayDigests(digests(inPools), digests(claimedByRouter));
+        if (inPools.isEmpty() && claimedByRouter.isEmpty()) {
+            return GatewayDigests.NONE;
+        }
+        Set<IpAddress> suspects = new HashSet<>(inPools);
+        suspects.addAll(claimedByRouter);
+        suspects.removeAll(defaultsInPools);
+        return new GatewayDigests(digests(inPools), digests(suspects));
     }
 
     private static Set<Integer> digests(Set<IpAddress> ips) {
         return ips.stream().map(GatewayTracker::digest).collect(Collectors.toSet());
     }
 
-    /** Returns whether the IP is the next hop of a route on any node. */
-    boolean isNextHop(IpAddress ip) {
-        return own.contains(ip) || !gossiped.isEmpty() && gossiped.contains(digest(ip));
+    /** Returns a route of any node through the IP, preferably a default route. */
+    Optional<Route> routeVia(IpAddress ip) {
+        return routes.isEmpty() ? Optional.empty() : Optional.ofNullable(routes.get(digest(ip)));
     }
 
     /** Returns whether only a probe can show that the IP belongs to a gateway. */
@@ -102,9 +129,11 @@ final class GatewayTracker {
         return hasLinkLocal && !ip.isV4();
     }
 
-    /** Returns whether any live speaker has heard a router claim the IP. A new speaker has not heard it yet. */
+    /** Returns whether the IP is a next hop, or any live speaker has heard a router claim it. */
     boolean isSuspect(IpAddress ip) {
-        return isClaimedByRouter(ip) || !ip.isV4() && !gossipedClaims.isEmpty() && gossipedClaims.contains(digest(ip));
+        return isClaimedByRouter(ip)
+                || routeVia(ip).isPresent()
+                || !gossipedSuspects.isEmpty() && gossipedSuspects.contains(digest(ip));
     }
 
     /** Returns whether this speaker has heard a router claim the IP. */

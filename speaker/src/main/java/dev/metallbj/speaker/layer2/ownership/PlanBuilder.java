@@ -68,7 +68,7 @@ final class PlanBuilder {
                         .distinct()
                         .filter(ip -> !context.open.hasAny(ip.family(), service.allowed))
                         .toList();
-        if (held.isEmpty() || !owner.equals(node) || view.isLeftOutOn(owner)) {
+        if (held.isEmpty() || view.isLeftOutOn(owner)) {
             foreign.release(service.name);
         }
         if (held.isEmpty()) {
@@ -169,7 +169,7 @@ final class PlanBuilder {
         List<IpAddress> ips = new ArrayList<>(2);
         Set<IpAddress> releasing = new HashSet<>();
         held.forEach((ip, state) -> {
-            if (owner.equals(node) ? admits(service, ip, current, now) : !foreign.isGateway(ip)) {
+            if (!owner.equals(node) && !foreign.isGateway(ip) || admits(service, ip, current, now)) {
                 ips.add(ip);
                 if (state instanceof Ownership.Releasing each && now - each.since() < OwnershipRules.RECLAIM_DELAY) {
                     releasing.add(ip);

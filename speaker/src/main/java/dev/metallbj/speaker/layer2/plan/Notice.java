@@ -67,10 +67,10 @@ public sealed interface Notice {
      */
     record AddressConflict(Set<String> services, Claim claim, boolean refused) implements Notice {}
 
-    /** This node does not announce the Service's IP, because it is the next hop of a route on some node. */
-    record GatewayRefused(String service, IpAddress ip) implements Notice {}
+    /** This node does not announce the Service's IP, because it is the next hop of a route on {@code node}. */
+    record GatewayRefused(String service, IpAddress ip, String node, boolean isDefault) implements Notice {}
 
-    /** The gateways of this node that are in a pool have changed. */
+    /** The default gateways of this node that are in a pool have changed. */
     record GatewaysInPools(Set<IpAddress> ips) implements Notice {}
 
     /**

@@ -148,7 +148,7 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
     }
 
     private void write(Notice.GatewayRefused refused) {
-        String message = Gateways.refusal(refused.ip(), node);
+        String message = Gateways.routeRefusal(refused.ip(), refused.node(), refused.isDefault());
         log.atWarn()
                 .addKeyValue("event", LogEvent.ADDRESS_CONFLICT)
                 .addKeyValue("ip", refused.ip().toString())
@@ -162,8 +162,9 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
     private String describe(AddressConflict conflict) {
         Claim claim = conflict.claim();
         if (claim.isFromRouter() && conflict.refused()) {
-            return "an IPv6 router (MAC " + claim.mac() + " on interface " + claim.interfaceName() + ") has replied: "
-                    + Gateways.refusal(claim.ip(), node);
+            return Gateways.refusal(
+                    claim.ip(),
+                    "an IPv6 router with MAC " + claim.mac() + " replies on interface " + claim.interfaceName());
         }
         return "another host (MAC "
                 + claim.mac()
@@ -174,8 +175,10 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
                 + ": node \""
                 + node
                 + "\" "
-                + (conflict.refused() ? "does not announce it until the conflict ends" : "announces it anyway")
-                + " (--on-conflict); give that host a different address, or remove this IP from the pool, which"
+                + (conflict.refused()
+                        ? "does not announce it until the conflict ends"
+                        : "announces it anyway (--on-conflict)")
+                + "; give that host a different address, or remove this IP from the pool, which"
                 + " gives the Service another IP";
     }
 

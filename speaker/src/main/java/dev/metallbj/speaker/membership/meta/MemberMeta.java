@@ -55,7 +55,8 @@ public record MemberMeta(
      * The gateway addresses that a speaker knows first-hand, as digests from {@link NetworkDigest#of}.
      *
      * @param nextHops the next hops of its node's routes
-     * @param claimed the IPv6 addresses that a router has advertised as its own, and may have given up since
+     * @param claimed the addresses that need a probe: the next hops that are not default gateways, and the IPv6
+     *     addresses that a router has advertised as its own
      */
     public record GatewayDigests(Set<Integer> nextHops, Set<Integer> claimed) {
         public static final GatewayDigests NONE = new GatewayDigests(Set.of(), Set.of());

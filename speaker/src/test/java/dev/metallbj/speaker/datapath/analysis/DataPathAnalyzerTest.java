@@ -32,7 +32,7 @@ class DataPathAnalyzerTest {
             new LocalAddress("eth0", UP_BROADCAST, IpAddress.parse("198.51.100.11"), 24, false)));
     private final Map<String, KernelSettings> settings =
             new HashMap<>(Map.of("eth0", new KernelSettings(0, 0), "eth1", new KernelSettings(0, 0)));
-    private KernelRoutes routes = new KernelRoutes("eth0", List.of(), Set.of());
+    private KernelRoutes routes = new KernelRoutes("eth0", List.of(), Set.of(), Set.of());
     private Interfaces advertised = Interfaces.ALL;
     private Pool pool = pool("198.51.100.192/26");
 
@@ -106,11 +106,11 @@ class DataPathAnalyzerTest {
         pool = pool("192.0.2.192/26");
         settings.put("eth1", new KernelSettings(0, 1));
         assertEquals(List.of("reverse_path_filter eth1"), keys());
-        routes = new KernelRoutes("eth1", List.of(), Set.of());
+        routes = new KernelRoutes("eth1", List.of(), Set.of(), Set.of());
         assertEquals(List.of(), keys());
         routes = KernelRoutes.NONE;
         assertEquals(List.of(), keys(), "there is no default route");
-        routes = new KernelRoutes("eth0", List.of(), Set.of());
+        routes = new KernelRoutes("eth0", List.of(), Set.of(), Set.of());
         settings.put("eth1", new KernelSettings(0, 2));
         assertEquals(List.of(), keys(), "loose");
     }
@@ -122,6 +122,7 @@ class DataPathAnalyzerTest {
         routes = new KernelRoutes(
                 "eth0",
                 List.of(new KernelRoutes.OnLink("eth0", Cidr.containing(IpAddress.parse("203.0.113.0"), 24))),
+                Set.of(),
                 Set.of());
         assertEquals(List.of(), keys(), "an on-link route covers the pool");
         advertised = Interfaces.named(Set.of("eth1"));
@@ -141,7 +142,7 @@ class DataPathAnalyzerTest {
                 "eth1\t00000000\t016433C6\t0003\t0\t0\t200\t00000000\t0\t0\t0",
                 "eth0\t00000000\t016433C6\t0003\t0\t0\t100\t00000000\t0\t0\t0",
                 "eth0\t006433C6\t00000000\t0001\t0\t0\t0\t00FFFFFF\t0\t0\t0",
-                "eth1\t000200C0\t016433C6\t0003\t0\t0\t0\t00FFFFFF\t0\t0\t0",
+                "eth1\t000200C0\t026433C6\t0003\t0\t0\t0\t00FFFFFF\t0\t0\t0",
                 "*\t007100CB\t00000000\t0201\t0\t0\t0\t00FFFFFF\t0\t0\t0",
                 "broken",
                 "eth0\tzz\t0\t0001\t0\t0\tx\ty\t0\t0\t0");
@@ -151,7 +152,9 @@ class DataPathAnalyzerTest {
                         List.of(
                                 new KernelRoutes.OnLink("eth1", new Cidr(IpAddress.parse("198.51.100.1"), 32)),
                                 new KernelRoutes.OnLink("eth0", new Cidr(IpAddress.parse("198.51.100.1"), 32)),
-                                new KernelRoutes.OnLink("eth0", Cidr.containing(IpAddress.parse("198.51.100.0"), 24))),
+                                new KernelRoutes.OnLink("eth0", Cidr.containing(IpAddress.parse("198.51.100.0"), 24)),
+                                new KernelRoutes.OnLink("eth1", new Cidr(IpAddress.parse("198.51.100.2"), 32))),
+                        Set.of(IpAddress.parse("198.51.100.1"), IpAddress.parse("198.51.100.2")),
                         Set.of(IpAddress.parse("198.51.100.1"))),
                 KernelRoutes.parse(lines, ByteOrder.LITTLE_ENDIAN));
         assertEquals(
@@ -170,7 +173,14 @@ class DataPathAnalyzerTest {
                 line.formatted("20010db8000300000000000000000000", "40", none, "00200200", "lo"),
                 line.formatted(none, "00", none, "00000001", "tun0"),
                 line.formatted("zz", "40", none, "00000001", "eth0"),
+                line.formatted(
+                        "20010db8000400000000000000000000",
+                        "40",
+                        "20010db8000200000000000000000004",
+                        "00000003",
+                        "eth1"),
                 "broken"));
+        assertEquals(Set.of(IpAddress.parse("2001:db8:2::1")), parsed.defaultGateways());
         assertEquals(
                 List.of(Set.of("eth0"), Set.of("eth1"), Set.of(), Set.of()),
                 Stream.of("2001:db8:1::9", "2001:db8:2::1", "2001:db8:2::2", "2001:db8:3::1")
@@ -196,7 +206,7 @@ class DataPathAnalyzerTest {
                         "node-a",
                         announced,
                         others,
-                        new KernelRoutes("", List.of(new KernelRoutes.OnLink("eth0", subnet)), Set.of())));
+                        new KernelRoutes("", List.of(new KernelRoutes.OnLink("eth0", subnet)), Set.of(), Set.of())));
     }
 
     private void ignoreArp(int value) {
