@@ -34,6 +34,9 @@ class GatewayBridgeIT {
      * The bridge has the name that the guide uses for the public interface, and the MAC address of its uplink. The
      * database server needs a writable {@code /tmp}. Open vSwitch 3.1 counts no CPUs during the first 10 s after boot,
      * and a switch daemon that starts then creates no thread to receive packets.
+     *
+     * <p>The guest's NIC has no carrier to lose, so the uplinks lead to the ports {@code p0} and {@code p1} of a switch
+     * in the guest. They are VLANs, which the speaker can tell from a Pod's veth.
      */
     private static final String DEVICES = """
             modprobe --all openvswitch overlay
@@ -44,7 +47,13 @@ class GatewayBridgeIT {
             ip netns exec node sysctl -q net.ipv6.conf.default.accept_dad=0
             ip link set vec0 netns node name eth0 address NODE_MAC up && node link set lo up
             node address add NODE_V4/24 dev eth0
-            ip link set vec1 netns node name uplink address PUBLIC_MAC up
+            ip link add switch up type bridge vlan_filtering 1 mcast_snooping 0
+            ip link set vec1 master switch up && bridge vlan add dev vec1 vid 20 pvid untagged
+            for i in 0 1; do ip link add p$i master switch up type veth peer name veth$i netns node; done
+            for i in 0 1; do bridge vlan add dev p$i vid 20 && node link set veth$i up; done
+            node link add link veth0 name uplink address PUBLIC_MAC up type vlan id 20
+            node link add link veth1 name spare type vlan id 20
+            node link add pod_h up type veth peer name pod netns 1 && ip link set pod up
             ovs ovsdb-tool create /run/conf.db OVS_ROOT/usr/share/openvswitch/vswitch.ovsschema
             mkdir /run/upper /run/work
             overlay='mount -t overlay -o lowerdir=/tmp,upperdir=/run/upper,workdir=/run/work none /tmp && exec "$@"'
@@ -52,6 +61,7 @@ class GatewayBridgeIT {
             while [ "$(cut -d . -f 1 /proc/uptime)" -le 10 ]; do sleep 0.2; done
             ovs ovs-vsctl --no-wait init && ovs ovs-vswitchd --detach
             ovs ovs-vsctl add-br ens3 -- set bridge ens3 other-config:hwaddr=PUBLIC_MAC -- add-port ens3 uplink
+            ovs ovs-vsctl add-br br-int -- add-port br-int pod_h
             node link set ens3 up
             node -details link show ens3 | grep -qw openvswitch
             node route add VISITOR dev ens3
@@ -74,6 +84,7 @@ class GatewayBridgeIT {
     private Lab lab;
 
     private ClientHost visitor;
+    private LinuxGuest guest;
     private GuestCluster cluster;
 
     @BeforeEach
@@ -89,7 +100,7 @@ class GatewayBridgeIT {
             host.namespace().ip("addr", "flush", "dev", PUBLIC_INTERFACE, "scope", "global");
         }
         LabNode guestNode = lab.nodes().getFirst();
-        LinuxGuest guest = new LinuxGuest(lab, guestNode, uml);
+        guest = new LinuxGuest(lab, guestNode, uml);
         guest.run(DEVICES.replace("NODE_MAC", guestNode.addresses().mac())
                 .replace("NODE_V4", guestNode.addresses().v4())
                 .replace(
@@ -126,6 +137,36 @@ class GatewayBridgeIT {
             cluster.assertStayed(monitor.history(FLOATING_IP), hostNode);
         }
         cluster.assertNoWarningEvents();
+    }
+
+    @Test
+    void theFloatingIpMovesOnlyWhenTheBridgeHasNoUplinkLeft() {
+        LabNode guestNode = lab.nodes().get(0);
+        LabNode hostNode = lab.nodes().get(1);
+        lab.nodes().get(2).setUnschedulable(true);
+        try (ServiceMonitor monitor = ServiceMonitor.start(lab, visitor, DualStackService.PORT)) {
+            moveTo(guestNode, monitor);
+            guest.run("ip link set p0 down");
+            cluster.awaitAnnouncement(monitor, FLOATING_IP, hostNode);
+
+            guest.run("""
+                    ovs ovs-vsctl del-port uplink -- add-bond ens3 bond0 uplink spare
+                    node link set spare up && ip link set p0 up
+                    """);
+            cluster.settle();
+            moveTo(guestNode, monitor);
+            guest.run("ip link set p0 down");
+            cluster.settle();
+            assertGuestIsReachable("after the bond has lost the member with the bridge's MAC address");
+            cluster.assertStayed(monitor.history(FLOATING_IP), guestNode);
+
+            guest.run("ovs ovs-vsctl del-port bond0 -- add-port ens3 uplink -- add-port ens3 spare");
+            cluster.settle();
+            assertGuestIsReachable("through the bridge's second NIC");
+
+            guest.run("ip link set p1 down");
+            cluster.awaitAnnouncement(monitor, FLOATING_IP, hostNode);
+        }
     }
 
     private void moveTo(LabNode node, ServiceMonitor monitor) {

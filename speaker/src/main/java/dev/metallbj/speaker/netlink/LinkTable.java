@@ -19,10 +19,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the node's interfaces and addresses from netlink messages. For excluded interfaces, only the addresses matter.
- * Does no I/O and is not thread-safe.
+ * Builds the node's interfaces and addresses from netlink messages. Does no I/O and is not thread-safe.
  */
 public final class LinkTable {
+    private static final String OPEN_VSWITCH = "openvswitch";
+
+    /** The kinds of Open vSwitch ports that lead to Pods, virtual machines and overlay networks. */
+    private static final Set<String> WORKLOAD_PORTS = Set.of("veth", "tun", "geneve", "vxlan");
+
     private record Row(LinkState state, boolean excluded, int listing) {}
 
     /** An interface can have the same IPv4 address with several prefix lengths, each added and removed separately. */
@@ -53,15 +57,19 @@ public final class LinkTable {
     }
 
     private boolean isRelevant(@Nullable Row before, Row now) {
-        boolean seen = !now.excluded || before != null && !before.excluded || addresses.containsKey(now.state.index());
+        boolean seen = affectsLinks(now) || affectsLinks(before) || addresses.containsKey(now.state.index());
         return seen && (before == null || !before.state.equals(now.state));
+    }
+
+    private boolean affectsLinks(@Nullable Row row) {
+        return row != null && (!row.excluded || isOpenVswitchPort(row.state));
     }
 
     /** Removes an interface and its addresses. */
     void removeLink(int index) {
         Row before = links.remove(index);
         boolean hadAddresses = addresses.remove(index) != null;
-        changed |= hadAddresses || before != null && !before.excluded;
+        changed |= hadAddresses || affectsLinks(before);
     }
 
     public void put(AddressState state) {
@@ -158,11 +166,39 @@ public final class LinkTable {
                         state.name(),
                         mac,
                         state.flags(),
-                        state.hasCarrier(),
+                        state.hasCarrier() && !hasLostUplink(state),
                         state.master() != 0,
                         state.isEthernet(),
                         linkLocal(state.index()),
                         networks(state.index())));
+    }
+
+    /**
+     * An Open vSwitch bridge keeps its carrier when its NIC loses it, and the interface check needs a subnet. The NIC
+     * is the port that has the bridge's MAC address. The kernel does not know which ports form a bridge or a bond, so
+     * any other NIC with carrier may be an uplink too.
+     */
+    private boolean hasLostUplink(LinkState bridge) {
+        if (!bridge.kind().equals(OPEN_VSWITCH) || !networks(bridge.index()).isEmpty()) {
+            return false;
+        }
+        List<LinkState> ports = links.values().stream()
+                .map(Row::state)
+                .filter(this::isOpenVswitchPort)
+                .toList();
+        Set<String> nicKinds = ports.stream()
+                .filter(port -> port.mac().equals(bridge.mac()))
+                .map(LinkState::kind)
+                .collect(Collectors.toSet());
+        return !nicKinds.isEmpty()
+                && ports.stream()
+                        .filter(port -> nicKinds.contains(port.kind()) || !WORKLOAD_PORTS.contains(port.kind()))
+                        .noneMatch(LinkState::hasCarrier);
+    }
+
+    private boolean isOpenVswitchPort(LinkState state) {
+        Row master = links.get(state.master());
+        return master != null && master.state.kind().equals(OPEN_VSWITCH);
     }
 
     private Stream<AddressState> addressesOf(int index) {

@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LinkTableTest {
     private static final int UP_BROADCAST = 0x3;
@@ -48,7 +50,7 @@ class LinkTableTest {
 
     @Test
     void omitsAnInterfaceWithoutASixByteAddress() {
-        table.put(new LinkState(5, "ib0", 32, UP_BROADCAST, Optional.empty(), OPER_UP, true, 0, 0));
+        table.put(new LinkState(5, "ib0", 32, UP_BROADCAST, Optional.empty(), OPER_UP, true, 0, 0, ""));
         assertEquals(List.of(), table.snapshot().links().all());
     }
 
@@ -120,7 +122,7 @@ class LinkTableTest {
 
     @Test
     void localAddressesIncludeExcludedInterfaces() {
-        table.put(new LinkState(1, "lo", 772, 0x9, Optional.of(MacAddress.ZERO), 0, true, 0, 0));
+        table.put(new LinkState(1, "lo", 772, 0x9, Optional.of(MacAddress.ZERO), 0, true, 0, 0, ""));
         table.put(eth(7, "eth0"));
         table.put(address(7, "198.51.100.7", 0));
         table.put(address(7, "2001:db8::7", DADFAILED));
@@ -192,6 +194,52 @@ class LinkTableTest {
         assertFalse(table.takeChanged(), "an identical listing is not a change");
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(textBlock = """
+            # case, kind of the bridge, of its NIC, of a port with carrier, whether the bridge stays up
+            a Pod,                          openvswitch, '',   veth,   false
+            an overlay network,             openvswitch, '',   geneve, false
+            a Linux bond as the NIC,        openvswitch, bond, tun,    false
+            a bond member or a second NIC,  openvswitch, '',   '',     true
+            a second uplink on a VLAN,      openvswitch, '',   vlan,   true
+            a bond of a node in a container, openvswitch, veth, veth,  true
+            a Linux bridge,                 bridge,      '',   veth,   true
+            """)
+    void aBridgeIsDownOnlyIfNoPortCanBeItsUplink(String name, String bridge, String nic, String port, boolean staysUp) {
+        addBridge(bridge);
+        table.put(device(4, "port0", port, 4, true, 1));
+        for (boolean hasCarrier : List.of(true, false, true)) {
+            table.put(device(3, "dummy-excluded", nic, 2, hasCarrier, 1));
+            assertTrue(table.takeChanged());
+            assertEquals(hasCarrier || staysUp, isBridgeUp(), name);
+        }
+    }
+
+    @Test
+    void aBridgeWithoutAKnownNicOrWithASubnetKeepsItsCarrier() {
+        addBridge("openvswitch");
+        table.put(device(3, "eth1", "", 3, false, 1));
+        assertTrue(isBridgeUp());
+        table.put(device(3, "eth1", "", 2, false, 1));
+        assertFalse(isBridgeUp());
+        table.put(address(2, "198.51.100.7", 0));
+        assertTrue(isBridgeUp());
+    }
+
+    private void addBridge(String kind) {
+        table.put(device(1, "ovs-system", "openvswitch", 1, false, 0));
+        table.put(device(2, "br-provider", kind, 2, true, 0));
+    }
+
+    private boolean isBridgeUp() {
+        return table.snapshot().links().byName("br-provider").orElseThrow().isUp();
+    }
+
+    private static LinkState device(int index, String name, String kind, int mac, boolean carrier, int master) {
+        return new LinkState(
+                index, name, ETHER, UP_BROADCAST, Optional.of(new MacAddress(mac)), 0, carrier, 0, master, kind);
+    }
+
     private Optional<IpAddress> linkLocal() {
         return table.snapshot().links().byName("eth0").orElseThrow().linkLocal();
     }
@@ -202,7 +250,7 @@ class LinkTableTest {
 
     private static LinkState state(int index, String name, int flags, int type, int operstate, int master) {
         MacAddress mac = new MacAddress(0x0200_5e10_0000L + index);
-        return new LinkState(index, name, type, flags, Optional.of(mac), operstate, true, 0, master);
+        return new LinkState(index, name, type, flags, Optional.of(mac), operstate, true, 0, master, "");
     }
 
     private static AddressState address(int index, String ip, int flags) {

@@ -78,6 +78,11 @@ final class AttributeReader {
         return bytes.getInt(valueOffset);
     }
 
+    /** Returns a reader for the attributes in the value. */
+    AttributeReader nested() {
+        return new AttributeReader(bytes, valueOffset, valueOffset + valueLength);
+    }
+
     /** Returns a copy of the value. */
     byte[] bytes() {
         byte[] copy = new byte[valueLength];

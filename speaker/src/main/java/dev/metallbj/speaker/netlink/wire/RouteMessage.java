@@ -19,6 +19,7 @@ public sealed interface RouteMessage {
      * @param carrier false if the driver reports no carrier; it changes before {@code operstate} does
      * @param carrierChanges the unsigned number of carrier changes
      * @param master the index of the bridge, bond or similar device that it is a port of, or 0 for none
+     * @param kind the type of a virtual device, such as {@code veth}; empty for a NIC
      */
     record LinkState(
             int index,
@@ -29,7 +30,8 @@ public sealed interface RouteMessage {
             int operstate,
             boolean carrier,
             int carrierChanges,
-            int master)
+            int master,
+            String kind)
             implements RouteMessage {
         private static final int ARPHRD_ETHER = 1;
         private static final int NOT_PRESENT = 1;

@@ -38,6 +38,8 @@ public final class RouteMessageDecoder {
     static final int IFLA_IFNAME = 3;
     private static final int IFLA_MASTER = 10;
     private static final int IFLA_OPERSTATE = 16;
+    private static final int IFLA_LINKINFO = 18;
+    private static final int IFLA_INFO_KIND = 1;
     private static final int IFLA_CARRIER = 33;
     private static final int IFLA_CARRIER_CHANGES = 35;
     static final int MAX_NAME_LENGTH = 15;
@@ -135,6 +137,7 @@ public final class RouteMessageDecoder {
         boolean carrier = true;
         int changes = 0;
         int master = 0;
+        String kind = "";
         AttributeReader attributes = new AttributeReader(bytes, body + LINK_LENGTH, end);
         while (attributes.next()) {
             switch (attributes.type()) {
@@ -144,6 +147,7 @@ public final class RouteMessageDecoder {
                 case IFLA_CARRIER -> carrier = attributes.u8() != 0;
                 case IFLA_CARRIER_CHANGES -> changes = attributes.u32();
                 case IFLA_MASTER -> master = attributes.u32();
+                case IFLA_LINKINFO -> kind = readKind(attributes.nested());
                 default -> {
                     // Ignore statistics, other kinds of addresses and so on.
                 }
@@ -155,9 +159,19 @@ public final class RouteMessageDecoder {
         if (!name.isEmpty()) { // wireless drivers send events as messages of this type without a name
             int type = bytes.getShort(body + 2) & 0xffff;
             int flags = bytes.getInt(body + 8);
-            sink.accept(new RouteMessage.LinkState(index, name, type, flags, mac, operstate, carrier, changes, master));
+            sink.accept(new RouteMessage.LinkState(
+                    index, name, type, flags, mac, operstate, carrier, changes, master, kind));
         }
         return true;
+    }
+
+    private static String readKind(AttributeReader linkInfo) {
+        while (linkInfo.next()) {
+            if (linkInfo.type() == IFLA_INFO_KIND) {
+                return readName(linkInfo);
+            }
+        }
+        return "";
     }
 
     private static boolean readAddress(
