@@ -6,6 +6,7 @@ import dev.metallbj.controller.allocator.ServicePort;
 import dev.metallbj.crd.ConfigParser;
 import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.crd.ParsedConfig;
+import dev.metallbj.runtime.kubernetes.model.Service;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,15 +23,24 @@ public final class VectorFile {
 
     /** Returns a step's pools, or empty if they are not a valid configuration. */
     public static Optional<List<Pool>> pools(JsonNode step) {
+        return ConfigParser.parse(poolResources(step), List.of()) instanceof ParsedConfig.Valid valid
+                ? Optional.of(valid.config().pools())
+                : Optional.empty();
+    }
+
+    public static List<IPAddressPool> poolResources(JsonNode step) {
         List<IPAddressPool> resources = new ArrayList<>();
         for (JsonNode pool : step.path("pools")) {
             Map<String, Object> resource =
                     Map.of("metadata", Map.of("name", pool.get("name").asText()), "spec", pool.get("spec"));
             resources.add(SERIALIZATION.convertValue(resource, IPAddressPool.class));
         }
-        return ConfigParser.parse(resources, List.of()) instanceof ParsedConfig.Valid valid
-                ? Optional.of(valid.config().pools())
-                : Optional.empty();
+        return resources;
+    }
+
+    /** Converts a Service, whose metadata and spec are in one object. */
+    public static Service service(JsonNode fields) {
+        return SERIALIZATION.convertValue(Map.of("metadata", fields, "spec", fields), Service.class);
     }
 
     public static Map<String, Map<String, String>> namespaces(JsonNode step) {

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.service.plan.ServicePlanner;
+import dev.metallbj.controller.service.request.ParsedAddresses;
 import dev.metallbj.controller.service.request.RequestedAddresses;
 import dev.metallbj.controller.service.request.ServiceView;
 import dev.metallbj.controller.service.request.ServiceViews;
@@ -67,18 +69,24 @@ final class AllocationInvariants {
 
     void serviceStored(ServiceKey key) {
         services.remove(key);
-        cluster.services.get(key).map(ServiceViews::of).ifPresent(service -> {
-            services.put(key, service);
-            versions.add(service);
-            modified.add(service.uid());
-            undisturbed.computeIfPresent(
-                    service.uid(), (_, before) -> before.ingress().equals(service.ingress()) ? before : null);
-            if (service.isRestored()) {
-                String history = service.state().historyAnnotation().orElseThrow();
-                restorable.put(key, history.endsWith(",for=" + key) ? List.of(history.split(",")) : List.of());
-            }
-        });
-        recordCauses();
+        cluster.services
+                .get(key)
+                .map(ServiceViews::of)
+                .filter(service ->
+                        !service.isLoadBalancer() || service.loadBalancerClass().equals(cluster.lbClass))
+                .ifPresent(service -> {
+                    services.put(key, service);
+                    versions.add(service);
+                    modified.add(service.uid());
+                    undisturbed.computeIfPresent(
+                            service.uid(), (_, before) -> before.ingress().equals(service.ingress()) ? before : null);
+                    if (service.isRestored()) {
+                        String history = service.state().historyAnnotation().orElseThrow();
+                        restorable.put(key, history.endsWith(",for=" + key) ? List.of(history.split(",")) : List.of());
+                    }
+                    recordCauses(service);
+                    service.ingress().forEach(ip -> otherHolders(service, ip).forEach(this::recordCauses));
+                });
     }
 
     void poolsStored() {
@@ -92,7 +100,7 @@ final class AllocationInvariants {
             deletions.removeIf(deletion -> exists(deletion.pool().name(), validPools));
             configurations.add(validPools);
         }
-        recordCauses();
+        services.values().forEach(this::recordCauses);
     }
 
     /** Conditions that another client has removed are lost together with the process that remembers them. */
@@ -155,8 +163,12 @@ final class AllocationInvariants {
         boolean isAllowed = RequestedAddresses.of(service) instanceof RequestedAddresses.Specific specific
                 ? specific.addresses().contains(IpAddress.parse(ip))
                 : pools.stream()
-                        .anyMatch(pool ->
-                                requestedPool.isEmpty() ? pool.autoAssign() : requestedPool.equals(pool.name()));
+                        .anyMatch(pool -> requestedPool.isEmpty()
+                                ? pool.autoAssign()
+                                        || service.annotations()
+                                                .legacyAllocatedFrom()
+                                                .equals(Optional.of(pool.name()))
+                                : requestedPool.equals(pool.name()));
         // MetalLB adds the second IP of a PreferDualStack Service from the pool of the first.
         boolean isSecondFamily = service.ipFamilyPolicy().equals("PreferDualStack")
                 && service.ingress().size() == 2
@@ -168,22 +180,20 @@ final class AllocationInvariants {
                 () -> describe(service) + " may not get " + ip);
     }
 
-    /** Records the earliest time at which the stored objects allow each Service to lose each of its IPs. */
-    private void recordCauses() {
-        for (ServiceView service : services.values()) {
-            for (String ip : service.ingress()) {
-                long earliest = Long.MAX_VALUE;
-                // A Service that requires both families moves to another pool if it cannot replace one IP in its own.
-                for (String other : service.ingress()) {
-                    if (other.equals(ip) || service.ipFamilyPolicy().equals("RequireDualStack")) {
-                        earliest = Math.min(earliest, lossBySharing(service, other));
-                    }
+    /** Records the earliest time at which the stored objects allow the Service to lose each of its IPs. */
+    private void recordCauses(ServiceView service) {
+        for (String ip : service.ingress()) {
+            long earliest = Long.MAX_VALUE;
+            // A Service that requires both families moves to another pool if it cannot replace one IP in its own.
+            for (String other : service.ingress()) {
+                if (other.equals(ip) || service.ipFamilyPolicy().equals("RequireDualStack")) {
+                    earliest = Math.min(earliest, lossBySharing(service, other));
                 }
-                for (List<Pool> pools : configurations) {
-                    earliest = Math.min(earliest, lossByRequestOrPools(service, ip, pools));
-                }
-                earliestLoss.merge(new HeldIp(service.uid(), ip), earliest, Math::min);
             }
+            for (List<Pool> pools : configurations) {
+                earliest = Math.min(earliest, lossByRequestOrPools(service, ip, pools));
+            }
+            earliestLoss.merge(new HeldIp(service.uid(), ip), earliest, Math::min);
         }
     }
 
@@ -208,12 +218,14 @@ final class AllocationInvariants {
 
     private long lossByRequestOrPools(ServiceView service, String ip, List<Pool> pools) {
         long now = cluster.nanoTime();
-        boolean isSingleStack = service.ipFamilyPolicy().equals("SingleStack");
-        if (isSingleStack && !IpAddress.parse(ip).isV4()) {
+        boolean isSingleStack = service.clusterIps().size() == 1;
+        if (!service.isLoadBalancer()
+                || families(service.ingress()).size() != service.ingress().size()
+                || !families(service.clusterIps()).contains(IpAddress.parse(ip).family())) {
             return now;
         }
         if (RequestedAddresses.of(service) instanceof RequestedAddresses.Specific specific
-                && !specific.addresses().equals(List.of(IpAddress.parse(ip)))) {
+                && !specific.addresses().contains(IpAddress.parse(ip))) {
             return now;
         }
         Optional<Pool> pool = poolOf(ip, pools);
@@ -228,6 +240,14 @@ final class AllocationInvariants {
         if (pool.isEmpty()) {
             return Math.min(earliest, lossOutsidePools(ip, pools));
         }
+        Map<String, String> labels =
+                cluster.namespaces.getOrDefault(service.key().namespace(), Map.of());
+        if (pool.get()
+                .serviceAllocation()
+                .filter(only -> !only.matches(service.key().namespace(), labels, service.labels()))
+                .isPresent()) {
+            return now;
+        }
         // Both IPs must come from one pool, and a Service moves to another pool to get or keep both families.
         if (service.ingress().size() == 1 && service.ipFamilyPolicy().equals("RequireDualStack")) {
             return now;
@@ -240,12 +260,12 @@ final class AllocationInvariants {
         return earliest;
     }
 
-    /** The deletion of a pool starts a grace period, but the removal of a range does not. */
+    /** The deletion of a pool starts a grace period, but the removal of a range or a foreign IP does not. */
     private long lossOutsidePools(String ip, List<Pool> pools) {
-        boolean rangeWasRemoved = configurations.stream()
+        List<Pool> previous = configurations.stream()
                 .flatMap(configuration -> poolOf(ip, configuration).stream())
-                .anyMatch(before -> exists(before.name(), pools));
-        return rangeWasRemoved
+                .toList();
+        return previous.isEmpty() || previous.stream().anyMatch(before -> exists(before.name(), pools))
                 ? cluster.nanoTime()
                 : deletions.stream()
                         .filter(deletion -> containsAll(deletion.pool(), List.of(ip)))
@@ -312,7 +332,7 @@ final class AllocationInvariants {
         earliestLoss.clear();
         undisturbed.clear();
         services.values().forEach(service -> undisturbed.put(service.uid(), service));
-        recordCauses();
+        services.values().forEach(this::recordCauses);
     }
 
     private Map<ServiceKey, List<String>> ips() {
@@ -332,7 +352,10 @@ final class AllocationInvariants {
         String key = one.annotations().allowSharedIp();
         return !key.isEmpty()
                 && key.equals(other.annotations().allowSharedIp())
-                && one.externalTrafficPolicy().equals(other.externalTrafficPolicy())
+                // The model has a selector only with the policy Local.
+                && (one.selector().equals(other.selector())
+                        || one.annotations().allowsMixedBackends()
+                                && other.annotations().allowsMixedBackends())
                 && Collections.disjoint(one.ports(), other.ports());
     }
 
@@ -343,6 +366,13 @@ final class AllocationInvariants {
 
     private static boolean containsAll(Pool pool, List<String> ips) {
         return ips.stream().map(IpAddress::parse).allMatch(pool::contains);
+    }
+
+    private static List<IpFamily> families(List<String> ips) {
+        return ParsedAddresses.skipMalformed(ips).stream()
+                .map(IpAddress::family)
+                .distinct()
+                .toList();
     }
 
     private static boolean exists(String name, List<Pool> pools) {

@@ -224,7 +224,8 @@ class AllocationScenariosTest {
         assertTrue(condition.message().contains(pool), condition::message);
         assertTrue(
                 cluster.events.stream()
-                        .anyMatch(event -> event.matches(service + " AllocationFailed: .*" + pool + ".*")),
+                        .anyMatch(event ->
+                                event.toString().matches(service + " Warning AllocationFailed: .*" + pool + ".*")),
                 cluster.events::toString);
     }
 }

@@ -7,9 +7,8 @@ import dev.metallbj.controller.service.request.AssignedCondition;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.controller.service.request.ServiceViews;
 import dev.metallbj.controller.service.request.StoredState;
-import dev.metallbj.controller.service.watch.LatestServiceCache;
 import dev.metallbj.controller.service.write.StatusChange;
-import dev.metallbj.controller.service.write.StatusWriter;
+import dev.metallbj.controller.service.write.StatusWriter.Outcome;
 import dev.metallbj.runtime.kubernetes.model.Condition;
 import dev.metallbj.runtime.kubernetes.model.LoadBalancerIngress;
 import dev.metallbj.runtime.kubernetes.model.Service;
@@ -26,22 +25,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/** An in-memory API server and watch cache that counts writes. The lab's tests use a real API server. */
-final class FakeServiceStore implements LatestServiceCache.Cache, StatusWriter {
+/** An in-memory API server that counts writes. The lab's tests use a real API server. */
+final class FakeServiceStore {
 
-    private final Map<ServiceKey, Service> stored = new ConcurrentHashMap<>();
-    private final Map<ServiceKey, Integer> writes = new ConcurrentHashMap<>();
-    private volatile CountDownLatch stalled = new CountDownLatch(0);
+    private final Map<ServiceKey, Service> stored = new HashMap<>();
+    private final Map<ServiceKey, Integer> writes = new HashMap<>();
     private final AtomicLong versions = new AtomicLong();
     // The model drops the ports of a Service that is not a LoadBalancer.
-    private final Map<ServiceKey, Spec> specs = new ConcurrentHashMap<>();
+    private final Map<ServiceKey, Spec> specs = new HashMap<>();
     private Consumer<ServiceKey> watcher = _ -> {};
 
     /** The fields of a Service's spec that tests edit. */
@@ -94,6 +89,22 @@ final class FakeServiceStore implements LatestServiceCache.Cache, StatusWriter {
         return key;
     }
 
+    /** Creates or updates a Service with these IPs. Its conditions and the controller's annotations stay. */
+    void apply(Service manifest, List<String> ips) {
+        ServiceKey key = ServiceViews.key(manifest);
+        Optional<Service> old = get(key);
+        ObjectMeta metadata = manifest.getMetadata();
+        metadata.setUid(old.map(Service::uid).orElse("uid-" + versions.incrementAndGet()));
+        Map<String, String> annotations = old.isPresent() ? annotations(key) : new HashMap<>();
+        annotations.keySet().retainAll(StoredStateSteps.STORED_ANNOTATIONS);
+        annotations.putAll(manifest.annotations());
+        store(
+                metadata,
+                annotations,
+                manifest.getSpec(),
+                new ServiceStatus(ingress(ips), old.isPresent() ? status(key).conditions() : List.of()));
+    }
+
     /** Replaces all annotations, as an update by the Service's owner does. */
     void annotate(ServiceKey key, Map<String, String> annotations) {
         Service old = get(key).orElseThrow();
@@ -126,15 +137,14 @@ final class FakeServiceStore implements LatestServiceCache.Cache, StatusWriter {
         return Objects.requireNonNull(specs.get(key));
     }
 
-    void setIp(ServiceKey key, String ip) {
-        List<LoadBalancerIngress> ingress = List.of(new LoadBalancerIngress(ip, "", "VIP", List.of()));
-        setStatus(
-                key,
-                new ServiceStatus(new LoadBalancerStatus(ingress), status(key).conditions()));
+    void setIps(ServiceKey key, List<String> ips) {
+        setStatus(key, new ServiceStatus(ingress(ips), status(key).conditions()));
     }
 
-    void removeIps(ServiceKey key) {
-        setStatus(key, new ServiceStatus(LoadBalancerStatus.EMPTY, status(key).conditions()));
+    private static LoadBalancerStatus ingress(List<String> ips) {
+        return new LoadBalancerStatus(ips.stream()
+                .map(ip -> new LoadBalancerIngress(ip, "", "VIP", List.of()))
+                .toList());
     }
 
     void removeConditions(ServiceKey key) {
@@ -198,15 +208,6 @@ final class FakeServiceStore implements LatestServiceCache.Cache, StatusWriter {
         return taken;
     }
 
-    /** Returns the Services that were written since the last call of {@link #takeWrites}. */
-    Set<ServiceKey> written() {
-        return Set.copyOf(writes.keySet());
-    }
-
-    int writesSoFar() {
-        return writes.values().stream().mapToInt(Integer::intValue).sum();
-    }
-
     AssignedCondition condition(ServiceKey key) {
         return ServiceViews.condition(get(key).orElseThrow()).orElseThrow();
     }
@@ -215,32 +216,16 @@ final class FakeServiceStore implements LatestServiceCache.Cache, StatusWriter {
         return ServiceViews.ingress(get(key).orElseThrow());
     }
 
-    @Override
-    public Optional<Service> get(ServiceKey key) {
+    Optional<Service> get(ServiceKey key) {
         return Optional.ofNullable(stored.get(key));
     }
 
-    @Override
-    public List<Service> all() {
+    List<Service> all() {
         return List.copyOf(stored.values());
     }
 
-    /** Blocks all writes until {@link #resume}. */
-    void stall() {
-        stalled = new CountDownLatch(1);
-    }
+    Outcome write(StatusChange change) {
 
-    void resume() {
-        stalled.countDown();
-    }
-
-    @Override
-    public Outcome write(StatusChange change) {
-        try {
-            stalled.await();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
         Service old = stored.get(change.service());
         if (old == null || !old.resourceVersion().equals(change.resourceVersion())) {
             return new Outcome.Outdated();
@@ -261,9 +246,7 @@ final class FakeServiceStore implements LatestServiceCache.Cache, StatusWriter {
                 old.getSpec(),
                 with(
                         new ServiceStatus(
-                                new LoadBalancerStatus(write.ingress().stream()
-                                        .map(ip -> new LoadBalancerIngress(ip, "", "VIP", List.of()))
-                                        .toList()),
+                                ingress(write.ingress()),
                                 write.condition().stream()
                                         .map(condition -> new Condition(
                                                 ServiceStatus.ASSIGNED,

@@ -1,12 +1,11 @@
 package dev.metallbj.controller.service;
 
-import static dev.metallbj.controller.service.plan.PlanFixtures.pool;
+import static dev.metallbj.controller.service.TestPools.pool;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.service.request.AssignedCondition;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -19,27 +18,28 @@ class LegacyConfigHintTest {
             + " IPAddressPool for each of its address-pools, and an L2Advertisement or BGPAdvertisement"
             + " to announce them, in the same namespace.";
 
-    private final FakeServiceStore services = new FakeServiceStore();
-    private final SimulatedController controller = new SimulatedController(services, true);
+    private final SimulatedCluster cluster = new SimulatedCluster(true);
+    private final FakeServiceStore services = cluster.services;
 
     @Test
     void servicesWaitForOneSharedCheckAndFollowItsResult() {
-        controller.pass(Duration.ofHours(1));
-        assertEquals(1, controller.legacyConfigChecks(), "no check is repeated while no Service is pending");
+        cluster.pass(Duration.ofHours(1));
+        assertEquals(1, cluster.legacyConfigChecks, "no check is repeated while no Service is pending");
 
-        controller.setLegacyConfigMap(Optional.of("metallb-system/config"));
+        cluster.legacyConfigMap = Optional.of("metallb-system/config");
         ServiceKey web = services.create("web", 1, Map.of());
         ServiceKey api = services.create("api", 2, Map.of());
-        controller.restart();
-        assertEquals(2, controller.legacyConfigChecks());
+        cluster.restart();
+        cluster.run();
+        assertEquals(2, cluster.legacyConfigChecks);
         assertEquals(Map.of(web, 1, api, 1), services.takeWrites());
         assertEquals(new AssignedCondition(false, "NoPools", HINT), services.condition(web));
         assertEquals(
-                "AllocationFailed: Failed to allocate IP for \"shop/web\": " + HINT,
-                controller.takeEvents().getFirst());
+                "web Warning AllocationFailed: Failed to allocate IP for \"shop/web\": " + HINT,
+                cluster.takeEvents().stream().sorted().toList().getLast());
 
-        controller.setLegacyConfigMap(Optional.empty());
-        controller.pass(Duration.ofSeconds(2));
+        cluster.legacyConfigMap = Optional.empty();
+        cluster.pass(Duration.ofSeconds(2));
         assertEquals(
                 NO_POOL + "Create one in the controller's namespace.",
                 services.condition(api).message());
@@ -47,11 +47,11 @@ class LegacyConfigHintTest {
 
     @Test
     void checksBackOffAndEndWhenAPoolExists() {
-        controller.changed(services.create("web", 1, Map.of()));
-        controller.pass(Duration.ofSeconds(60));
-        assertEquals(5, controller.legacyConfigChecks(), "after 0, 4, 12, 28 and 60 s");
-        controller.setPools(List.of(pool("green", "192.0.2.1/32")));
-        controller.pass(Duration.ofHours(1));
-        assertEquals(6, controller.legacyConfigChecks(), "only the check that was already scheduled");
+        services.create("web", 1, Map.of());
+        cluster.pass(Duration.ofSeconds(60));
+        assertEquals(5, cluster.legacyConfigChecks, "after 0, 4, 12, 28 and 60 s");
+        cluster.setPools(pool("green", "192.0.2.1/32"));
+        cluster.pass(Duration.ofHours(1));
+        assertEquals(6, cluster.legacyConfigChecks, "only the check that was already scheduled");
     }
 }

@@ -1,70 +1,37 @@
 package dev.metallbj.controller.service;
 
-import static dev.metallbj.controller.service.plan.PlanFixtures.pool;
+import static dev.metallbj.controller.service.SimulatedCluster.nodes;
+import static dev.metallbj.controller.service.TestPools.pool;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.config.Config;
 import dev.metallbj.config.HomeNode;
-import dev.metallbj.config.Layer2Advertisement;
-import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.ServiceKey;
-import dev.metallbj.controller.placement.choice.Announcers;
-import dev.metallbj.controller.placement.choice.NodeFacts;
-import dev.metallbj.controller.service.plan.PlanFixtures;
-import dev.metallbj.controller.service.plan.ServicePlanner;
-import dev.metallbj.controller.service.pool.PoolConfiguration;
-import dev.metallbj.controller.service.report.AssignmentReporter;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.controller.service.request.StoredState;
-import dev.metallbj.controller.service.state.HomePlanner;
-import dev.metallbj.controller.service.thread.ReconcilerThread;
+import dev.metallbj.crd.IPAddressPool;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.FutureTask;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests how the real loop chooses and stores home nodes, with a fake API server that completes writes immediately. */
+/** Tests how the real loop chooses and stores home nodes. */
 class ServiceHomesTest {
-    private static final Layer2Advertisement FOR_ALL =
-            new Layer2Advertisement("all", List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
     private static final Map<String, String> POOL_ONLY = Map.of(ServiceAnnotations.ALLOCATED_FROM, "green");
 
-    private final FakeServiceStore services = new FakeServiceStore();
-    private final ConcurrentLinkedQueue<String> events = new ConcurrentLinkedQueue<>();
-    private final ReconcilerThread thread = new ReconcilerThread();
-    private Optional<Announcers> announcers = nodes("a", "b", "c");
-    private boolean annotationCopies = true;
-    private AssignmentLoop loop = loop();
+    private final SimulatedCluster cluster = new SimulatedCluster(true);
+    private final FakeServiceStore services = cluster.services;
 
-    private AssignmentLoop loop() {
-        return new AssignmentLoop(
-                "",
-                ServicePlanner.GRACE_PERIOD,
-                annotationCopies,
-                services,
-                new HomePlanner.ClusterInputs(() -> announcers, services::revision),
-                then -> thread.execute(() -> then.accept(Optional.empty())),
-                thread,
-                Runnable::run,
-                services,
-                new AssignmentReporter(
-                        (about, type, reason, message) -> events.add(about.name() + " " + reason + ": " + message)),
-                () -> 0.5,
-                () -> {});
-    }
-
-    @AfterEach
-    void stop() {
-        thread.close();
+    /** The first pools start it again, so that it finds the Services that a test has created. */
+    @BeforeEach
+    void stopController() {
+        cluster.stop();
+        cluster.announcers = nodes("a", "b", "c");
     }
 
     @Test
@@ -75,18 +42,18 @@ class ServiceHomesTest {
         Map<ServiceKey, Integer> writes = services.takeWrites();
         assertEquals(9, writes.size());
         assertTrue(writes.values().stream().allMatch(count -> count == 1), writes::toString);
-        keys.forEach(this::reconcile);
+        cluster.reconcileAll();
         assertEquals(Map.of(), services.takeWrites());
     }
 
     @Test
     void noHomeNodeIsChosenWhileTheAnnouncersAreUnknown() {
-        announcers = Optional.empty();
+        cluster.announcers = Optional.empty();
         List<ServiceKey> keys = create(1);
         configure();
         assertEquals("", home(keys.getFirst()));
-        announcers = nodes("a");
-        reconcile(keys.getFirst());
+        cluster.announcers = nodes("a");
+        cluster.reconcileAll();
         assertEquals("", home(keys.getFirst()), "it waits for its announcer to be confirmed");
         correct(keys.getFirst(), "b");
         assertTrue(home(keys.getFirst()).startsWith("b@"));
@@ -97,9 +64,8 @@ class ServiceHomesTest {
         ServiceKey web = create(1).getFirst();
         configure();
         assertTrue(HomeNode.parse(home(web), 0).isPresent());
-        on(() -> loop.configure(PoolConfiguration.of(new Config(List.of(), List.of()))));
-        on(() -> loop.writes().close());
-        loop = loop();
+        cluster.setPools();
+        cluster.stop();
         annotate(web, Map.of("metallb.io/loadBalancerIPs", "203.0.113.1"));
         configure();
         assertEquals(List.of(), services.ips(web));
@@ -113,20 +79,20 @@ class ServiceHomesTest {
         ServiceKey first = services.create("first", 1, shares);
         configure();
         String node = node(first);
-        create(4).forEach(this::reconcile);
+        create(4);
+        cluster.run();
         ServiceKey second = services.create("second", 2, shares, 81);
-        reconcile(second);
+        cluster.run();
         assertEquals(node, node(second));
 
         String other = node.equals("a") ? "b" : "a";
         annotate(second, "metallb.io/home", other);
-        reconcile(second);
+        cluster.run();
         assertEquals(other, node(second));
         assertEquals(other, node(first), "the other Service on the IP follows");
 
-        services.delete(second);
-        on(() -> loop.changed(second));
-        reconcile(first);
+        cluster.delete(second);
+        cluster.reconcileAll();
         assertEquals(other, node(first));
     }
 
@@ -138,10 +104,10 @@ class ServiceHomesTest {
 
         annotate(web, "metallb.io/home", "b");
         String revision = services.get(web).orElseThrow().resourceVersion();
-        reconcile(web);
+        cluster.reconcileAll();
         assertEquals("b@" + revision, home(web));
         services.takeWrites();
-        reconcile(web);
+        cluster.reconcileAll();
         assertEquals(Map.of(), services.takeWrites());
     }
 
@@ -150,43 +116,45 @@ class ServiceHomesTest {
         ServiceKey web = create(1).getFirst();
         configure();
         String before = node(web);
-        events.clear();
+        cluster.events.clear();
         services.takeWrites();
         annotate(web, "metallb.io/home", "nod-1");
-        reconcile(web);
-        reconcile(web);
+        cluster.run();
+        cluster.reconcileAll();
         assertEquals(
-                List.of("s0 UnknownHome: The annotation metallb.io/home of the Service shop/s0 has no effect:"
+                List.of("s0 Warning UnknownHome: The annotation metallb.io/home of the Service shop/s0 has no effect:"
                         + " \"nod-1\" is not a node of this cluster. Set it to a name from kubectl get nodes, or"
                         + " leave it empty (metallb.io/home=) to let the controller choose a node"),
-                List.copyOf(events));
+                cluster.takeEvents());
         assertEquals(before, node(web), "the home node is unchanged");
 
-        events.clear();
+        cluster.events.clear();
         annotate(web, "metallb.io/home", "Node One!");
-        reconcile(web);
-        assertEquals(1, events.size());
-        assertTrue(events.element().contains("\"Node One!\" is not a valid node name"), events::toString);
+        cluster.run();
+        assertEquals(1, cluster.events.size());
+        assertTrue(
+                cluster.events.getFirst().toString().contains("\"Node One!\" is not a valid node name"),
+                cluster.events::toString);
         assertEquals(before, node(web));
     }
 
     @Test
     void rebalancingSpreadsHomeNodesWithFewMoves() {
         List<ServiceKey> keys = create(12);
-        announcers = nodes("a");
+        cluster.announcers = nodes("a");
         configure();
         assertEquals(Map.of("a", 12), countByNode(keys));
-        announcers = nodes("a", "b", "c");
+        cluster.announcers = nodes("a", "b", "c");
         for (ServiceKey key : keys) {
             annotate(key, "metallb.io/home", "");
-            reconcile(key);
+            cluster.run();
         }
         assertEquals(Map.of("a", 4, "b", 4, "c", 4), countByNode(keys));
         Map<ServiceKey, String> homes = new HashMap<>();
         keys.forEach(key -> homes.put(key, node(key)));
         for (ServiceKey key : keys) {
             annotate(key, "metallb.io/home", "");
-            reconcile(key);
+            cluster.run();
             assertEquals(homes.get(key), node(key));
         }
     }
@@ -202,15 +170,14 @@ class ServiceHomesTest {
                 services.annotations(key),
                 Optional.empty(),
                 services.state(key).history()));
-        services.forgetPreviousVersions();
-        on(() -> loop.end());
-        loop = loop();
+
+        cluster.stop();
         services.takeWrites();
         configure();
-        keys.forEach(this::reconcile);
+        cluster.reconcileAll();
         assertEquals(Map.of(), services.takeWrites());
 
-        assertEquals(6, on(() -> loop.rebalanceRequests().size()));
+        assertEquals(6, cluster.loop().rebalanceRequests().size());
         for (ServiceKey key : keys) {
             correct(key, "b");
         }
@@ -222,12 +189,11 @@ class ServiceHomesTest {
         List<ServiceKey> keys = create(6);
         configure();
         services.takeWrites();
-        on(() -> loop.end());
-        loop = loop();
+        cluster.stop();
         configure();
         assertEquals(Map.of(), services.takeWrites());
         ServiceKey late = services.create("late", 100, Map.of());
-        reconcile(late);
+        cluster.run();
         keys.add(late);
         assertEquals(
                 List.of(2, 2, 3), countByNode(keys).values().stream().sorted().toList());
@@ -255,7 +221,7 @@ class ServiceHomesTest {
         services.takeWrites();
         for (int i = 0; i < 20; i++) {
             annotate(web, "metallb.io/home", "b");
-            reconcile(web);
+            cluster.run();
         }
         assertEquals(5, services.takeWrites().get(web));
         assertEquals("b", home(web));
@@ -272,7 +238,9 @@ class ServiceHomesTest {
         assertEquals("b", node(known));
         assertTrue(Long.parseLong(home(known).substring(2)) < 1000, home(known));
         assertTrue(List.of("a", "c").contains(node(foreign)), home(foreign));
-        assertTrue(events.stream().noneMatch(event -> event.contains("UnknownHome")), events::toString);
+        assertTrue(
+                cluster.events.stream().noneMatch(event -> event.toString().contains("UnknownHome")),
+                cluster.events::toString);
     }
 
     @Test
@@ -280,22 +248,22 @@ class ServiceHomesTest {
         ServiceKey web = assigned();
         StoredState before = services.state(web);
         services.annotate(web, POOL_ONLY);
-        reconcile(web);
+        cluster.run();
         restart();
         assertEquals(Map.of(), services.takeWrites());
         assertEquals(before.withoutAnnotations(), services.state(web));
-        assertEquals(1, events.size(), events::toString);
-        assertTrue(events.element().startsWith("s0 AnnotationCopyStopped"));
+        assertEquals(1, cluster.events.size(), cluster.events::toString);
+        assertTrue(cluster.events.getFirst().toString().startsWith("s0 Normal AnnotationCopyStopped"));
 
         String other = otherNode(web);
         correct(web, other);
         annotate(web, "metallb.io/loadBalancerIPs", "192.0.2.9");
-        reconcile(web);
+        cluster.run();
         assertEquals(Optional.of("192.0.2.9,192.0.2.0"), services.state(web).history());
         assertEquals(services.state(web).withoutAnnotations(), services.state(web));
 
         annotate(web, "metallb.io/home", "c");
-        reconcile(web);
+        cluster.run();
         assertEquals("c", storedNode(web), "a request still works");
         assertEquals("", home(web), "and is removed afterwards");
     }
@@ -309,7 +277,7 @@ class ServiceHomesTest {
         services.takeWrites();
         services.annotate(web, exported);
         assertEquals(other, services.get(web).orElseThrow().home().orElseThrow().name());
-        reconcile(web);
+        cluster.reconcileAll();
         restart();
         assertEquals(Map.of(), services.takeWrites());
         assertEquals(other, storedNode(web));
@@ -320,7 +288,7 @@ class ServiceHomesTest {
         ServiceKey web = assigned();
         String before = storedNode(web);
         annotate(web, "metallb.io/home", otherNode(web) + "@99999");
-        reconcile(web);
+        cluster.run();
         assertEquals(before, storedNode(web));
         assertEquals(services.state(web).home(), services.state(web).homeAnnotation());
     }
@@ -328,14 +296,16 @@ class ServiceHomesTest {
     @Test
     void withoutCopiesNoServiceHasTheHomeAnnotation() {
         ServiceKey old = assigned();
-        annotationCopies = false;
+        cluster.annotationCopies = false;
         restart();
         ServiceKey web = services.create("web", 50, Map.of());
-        reconcile(web);
+        cluster.run();
         assertEquals(Map.of(old, 1, web, 1), services.takeWrites());
         assertEquals(POOL_ONLY, services.annotations(old));
         assertEquals(POOL_ONLY, services.annotations(web));
-        assertTrue(events.stream().noneMatch(event -> event.contains("AnnotationCopyStopped")), events::toString);
+        assertTrue(
+                cluster.events.stream().noneMatch(event -> event.toString().contains("AnnotationCopyStopped")),
+                cluster.events::toString);
     }
 
     @Test
@@ -349,7 +319,7 @@ class ServiceHomesTest {
         assertEquals(annotations, services.annotations(web));
         assertEquals(Optional.of(home(web)), services.state(web).home());
         assertEquals(Optional.of("192.0.2.0,198.51.100.7"), services.state(web).history());
-        assertEquals(List.of(), List.copyOf(events));
+        assertEquals(List.of(), cluster.takeEvents());
     }
 
     @Test
@@ -365,19 +335,19 @@ class ServiceHomesTest {
     @Test
     void aCopiedHistoryGrantsNothingButARestoredOneDoes() {
         ServiceKey web = assigned();
-        Pool other = pool("other", "198.51.100.0/24");
-        configure(PlanFixtures.onlyOnRequest("green", "192.0.2.0/24"), other);
+        IPAddressPool other = pool("other", "198.51.100.0/24");
+        cluster.setPools(TestPools.onlyOnRequest("green", "192.0.2.0/24"), other);
         Map<String, String> exported = services.annotations(web);
         assertEquals("192.0.2.0,for=shop/s0", exported.get("metallb.io/address-history"));
-        services.delete(web);
-        on(() -> loop.changed(web));
+        cluster.delete(web);
 
         ServiceKey copy = services.create("copy", 20, exported);
-        reconcile(copy);
+        cluster.run();
         assertEquals(List.of("198.51.100.0"), services.ips(copy));
         assertEquals(Optional.of("198.51.100.0"), services.state(copy).history(), "the copied IP is not recorded");
 
-        reconcile(services.create("s0", 30, exported));
+        services.create("s0", 30, exported);
+        cluster.run();
         assertEquals(List.of("192.0.2.0"), services.ips(web));
     }
 
@@ -385,15 +355,13 @@ class ServiceHomesTest {
         ServiceKey web = create(1).getFirst();
         configure();
         services.takeWrites();
-        events.clear();
+        cluster.events.clear();
         return web;
     }
 
     private void restart() {
-        on(() -> loop.end());
-        services.forgetPreviousVersions();
-        loop = loop();
-        configure();
+        cluster.restart();
+        cluster.run();
     }
 
     private String storedNode(ServiceKey key) {
@@ -402,14 +370,6 @@ class ServiceHomesTest {
 
     private String otherNode(ServiceKey key) {
         return storedNode(key).equals("a") ? "b" : "a";
-    }
-
-    private static Optional<Announcers> nodes(String... names) {
-        Map<String, NodeFacts> nodes = new HashMap<>();
-        for (String name : names) {
-            nodes.put(name, new NodeFacts(name, Map.of(), true));
-        }
-        return Optional.of(new Announcers(nodes, nodes.keySet(), List.of(FOR_ALL)));
     }
 
     private List<ServiceKey> create(int count) {
@@ -421,12 +381,7 @@ class ServiceHomesTest {
     }
 
     private void configure() {
-        configure(pool("green", "192.0.2.0/24"));
-    }
-
-    private void configure(Pool... pools) {
-        on(() -> loop.configure(PoolConfiguration.of(new Config(List.of(pools), List.of()))));
-        on(() -> {}); // Wait for the result handlers of the finished writes.
+        cluster.setPools(pool("green", "192.0.2.0/24"));
     }
 
     private void annotate(ServiceKey key, String name, String value) {
@@ -440,17 +395,9 @@ class ServiceHomesTest {
         services.annotate(key, all);
     }
 
-    /** Delivers a watch event for the Service, and waits for the resulting write. */
-    private void reconcile(ServiceKey key) {
-        on(() -> loop.changed(key));
-        on(() -> {});
-        on(() -> {});
-    }
-
     private void correct(ServiceKey key, String announcer) {
-        on(() -> loop.correctHome(key, Optional.of(announcer)));
-        on(() -> {});
-        on(() -> {});
+        cluster.loop().correctHome(key, Optional.of(announcer));
+        cluster.run();
     }
 
     private String home(ServiceKey key) {
@@ -465,22 +412,5 @@ class ServiceHomesTest {
         Map<String, Integer> share = new TreeMap<>();
         keys.forEach(key -> share.merge(node(key), 1, Integer::sum));
         return share;
-    }
-
-    private void on(Runnable task) {
-        on(() -> {
-            task.run();
-            return "";
-        });
-    }
-
-    private <T> T on(Callable<T> task) {
-        FutureTask<T> future = new FutureTask<>(task);
-        thread.execute(future);
-        try {
-            return future.get();
-        } catch (Exception e) {
-            throw new AssertionError(e);
-        }
     }
 }

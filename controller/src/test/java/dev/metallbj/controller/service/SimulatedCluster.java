@@ -2,14 +2,17 @@ package dev.metallbj.controller.service;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.placement.choice.Announcers;
+import dev.metallbj.controller.placement.choice.NodeFacts;
+import dev.metallbj.controller.service.plan.PlanFixtures.TestService;
 import dev.metallbj.controller.service.request.ServiceViews;
 import dev.metallbj.controller.service.write.StatusChange;
 import dev.metallbj.controller.service.write.StatusWriter.Outcome;
 import dev.metallbj.crd.ConfigParser;
 import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.crd.ParsedConfig;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,6 +21,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -31,19 +35,34 @@ final class SimulatedCluster {
     /** Longer than a grace period after the longest backoff, or after a write that exceeded the repetition limit. */
     private static final Duration SETTLING_TIME = Duration.ofSeconds(100);
 
-    private static final int MAX_TASKS = 20_000;
+    private static final int MAX_TASKS = 50_000;
+
+    /** An Event that the controller has emitted. */
+    record Event(ServiceKey service, String type, String reason, String message) {
+        @Override
+        public String toString() {
+            return service.name() + " " + type + " " + reason + ": " + message;
+        }
+    }
 
     final FakeServiceStore services = new FakeServiceStore();
     final AllocationInvariants invariants = new AllocationInvariants(this);
-    final boolean annotationCopies;
-    /** The Service, reason and message of each Event. */
-    final List<String> events = new ArrayList<>();
+    final List<Event> events = new ArrayList<>();
+    final List<StatusChange> writes = new ArrayList<>();
     /** The latest export of each Service, by name. */
     final Map<String, StoredStateSteps.Export> exports = new TreeMap<>();
     /** The UIDs of the Services whose annotation copies another client has changed. */
     final Set<String> overwrittenCopies = new HashSet<>();
     /** How often the controller has reported a client that keeps reverting its writes. */
     int limitedConflicts;
+
+    // The flags apply from the next restart, and the namespaces from the next change of the pools.
+    boolean annotationCopies;
+    String lbClass = "";
+    Map<String, Map<String, String>> namespaces = Map.of();
+    Optional<Announcers> announcers = nodes("a", "b");
+    Optional<String> legacyConfigMap = Optional.empty();
+    int legacyConfigChecks;
 
     private final ManualScheduler clock = new ManualScheduler();
     private final Map<String, IPAddressPool> pools = new TreeMap<>();
@@ -72,11 +91,56 @@ final class SimulatedCluster {
         run();
     }
 
-    void applyPool(String name, boolean autoAssign, List<String> addresses) {
-        IPAddressPool pool = new IPAddressPool();
-        pool.setMetadata(new ObjectMetaBuilder().withName(name).build());
-        pool.setSpec(new IPAddressPool.Spec(addresses, autoAssign, false, null));
-        applyPool(pool);
+    /** Returns nodes that may announce every IP. */
+    static Optional<Announcers> nodes(String... names) {
+        Map<String, NodeFacts> nodes = new TreeMap<>();
+        List.of(names).forEach(name -> nodes.put(name, new NodeFacts(name, Map.of(), true)));
+        var all = new Layer2Advertisement("all", List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+        return Optional.of(new Announcers(nodes, nodes.keySet(), List.of(all)));
+    }
+
+    /** Creates or updates a Service, and returns its IPs once the controller has reacted. */
+    List<String> apply(TestService service) {
+        boolean keepsIps =
+                services.get(service.key()).isPresent() && service.view().isLoadBalancer();
+        services.apply(
+                service.manifest(), keepsIps ? ips(service) : service.view().ingress());
+        run();
+        return ips(service);
+    }
+
+    List<String> ips(TestService service) {
+        return services.ips(service.key());
+    }
+
+    void delete(ServiceKey key) {
+        services.delete(key);
+        run();
+    }
+
+    /** Returns the number of writes since the last call. */
+    int takeWrites() {
+        return services.takeWrites().values().stream()
+                .mapToInt(Integer::intValue)
+                .sum();
+    }
+
+    /** Returns the Events since the last call. */
+    List<String> takeEvents() {
+        List<String> taken = events.stream().map(Event::toString).toList();
+        events.clear();
+        return taken;
+    }
+
+    /** Replaces all pools at once, starts the controller if it is stopped, and lets it react. */
+    void setPools(IPAddressPool... next) {
+        pools.clear();
+        List.of(next).forEach(pool -> pools.put(pool.getMetadata().getName(), pool));
+        poolsStored();
+        if (!isLeading()) {
+            restart();
+        }
+        run();
     }
 
     void applyPool(IPAddressPool pool) {
@@ -148,12 +212,33 @@ final class SimulatedCluster {
 
     /** Replaces both replicas with new processes, which know only what is stored. */
     void restart() {
+        stop();
+        leader.lead();
+    }
+
+    /** Like {@link #restart}, but no replica acquires the Lease. */
+    void stop() {
         endTerm();
         services.forgetPreviousVersions();
         leader = new SimulatedReplica(this);
         standby = new SimulatedReplica(this);
         delays.clear();
-        leader.lead();
+    }
+
+    /** Lets the leader's write permit expire. The same process then begins a new term. */
+    void regainLease() {
+        if (isLeading()) {
+            endTerm();
+            leader.lead();
+        }
+    }
+
+    boolean isLeading() {
+        return leader.isLeading();
+    }
+
+    AssignmentLoop loop() {
+        return leader.loop.orElseThrow();
     }
 
     /** Stops the leader. One watch of the standby stays behind for this time, and the other catches up at once. */
@@ -172,6 +257,7 @@ final class SimulatedCluster {
     private void endTerm() {
         List<Runnable> inFlight = List.copyOf(leader.requests);
         inFlight.stream().filter(_ -> order.nextBoolean()).forEach(Runnable::run);
+        leader.endTerm();
         invariants.termEnded();
     }
 
@@ -271,6 +357,7 @@ final class SimulatedCluster {
         }
         Outcome outcome = services.write(change);
         if (outcome instanceof Outcome.Written) {
+            writes.add(change);
             invariants.written(change, knownRevision);
             otherClient.accept(change.service());
         }

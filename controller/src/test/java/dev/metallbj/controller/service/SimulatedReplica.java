@@ -35,11 +35,13 @@ final class SimulatedReplica implements LatestServiceCache.Cache, Scheduler {
     final Deque<Runnable> poolWatch = new ArrayDeque<>();
     final Deque<Runnable> reconciler = new ArrayDeque<>();
     final Deque<Runnable> requests = new ArrayDeque<>();
+    Optional<AssignmentLoop> loop = Optional.empty();
 
     private final SimulatedCluster cluster;
     private final SortedMap<ServiceKey, Service> cache = new TreeMap<>();
     private PoolConfiguration pools = new PoolConfiguration(Config.EMPTY, Map.of(), Optional.empty());
-    private Optional<AssignmentLoop> loop = Optional.empty();
+    private final AssignmentReporter reporter;
+    private boolean relisting;
     private long cachedRevision;
     private long processedRevision;
     private int cachedPoolEdits;
@@ -48,6 +50,9 @@ final class SimulatedReplica implements LatestServiceCache.Cache, Scheduler {
     /** Starts a standby with complete caches. */
     SimulatedReplica(SimulatedCluster cluster) {
         this.cluster = cluster;
+        reporter =
+                new AssignmentReporter((about, type, reason, message) -> cluster.events.add(new SimulatedCluster.Event(
+                        new ServiceKey(about.namespace(), about.name()), type.text(), reason.toString(), message)));
         cluster.services.all().forEach(service -> cache.put(ServiceViews.key(service), service));
         cachedRevision = cluster.services.revision();
         cachedPoolEdits = cluster.poolEdits();
@@ -67,20 +72,32 @@ final class SimulatedReplica implements LatestServiceCache.Cache, Scheduler {
     private void beginTerm() {
         processedRevision = cachedRevision;
         loop = Optional.of(new AssignmentLoop(
-                "",
+                cluster.lbClass,
                 ServicePlanner.GRACE_PERIOD,
                 cluster.annotationCopies,
                 this,
-                new HomePlanner.ClusterInputs(() -> Optional.of(SimulatedController.ANNOUNCERS), () -> cachedRevision),
-                then -> execute(() -> then.accept(Optional.empty())),
+                new HomePlanner.ClusterInputs(() -> cluster.announcers, () -> cachedRevision),
+                then -> {
+                    cluster.legacyConfigChecks++;
+                    execute(() -> then.accept(cluster.legacyConfigMap));
+                },
                 this,
                 this::send,
                 cluster::write,
-                new AssignmentReporter((about, _, reason, message) ->
-                        cluster.events.add(about.name() + " " + reason + ": " + message)),
+                reporter.forNextTerm(),
                 () -> 0.5,
                 () -> {}));
+        if (relisting) {
+            inLoop(AssignmentLoop::suspend);
+        }
         inLoop(current -> current.configure(pools));
+    }
+
+    /** Ends the loop, and cancels its requests. */
+    void endTerm() {
+        inLoop(AssignmentLoop::end);
+        loop = Optional.empty();
+        requests.clear();
     }
 
     boolean isLeading() {
@@ -119,7 +136,8 @@ final class SimulatedReplica implements LatestServiceCache.Cache, Scheduler {
 
     private void read(ParsedConfig parsed) {
         pools = switch (parsed) {
-            case ParsedConfig.Valid valid -> new PoolConfiguration(valid.config(), Map.of(), Optional.empty());
+            case ParsedConfig.Valid valid ->
+                new PoolConfiguration(valid.config(), cluster.namespaces, Optional.empty());
             case ParsedConfig.Invalid invalid -> pools.withProblem(invalid.summary());
         };
     }
@@ -130,7 +148,10 @@ final class SimulatedReplica implements LatestServiceCache.Cache, Scheduler {
         cluster.services.all().forEach(service -> listed.put(ServiceViews.key(service), service));
         long revision = cluster.services.revision();
         serviceWatch.clear();
-        execute(() -> inLoop(AssignmentLoop::suspend));
+        execute(() -> {
+            relisting = true;
+            inLoop(AssignmentLoop::suspend);
+        });
         // The reconciler thread is idle, so it sees the start of the list before the response arrives.
         while (!reconciler.isEmpty()) {
             reconciler.remove().run();
@@ -145,6 +166,7 @@ final class SimulatedReplica implements LatestServiceCache.Cache, Scheduler {
             cachedRevision = revision;
             execute(() -> {
                 processedRevision = revision;
+                relisting = false;
                 inLoop(AssignmentLoop::resume);
             });
         });

@@ -2,6 +2,7 @@ package dev.metallbj.controller.service;
 
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.service.FakeServiceStore.Spec;
+import dev.metallbj.crd.IPAddressPool;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -37,7 +38,8 @@ record Step(String text, Consumer<SimulatedCluster> action) {
     static Step applyPool(String name, boolean autoAssign, List<String> addresses) {
         return new Step(
                 "apply pool " + name + " " + addresses + (autoAssign ? "" : " with autoAssign false"),
-                cluster -> cluster.applyPool(name, autoAssign, addresses));
+                cluster -> cluster.applyPool(
+                        TestPools.pool(name, new IPAddressPool.Spec(addresses, autoAssign, false, null))));
     }
 
     static Step deletePool(String name) {

@@ -23,12 +23,12 @@ import java.util.function.BiConsumer;
 
 /** The steps in which users and other clients copy, restore and overwrite what the controller stores on Services. */
 final class StoredStateSteps {
-    private static final List<String> STORED_ANNOTATIONS =
+    static final List<String> STORED_ANNOTATIONS =
             List.of(ServiceAnnotations.ALLOCATED_FROM, HomeNode.ANNOTATION, Service.ADDRESS_HISTORY);
 
     /** What another client does to a Service. */
     enum Overwrite {
-        REMOVE_IPS("removes the IPs", (cluster, key) -> cluster.services.removeIps(key)),
+        REMOVE_IPS("removes the IPs", (cluster, key) -> cluster.services.setIps(key, List.of())),
         REMOVE_STATUS("removes the status", (cluster, key) -> cluster.services.removeStatus(key)),
         REMOVE_CONDITIONS("removes the conditions", (cluster, key) -> cluster.services.removeConditions(key)),
         REMOVE_ANNOTATIONS("removes the controller's annotations", (cluster, key) -> setStored(cluster, key, Map.of())),
@@ -125,8 +125,8 @@ final class StoredStateSteps {
             int writes = cluster.services.takeWrites().getOrDefault(key, 0);
             // Each new value is written up to six times at once, and the end of a grace period can bring a second one.
             assertTrue(writes <= (persists ? 2 * 6 + 10 : 3), writes + " writes");
-            long conflicts = cluster.events.stream()
-                    .filter(event -> event.matches(name + " (FieldsOverwritten|AnotherController).*"))
+            long conflicts = cluster.takeEvents().stream()
+                    .filter(event -> event.matches(name + " Warning (FieldsOverwritten|AnotherController).*"))
                     .count();
             assertTrue(conflicts <= 1, conflicts + " Events");
             cluster.limitedConflicts += (int) conflicts;

@@ -15,6 +15,8 @@ import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.controller.service.request.ServiceView;
 import dev.metallbj.controller.service.request.StoredState;
 import dev.metallbj.runtime.kubernetes.model.Service;
+import dev.metallbj.runtime.kubernetes.model.ServiceSpec;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,7 +48,7 @@ public final class PlanFixtures {
             this.key = key;
         }
 
-        TestService created(int second) {
+        public TestService created(int second) {
             created = Instant.EPOCH.plusSeconds(second);
             return this;
         }
@@ -56,7 +58,7 @@ public final class PlanFixtures {
             return this;
         }
 
-        TestService type(String newType) {
+        public TestService type(String newType) {
             type = newType;
             return this;
         }
@@ -71,14 +73,14 @@ public final class PlanFixtures {
             return this;
         }
 
-        TestService preferDual() {
+        public TestService preferDual() {
             clusterIps = List.of("10.96.0.1", "fd00::1");
             ipFamilies = List.of(IpFamily.IPV4, IpFamily.IPV6);
             policy = "PreferDualStack";
             return this;
         }
 
-        TestService single() {
+        public TestService single() {
             clusterIps = List.of("10.96.0.1");
             ipFamilies = List.of(IpFamily.IPV4);
             policy = "SingleStack";
@@ -95,7 +97,7 @@ public final class PlanFixtures {
             return this;
         }
 
-        TestService ports(ServicePort... newPorts) {
+        public TestService ports(ServicePort... newPorts) {
             ports = List.of(newPorts);
             return this;
         }
@@ -105,13 +107,13 @@ public final class PlanFixtures {
             return this;
         }
 
-        TestService local(String newSelector) {
+        public TestService local(String newSelector) {
             traffic = "Local";
             selector = newSelector;
             return this;
         }
 
-        TestService cluster() {
+        public TestService cluster() {
             traffic = "Cluster";
             return this;
         }
@@ -129,7 +131,7 @@ public final class PlanFixtures {
             return this;
         }
 
-        TestService clusterIps(String... ips) {
+        public TestService clusterIps(String... ips) {
             clusterIps = List.of(ips);
             return this;
         }
@@ -138,13 +140,40 @@ public final class PlanFixtures {
             return condition;
         }
 
-        TestService has(String... ips) {
+        public TestService has(String... ips) {
             ingress = List.of(ips);
             return this;
         }
 
         String history() {
             return annotations.getOrDefault(Service.ADDRESS_HISTORY, "");
+        }
+
+        /** Returns the object that a user applies. */
+        public Service manifest() {
+            Service service = new Service();
+            service.setMetadata(new ObjectMetaBuilder()
+                    .withNamespace(key.namespace())
+                    .withName(key.name())
+                    .withCreationTimestamp(created.toString())
+                    .withLabels(labels)
+                    .withAnnotations(annotations)
+                    .build());
+            service.setSpec(new ServiceSpec(
+                    type,
+                    "",
+                    clusterIps,
+                    ipFamilies.stream().map(IpFamily::toString).toList(),
+                    policy,
+                    traffic,
+                    lbIp,
+                    lbClass,
+                    ports.stream()
+                            .map(port -> new dev.metallbj.runtime.kubernetes.model.ServicePort(
+                                    "", port.protocol(), port.port()))
+                            .toList(),
+                    selector.isEmpty() ? Map.of() : Map.of("app", selector.replace("app=", ""))));
+            return service;
         }
 
         public ServiceKey key() {
@@ -177,15 +206,11 @@ public final class PlanFixtures {
 
         /** Applies the plan's write to this Service. */
         TestService carryOut(Plan plan) {
-            return carryOut(plan, new Allocator());
-        }
 
-        /** Also keeps the previous IPs that the pools of this allocator allow. */
-        TestService carryOut(Plan plan, Allocator allocator) {
             plan.write().ifPresent(write -> {
                 Map<String, String> changed = new HashMap<>(annotations);
                 if (!write.leavesAddresses(view())) {
-                    remember(write.ingress(), view(), allocator, changed);
+                    remember(write.ingress(), view(), changed);
                 }
                 ingress = write.ingress();
                 changed.remove(ServiceAnnotations.ALLOCATED_FROM);
@@ -200,8 +225,8 @@ public final class PlanFixtures {
     private PlanFixtures() {}
 
     /** Stores the address history that the controller writes together with new IPs. */
-    static void remember(List<String> now, ServiceView before, Allocator allocator, Map<String, String> annotations) {
-        String history = AddressHistory.after(now, before, allocator);
+    private static void remember(List<String> now, ServiceView before, Map<String, String> annotations) {
+        String history = AddressHistory.after(now, before, new Allocator());
         if (history.isEmpty()) {
             annotations.remove(Service.ADDRESS_HISTORY);
         } else {
@@ -210,7 +235,7 @@ public final class PlanFixtures {
     }
 
     /** Returns the state of a Service that has only the annotations, as after a restore without the status. */
-    static StoredState annotatedState(Map<String, String> annotations) {
+    private static StoredState annotatedState(Map<String, String> annotations) {
         return new StoredState(
                 Optional.empty(),
                 Optional.empty(),

@@ -1,20 +1,19 @@
-package dev.metallbj.controller.service.plan;
+package dev.metallbj.controller.service;
 
-import static dev.metallbj.controller.service.plan.PlanFixtures.pinned;
-import static dev.metallbj.controller.service.plan.PlanFixtures.pool;
+import static dev.metallbj.controller.service.TestPools.pinned;
+import static dev.metallbj.controller.service.TestPools.pool;
 import static dev.metallbj.controller.service.plan.PlanFixtures.svc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.config.Pool;
-import dev.metallbj.config.ServiceAllocation;
 import dev.metallbj.controller.allocator.ServicePort;
+import dev.metallbj.controller.service.plan.PlanFixtures.TestService;
+import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,47 +21,52 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks when the IPs of a Service change and when they stay (behaviour 4.2). */
 class KeptAddressesTest {
-    private static final Pool HOME = pool("home", "192.0.2.10-192.0.2.20", "2001:db8::a0/124");
+    private static final IPAddressPool HOME = pool("home", "192.0.2.10-192.0.2.20", "2001:db8::a0/124");
     private static final Duration WITHIN_GRACE_PERIOD = Duration.ofSeconds(20);
     private static final String POOL = "metallb.io/address-pool";
     private static final String SHARE = "metallb.io/allow-shared-ip";
 
-    private final PlannedCluster cluster = new PlannedCluster();
-    private final PlanFixtures.TestService first = svc("first").created(1).requireDual();
-    private final PlanFixtures.TestService web = svc("web").created(2);
+    private final SimulatedCluster cluster = new SimulatedCluster(true);
+    private final TestService first = svc("first").created(1).requireDual();
+    private final TestService web = svc("web").created(2);
 
     /** Assigns IPs and leaves lower ones free, so that a reallocation would be visible. */
-    private void serve(PlanFixtures.TestService service, String... expected) {
+    private void serve(TestService service, String... expected) {
         cluster.apply(first);
         assertEquals(List.of(expected), cluster.apply(service));
-        cluster.delete(first);
+        cluster.delete(first.key());
         cluster.takeWrites();
         cluster.takeEvents();
     }
 
     private List<String> ips() {
-        return web.view().ingress();
+        return cluster.ips(web);
+    }
+
+    private String history(TestService service) {
+        return cluster.services.state(service.key()).historyAnnotation().orElseThrow();
     }
 
     @BeforeEach
     void pools() {
-        cluster.pools(HOME);
+        cluster.setPools(HOME);
     }
 
     @Test
     void onlyTheFamilyWhoseRangeChangesIsReassigned() {
-        for (PlanFixtures.TestService service :
-                List.of(web.requireDual(), svc("prefers").preferDual())) {
+        for (TestService service : List.of(web.requireDual(), svc("prefers").preferDual())) {
             serve(service, "192.0.2.11", "2001:db8::a1");
-            cluster.pools(pool("home", "192.0.2.10-192.0.2.20", "2001:db8:1::a0/124"));
-            assertEquals(List.of("192.0.2.11", "2001:db8:1::a0"), service.view().ingress());
+            cluster.setPools(pool("home", "192.0.2.10-192.0.2.20", "2001:db8:1::a0/124"));
+            assertEquals(List.of("192.0.2.11", "2001:db8:1::a0"), cluster.ips(service));
             assertEquals(1, cluster.takeWrites());
             assertTrue(
                     cluster.takeEvents()
                             .contains(
-                                    "IPAllocated: Assigned IP [\"192.0.2.11\" \"2001:db8:1::a0\"]: replaces [\"2001:db8::a1\"]"),
+                                    service.key().name()
+                                            + " Normal IPAllocated: Assigned IP [\"192.0.2.11\" \"2001:db8:1::a0\"]: replaces [\"2001:db8::a1\"]"),
                     "old and new");
-            cluster.delete(service);
+            assertEquals("192.0.2.11,2001:db8:1::a0,2001:db8::a1", history(service));
+            cluster.delete(service.key());
             pools();
         }
     }
@@ -75,18 +79,19 @@ class KeptAddressesTest {
         assertEquals(List.of("192.0.2.11", "2001:db8::a0"), cluster.apply(web.preferDual()));
         assertEquals(
                 List.of("2001:db8::a0"), cluster.apply(web.single().clusterIps("fd00::1")), "the other way round too");
-        PlanFixtures.TestService other = svc("other");
+        TestService other = svc("other");
         assertEquals(List.of("192.0.2.10"), cluster.apply(other));
         assertEquals(List.of("192.0.2.11", "2001:db8::a0"), cluster.apply(web.requireDual()), "the same as before");
     }
 
     @Test
     void requireDualStackKeepsOneIpIfNoPoolHasBoth() {
-        cluster.pools(pool("home", "192.0.2.10-192.0.2.20"));
+        cluster.setPools(pool("home", "192.0.2.10-192.0.2.20"));
         cluster.apply(svc("lower"));
         assertEquals(List.of("192.0.2.11"), cluster.apply(web));
         assertEquals(List.of("192.0.2.11"), cluster.apply(web.requireDual()));
-        assertEquals("SecondFamilyMissing", web.condition().orElseThrow().reason());
+        assertEquals(
+                "SecondFamilyMissing", cluster.services.condition(web.key()).reason());
         assertEquals(List.of(), cluster.apply(svc("new").requireDual()), "a new Service gets both IPs or none");
         pools();
         assertEquals(List.of("192.0.2.11", "2001:db8::a0"), ips());
@@ -103,34 +108,34 @@ class KeptAddressesTest {
     void aRequestedIpStaysIfTheOtherBecomesInvalid() {
         web.requireDual().annotated(Map.of("metallb.io/loadBalancerIPs", "192.0.2.17,2001:db8::a7"));
         serve(web, "192.0.2.17", "2001:db8::a7");
-        cluster.pools(pool("home", "192.0.2.10-192.0.2.20", "2001:db8:1::a0/124"));
+        cluster.setPools(pool("home", "192.0.2.10-192.0.2.20", "2001:db8:1::a0/124"));
         assertEquals(List.of("192.0.2.17"), ips());
-        assertTrue(cluster.takeEvents().getLast().startsWith("AllocationFailed"));
-        assertEquals("NotAllowed", web.condition().orElseThrow().reason());
+        assertTrue(cluster.takeEvents().getLast().startsWith("web Warning AllocationFailed"));
+        assertEquals("NotAllowed", cluster.services.condition(web.key()).reason());
     }
 
     @Test
     void aBrieflyMissingPoolChangesNoIp() {
-        Pool spare = pool("spare", "198.51.100.0/28");
-        cluster.pools(HOME, spare);
+        IPAddressPool spare = pool("spare", "198.51.100.0/28");
+        cluster.setPools(HOME, spare);
         serve(web, "192.0.2.11");
-        for (Pool again : List.of(HOME, pool("renamed", "192.0.2.0/24"))) {
-            cluster.pools(spare);
+        for (IPAddressPool again : List.of(HOME, pool("renamed", "192.0.2.0/24"))) {
+            cluster.setPools(spare);
             cluster.pass(WITHIN_GRACE_PERIOD);
             assertEquals(List.of("192.0.2.11"), ips());
             cluster.restart();
             cluster.pass(WITHIN_GRACE_PERIOD);
             assertEquals(0, cluster.takeWrites(), "a restart starts a new grace period");
-            cluster.pools(spare, again);
+            cluster.setPools(spare, again);
             cluster.pass(WITHIN_GRACE_PERIOD.multipliedBy(2));
             assertEquals(List.of("192.0.2.11"), ips());
         }
-        assertEquals("renamed", web.view().annotations().allocatedFrom().orElseThrow());
+        assertEquals("renamed", cluster.services.annotations(web.key()).get(Service.ALLOCATED_FROM));
         assertEquals(1, cluster.takeWrites(), "the new name");
-        cluster.pools(spare);
+        cluster.setPools(spare);
         cluster.pass(WITHIN_GRACE_PERIOD.multipliedBy(2));
         assertEquals(List.of("198.51.100.0"), ips());
-        cluster.pools(spare, HOME);
+        cluster.setPools(spare, HOME);
         assertEquals(List.of("198.51.100.0"), ips(), "it keeps its new IP");
     }
 
@@ -138,71 +143,67 @@ class KeptAddressesTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
     void aServiceThatRequestsItsPoolKeepsItsIpInARename(int editedAt) {
-        cluster.pools(pool("first", "198.51.100.16/32"));
+        cluster.setPools(pool("first", "198.51.100.16/32"));
         assertEquals(List.of("198.51.100.16"), cluster.apply(web.annotated(Map.of(POOL, "first"))));
-        PlanFixtures.TestService pending = svc("pending").created(0);
+        TestService pending = svc("pending").created(0);
         cluster.apply(pending);
         List<Runnable> steps =
-                new ArrayList<>(List.of(cluster::pools, () -> cluster.pools(pool("lan", "198.51.100.16/32"))));
-        steps.add(editedAt, () -> requestPool("lan"));
+                new ArrayList<>(List.of(cluster::setPools, () -> cluster.setPools(pool("lan", "198.51.100.16/32"))));
+        steps.add(editedAt, () -> cluster.apply(web.annotated(Map.of(POOL, "lan"))));
 
         for (Runnable step : steps) {
             step.run();
             cluster.pass(WITHIN_GRACE_PERIOD.dividedBy(2));
             assertEquals(List.of("198.51.100.16"), ips());
-            assertEquals(List.of(), pending.view().ingress());
+            assertEquals(List.of(), cluster.ips(pending));
         }
         cluster.pass(WITHIN_GRACE_PERIOD.multipliedBy(2));
         assertEquals(List.of("198.51.100.16"), ips());
-        assertEquals("lan", web.view().annotations().allocatedFrom().orElseThrow());
-    }
-
-    private void requestPool(String pool) {
-        String allocatedFrom = web.view().annotations().allocatedFrom().orElseThrow();
-        cluster.apply(web.annotated(Map.of(POOL, pool, "metallb.io/ip-allocated-from-pool", allocatedFrom)));
+        assertEquals("lan", cluster.services.annotations(web.key()).get(Service.ALLOCATED_FROM));
     }
 
     @Test
     void aServiceThatStillRequestsTheOldPoolIsWarnedAndThenLosesItsIp() {
         serve(web.annotated(Map.of(POOL, "home")), "192.0.2.11");
-        cluster.pools(pool("lan", "192.0.2.11/32"));
-        assertEquals("UnknownPool", web.condition().orElseThrow().reason());
+        cluster.setPools(pool("lan", "192.0.2.11/32"));
+        assertEquals("UnknownPool", cluster.services.condition(web.key()).reason());
         assertEquals(
-                List.of("AllocationFailed: Assigned IP [\"192.0.2.11\"] from the pool \"lan\", but the service requests"
-                        + " the unknown pool \"home\". It loses the IP within 30 s, unless you create that pool or"
-                        + " correct the annotation metallb.io/address-pool"),
+                List.of(
+                        "web Warning AllocationFailed: Assigned IP [\"192.0.2.11\"] from the pool \"lan\", but the service requests"
+                                + " the unknown pool \"home\". It loses the IP within 30 s, unless you create that pool or"
+                                + " correct the annotation metallb.io/address-pool"),
                 cluster.takeEvents());
-        PlanFixtures.TestService pending = svc("pending").created(0);
+        TestService pending = svc("pending").created(0);
         cluster.apply(pending);
         cluster.restart();
         cluster.pass(WITHIN_GRACE_PERIOD);
         assertEquals(List.of("192.0.2.11"), ips());
-        assertEquals(List.of(), pending.view().ingress());
+        assertEquals(List.of(), cluster.ips(pending));
 
         cluster.pass(WITHIN_GRACE_PERIOD);
         assertEquals(List.of(), ips());
-        assertEquals(List.of("192.0.2.11"), pending.view().ingress());
+        assertEquals(List.of("192.0.2.11"), cluster.ips(pending));
     }
 
     @Test
     void anIpStaysReservedWhileOnlyOneFamilyOfARenamedPoolExists() {
         serve(web.preferDual().annotated(Map.of(POOL, "home")), "192.0.2.11", "2001:db8::a1");
-        cluster.pools();
-        PlanFixtures.TestService pending = svc("pending").created(0);
+        cluster.setPools();
+        TestService pending = svc("pending").created(0);
         cluster.apply(pending);
-        cluster.pools(pool("lan", "192.0.2.11/32"));
+        cluster.setPools(pool("lan", "192.0.2.11/32"));
         assertEquals(List.of("192.0.2.11", "2001:db8::a1"), ips());
-        assertEquals(List.of(), pending.view().ingress());
+        assertEquals(List.of(), cluster.ips(pending));
     }
 
     @Test
     void anIpStaysWhenItsPoolReturnsJustBeforeTheOtherHalfOfASplit() {
         serve(web, "192.0.2.11");
-        Pool half = pool("home", "192.0.2.10/32");
-        cluster.pools();
-        cluster.pools(half);
+        IPAddressPool half = pool("home", "192.0.2.10/32");
+        cluster.setPools();
+        cluster.setPools(half);
         cluster.pass(Duration.ofSeconds(4));
-        cluster.pools(half, pool("second", "192.0.2.11-192.0.2.20"));
+        cluster.setPools(half, pool("second", "192.0.2.11-192.0.2.20"));
         cluster.pass(WITHIN_GRACE_PERIOD.multipliedBy(2));
         assertEquals(List.of("192.0.2.11"), ips());
     }
@@ -210,8 +211,8 @@ class KeptAddressesTest {
     @Test
     void aPoolThatReturnsWithAnotherRangeShortensTheGracePeriod() {
         serve(web, "192.0.2.11");
-        cluster.pools();
-        cluster.pools(pool("home", "198.51.100.0/28"));
+        cluster.setPools();
+        cluster.setPools(pool("home", "198.51.100.0/28"));
         cluster.pass(Duration.ofSeconds(5));
         assertEquals(List.of("198.51.100.0"), ips());
     }
@@ -219,88 +220,88 @@ class KeptAddressesTest {
     @Test
     void theGracePeriodAlsoAppliesWithoutAnyPool() {
         serve(web, "192.0.2.11");
-        cluster.pools();
+        cluster.setPools();
         assertEquals(List.of("192.0.2.11"), ips());
         cluster.pass(WITHIN_GRACE_PERIOD.multipliedBy(2));
         assertEquals(List.of(), ips());
-        assertEquals("NoPools", web.condition().orElseThrow().reason());
+        assertEquals("NoPools", cluster.services.condition(web.key()).reason());
     }
 
     @Test
     void aNewRequestEndsTheGracePeriod() {
-        Pool spare = pool("spare", "198.51.100.0/28");
-        cluster.pools(HOME, spare);
+        IPAddressPool spare = pool("spare", "198.51.100.0/28");
+        cluster.setPools(HOME, spare);
         serve(web, "192.0.2.11");
-        cluster.pools(spare);
+        cluster.setPools(spare);
         assertEquals(List.of("198.51.100.7"), cluster.apply(web.requests("198.51.100.7")));
     }
 
     @Test
     void aRestoredPoolServesItsPreviousServicesFirst() {
-        PlanFixtures.TestService waits = svc("waits").created(0);
+        TestService waits = svc("waits").created(0);
         cluster.apply(first);
         cluster.apply(web);
-        PlanFixtures.TestService third = svc("third").created(3).preferDual();
+        TestService third = svc("third").created(3).preferDual();
         assertEquals(List.of("192.0.2.12", "2001:db8::a1"), cluster.apply(third));
-        cluster.delete(first);
-        cluster.pools();
+        cluster.delete(first.key());
+        cluster.setPools();
         cluster.pass(WITHIN_GRACE_PERIOD.multipliedBy(2));
         cluster.apply(waits);
         cluster.restart();
-        cluster.pools(pool("half", "192.0.2.10-192.0.2.11"));
+        cluster.setPools(pool("half", "192.0.2.10-192.0.2.11"));
         assertEquals(List.of("192.0.2.11"), ips());
-        assertEquals(List.of("192.0.2.10"), waits.view().ingress(), "the oldest, but it never had any");
-        cluster.pools(HOME);
-        assertEquals(List.of("192.0.2.12", "2001:db8::a1"), third.view().ingress());
+        assertEquals(List.of("192.0.2.10"), cluster.ips(waits), "the oldest, but it never had any");
+        cluster.setPools(HOME);
+        assertEquals(List.of("192.0.2.12", "2001:db8::a1"), cluster.ips(third));
     }
 
     @Test
     void aServiceThatLosesAFamilyMovesToAPoolWithBoth() {
         serve(web.preferDual(), "192.0.2.11", "2001:db8::a1");
-        Pool both = pool("both", "198.51.100.0/28", "2001:db8:1::/124");
-        cluster.pools(HOME, both);
-        cluster.pools(pool("home", "2001:db8::a0/124"), both);
+        IPAddressPool both = pool("both", "198.51.100.0/28", "2001:db8:1::/124");
+        cluster.setPools(HOME, both);
+        cluster.setPools(pool("home", "2001:db8::a0/124"), both);
         assertEquals(2, ips().size());
-        assertEquals("both", web.view().annotations().allocatedFrom().orElseThrow());
+        assertEquals("both", cluster.services.annotations(web.key()).get(Service.ALLOCATED_FROM));
     }
 
     @Test
     void aServiceThatNeverHadBothFamiliesStays() {
-        Pool four = pool("home", "192.0.2.10-192.0.2.20");
-        cluster.pools(four);
+        IPAddressPool four = pool("home", "192.0.2.10-192.0.2.20");
+        cluster.setPools(four);
         assertEquals(List.of("192.0.2.10"), cluster.apply(web.preferDual()));
-        cluster.pools(four, pool("both", "198.51.100.0/28", "2001:db8:1::/124"));
+        cluster.setPools(four, pool("both", "198.51.100.0/28", "2001:db8:1::/124"));
         assertEquals(List.of("192.0.2.10"), ips());
     }
 
     @Test
     void aServiceThatRequestsItsPoolKeepsTheRemainingFamily() {
         serve(web.preferDual().annotated(Map.of("metallb.io/address-pool", "home")), "192.0.2.11", "2001:db8::a1");
-        cluster.pools(pool("home", "2001:db8::a0/124"), pool("both", "198.51.100.0/28", "2001:db8:1::/124"));
+        cluster.setPools(pool("home", "2001:db8::a0/124"), pool("both", "198.51.100.0/28", "2001:db8:1::/124"));
         assertEquals(List.of("2001:db8::a1"), ips());
     }
 
     @Test
     void theFirstIpStaysWhenAPoolIsSplitByFamily() {
         serve(web.preferDual(), "192.0.2.11", "2001:db8::a1");
-        cluster.pools();
-        cluster.pools(pool("six", "2001:db8::a0/124"));
+        cluster.setPools();
+        cluster.setPools(pool("six", "2001:db8::a0/124"));
         assertEquals(List.of("192.0.2.11", "2001:db8::a1"), ips(), "the other half may follow");
-        cluster.pools(pool("six", "2001:db8::a0/124"), pool("four", "192.0.2.10-192.0.2.20"));
+        cluster.setPools(pool("six", "2001:db8::a0/124"), pool("four", "192.0.2.10-192.0.2.20"));
         assertEquals(List.of("192.0.2.11"), ips());
         String event = cluster.takeEvents().getLast();
-        assertTrue(event.startsWith("AdditionalAssignFailed: cannot assign additional IP in PreferDualStack: "), event);
+        assertTrue(
+                event.startsWith("web Normal AdditionalAssignFailed: cannot assign additional IP in PreferDualStack: "),
+                event);
         assertTrue(event.endsWith("It previously had [\"2001:db8::a1\"]"), event);
-        cluster.pools(HOME);
+        cluster.setPools(HOME);
         assertEquals(List.of("192.0.2.11", "2001:db8::a1"), ips());
     }
 
     @Test
     void servicesEditedInSequenceKeepTheirSharedIp() {
-        PlanFixtures.TestService udp =
-                svc("udp").annotated(Map.of(SHARE, "dns")).ports(new ServicePort("UDP", 53));
-        PlanFixtures.TestService tcp =
-                svc("tcp").annotated(Map.of(SHARE, "dns")).ports(new ServicePort("TCP", 53));
+        TestService udp = svc("udp").annotated(Map.of(SHARE, "dns")).ports(new ServicePort("UDP", 53));
+        TestService tcp = svc("tcp").annotated(Map.of(SHARE, "dns")).ports(new ServicePort("TCP", 53));
         serve(udp, "192.0.2.11");
         cluster.apply(tcp.has("192.0.2.11"));
         cluster.takeWrites();
@@ -309,28 +310,33 @@ class KeptAddressesTest {
         cluster.pass(WITHIN_GRACE_PERIOD);
         assertEquals(List.of("192.0.2.11"), cluster.apply(tcp.local("app=dns")));
         cluster.pass(WITHIN_GRACE_PERIOD);
-        assertEquals(List.of("192.0.2.11"), udp.view().ingress());
+        assertEquals(List.of("192.0.2.11"), cluster.ips(udp));
         assertEquals(0, cluster.takeWrites());
+
+        assertEquals(
+                List.of("192.0.2.11"),
+                cluster.apply(svc("tls")
+                        .annotated(Map.of(SHARE, "dns"))
+                        .local("app=dns")
+                        .requests("192.0.2.11")));
 
         cluster.apply(udp.local("app=other"));
         cluster.pass(WITHIN_GRACE_PERIOD.multipliedBy(2));
-        assertEquals(List.of("192.0.2.10"), udp.view().ingress(), "the others do not follow");
-        assertEquals(List.of("192.0.2.11"), tcp.view().ingress());
+        assertEquals(List.of("192.0.2.10"), cluster.ips(udp), "the others do not follow");
+        assertEquals(List.of("192.0.2.11"), cluster.ips(tcp));
     }
 
     @Test
     void aServiceInItsGracePeriodRanksAbovePendingServices() {
-        cluster.pools(pool("one", "192.0.2.10/32"));
-        PlanFixtures.TestService udp =
-                svc("udp").created(5).annotated(Map.of(SHARE, "dns")).ports(new ServicePort("UDP", 53));
-        PlanFixtures.TestService tcp =
-                svc("tcp").created(6).annotated(Map.of(SHARE, "dns")).ports(new ServicePort("TCP", 53));
+        cluster.setPools(pool("one", "192.0.2.10/32"));
+        TestService udp = svc("udp").created(5).annotated(Map.of(SHARE, "dns")).ports(new ServicePort("UDP", 53));
+        TestService tcp = svc("tcp").created(6).annotated(Map.of(SHARE, "dns")).ports(new ServicePort("TCP", 53));
         cluster.apply(udp);
         cluster.apply(tcp);
         cluster.apply(web);
         cluster.apply(udp.local("app=dns"));
-        cluster.delete(tcp);
-        assertEquals(List.of("192.0.2.10"), udp.view().ingress());
+        cluster.delete(tcp.key());
+        assertEquals(List.of("192.0.2.10"), cluster.ips(udp));
         assertEquals(List.of(), ips());
     }
 
@@ -340,52 +346,52 @@ class KeptAddressesTest {
         cluster.apply(web.type("ClusterIP"));
         assertEquals(List.of("192.0.2.11"), cluster.apply(web.type("LoadBalancer")), "the IP is still free");
         cluster.apply(web.type("ClusterIP"));
-        PlanFixtures.TestService other = svc("other").requests("192.0.2.11");
+        TestService other = svc("other").requests("192.0.2.11");
         cluster.apply(other);
         assertEquals(List.of("192.0.2.10"), cluster.apply(web.type("LoadBalancer")));
-        cluster.delete(other);
+        cluster.delete(other.key());
         assertEquals(List.of("192.0.2.10"), cluster.apply(web), "no need to move");
 
-        ServiceAllocation mail = new ServiceAllocation(1, Set.of("mail"), List.of(), List.of());
-        cluster.pools(pinned("home", mail, "192.0.2.10-192.0.2.20"), pool("plain", "198.51.100.0/28"));
+        var mail = new IPAddressPool.ServiceAllocation(1L, List.of("mail"), List.of(), List.of());
+        cluster.setPools(pinned("home", mail, "192.0.2.10-192.0.2.20"), pool("plain", "198.51.100.0/28"));
         assertEquals(List.of("198.51.100.0"), ips());
     }
 
     @Test
     void aRecreatedServiceHasNoHistory() {
         serve(web, "192.0.2.11");
-        cluster.delete(web);
+        cluster.delete(web.key());
         assertEquals(List.of("192.0.2.10"), cluster.apply(svc("web")));
     }
 
     @Test
     void aBackupWithoutStatusBringsTheAddressBack() {
         serve(web.requireDual(), "192.0.2.11", "2001:db8::a1");
-        Map<String, String> stored = Map.of(Service.ADDRESS_HISTORY, web.history());
+        Map<String, String> stored = Map.of(Service.ADDRESS_HISTORY, history(web));
         assertEquals(Map.of(Service.ADDRESS_HISTORY, "192.0.2.11,2001:db8::a1"), stored);
-        PlannedCluster fresh = new PlannedCluster();
-        PlanFixtures.TestService restored = svc("web").created(9).requireDual().annotated(stored);
+        SimulatedCluster fresh = new SimulatedCluster(true);
+        TestService restored = svc("web").created(9).requireDual().annotated(stored);
         fresh.apply(restored);
         fresh.apply(svc("other"));
-        fresh.pools(HOME);
-        assertEquals(List.of("192.0.2.11", "2001:db8::a1"), restored.view().ingress());
+        fresh.setPools(HOME);
+        assertEquals(List.of("192.0.2.11", "2001:db8::a1"), fresh.ips(restored));
     }
 
     @Test
     void malformedHistoryAnnotationsAreHarmless() {
+        cluster.pass(Duration.ofSeconds(5)); // Until then, an IP outside the first pool waits for further pools.
         for (String text : List.of(
                 ",,, ,",
                 "a".repeat(200_000),
                 "192.0.2.999,203.0.113.1,192.0.2.0/24,fe80::1%eth0",
                 "\u0000\u00a0",
                 "198.51.100.1,".repeat(20_000))) {
-            PlanFixtures.TestService odd = svc("odd").annotated(Map.of(Service.ADDRESS_HISTORY, text));
+            TestService odd = svc("odd").annotated(Map.of(Service.ADDRESS_HISTORY, text));
             assertEquals(List.of("192.0.2.10"), cluster.apply(odd));
-            assertTrue(odd.history().length() < 100);
-            cluster.delete(odd);
+            assertTrue(history(odd).length() < 100);
+            cluster.delete(odd.key());
         }
-        PlanFixtures.TestService padded =
-                svc("blanks").annotated(Map.of(Service.ADDRESS_HISTORY, " 192.0.2.999, 192.0.2.15 "));
+        TestService padded = svc("blanks").annotated(Map.of(Service.ADDRESS_HISTORY, " 192.0.2.999, 192.0.2.15 "));
         assertEquals(List.of("192.0.2.15"), cluster.apply(padded));
     }
 
@@ -393,13 +399,9 @@ class KeptAddressesTest {
     void theAnnotationKeepsTheLastThreeOfEachFamily() {
         serve(web.requireDual(), "192.0.2.11", "2001:db8::a1");
         for (int i = 2; i < 7; i++) {
-            web.annotated(Map.of(
-                    Service.ADDRESS_HISTORY,
-                    web.history(),
-                    "metallb.io/loadBalancerIPs",
-                    "192.0.2.1" + i + ",2001:db8::a" + i));
+            web.annotated(Map.of("metallb.io/loadBalancerIPs", "192.0.2.1" + i + ",2001:db8::a" + i));
             cluster.apply(web);
         }
-        assertEquals("192.0.2.16,2001:db8::a6,192.0.2.15,2001:db8::a5,192.0.2.14,2001:db8::a4", web.history());
+        assertEquals("192.0.2.16,2001:db8::a6,192.0.2.15,2001:db8::a5,192.0.2.14,2001:db8::a4", history(web));
     }
 }

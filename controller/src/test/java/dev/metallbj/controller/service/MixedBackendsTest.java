@@ -1,12 +1,13 @@
-package dev.metallbj.controller.service.plan;
+package dev.metallbj.controller.service;
 
-import static dev.metallbj.controller.service.plan.PlanFixtures.pool;
+import static dev.metallbj.controller.service.TestPools.pool;
 import static dev.metallbj.controller.service.plan.PlanFixtures.svc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.controller.allocator.SuggestedFix;
 import dev.metallbj.controller.service.plan.PlanFixtures.TestService;
+import dev.metallbj.controller.service.plan.ServicePlanner;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.controller.service.request.ServiceEvent;
 import java.time.Duration;
@@ -23,14 +24,14 @@ class MixedBackendsTest {
     private static final Map<String, String> KEY_ONLY = Map.of("metallb.io/allow-shared-ip", "dns");
     private static final Map<String, String> OPTED_IN = Map.of("metallb.io/allow-shared-ip", "dns", MIXED, "true");
 
-    private final PlannedCluster cluster = new PlannedCluster();
+    private final SimulatedCluster cluster = new SimulatedCluster(true);
     private final TestService web = svc("web").created(1).port(443).local("app=web");
     private final TestService mail = svc("mail").created(2).port(25).local("app=mail");
     private final TestService dns = svc("dns").created(3).port(53);
 
     @BeforeEach
     void createAPoolWithOneIp() {
-        cluster.pools(pool("public", IP + "/32"));
+        cluster.setPools(pool("public", IP + "/32"));
     }
 
     @Test
@@ -88,12 +89,12 @@ class MixedBackendsTest {
         cluster.apply(dns.annotated(OPTED_IN));
 
         assertEquals(List.of(IP), cluster.apply(quic.annotated(OPTED_IN)));
-        assertEquals(List.of(), mail.view().ingress());
+        assertEquals(List.of(), cluster.ips(mail));
         assertMessage(mail, "not all of them allow mixed backends");
 
         assertEquals(List.of(IP), cluster.apply(web.annotated(OPTED_IN)));
-        assertEquals(List.of(IP), mail.view().ingress());
-        assertEquals(List.of(IP), dns.view().ingress());
+        assertEquals(List.of(IP), cluster.ips(mail));
+        assertEquals(List.of(IP), cluster.ips(dns));
     }
 
     @Test
@@ -104,9 +105,9 @@ class MixedBackendsTest {
         assertEquals(List.of(IP), cluster.apply(mail.annotated(KEY_ONLY)));
         cluster.pass(ServicePlanner.GRACE_PERIOD);
 
-        assertEquals(List.of(), mail.view().ingress());
+        assertEquals(List.of(), cluster.ips(mail));
         assertMessage(mail, "and does not allow mixed backends");
-        assertEquals(List.of(IP), web.view().ingress());
+        assertEquals(List.of(IP), cluster.ips(web));
     }
 
     /** These are the steps before a rollback. */
@@ -119,7 +120,7 @@ class MixedBackendsTest {
             for (TestService service : List.of(web, mail)) {
                 cluster.apply(service.cluster().annotated(annotations));
                 cluster.pass(Duration.ofMinutes(1));
-                assertEquals(List.of(IP), service.view().ingress());
+                assertEquals(List.of(IP), cluster.ips(service));
             }
         }
     }
@@ -140,11 +141,11 @@ class MixedBackendsTest {
         assertEquals(List.of(), ServiceAnnotations.of(Map.of(MIXED, "false")).warnings());
     }
 
-    private static String message(TestService service) {
-        return service.condition().orElseThrow().message();
+    private String message(TestService service) {
+        return cluster.services.condition(service.key()).message();
     }
 
-    private static void assertMessage(TestService service, String part) {
+    private void assertMessage(TestService service, String part) {
         assertTrue(message(service).contains(part), message(service));
     }
 }

@@ -1,23 +1,31 @@
-package dev.metallbj.controller.service.plan;
+package dev.metallbj.controller.service;
 
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.metallbj.config.HomeNode;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.SkippedRules;
 import dev.metallbj.controller.VectorFile;
 import dev.metallbj.controller.allocator.PoolCounters;
 import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.service.plan.ServicePlanner;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
+import dev.metallbj.controller.service.request.ServiceView;
+import dev.metallbj.controller.service.request.ServiceViews;
+import dev.metallbj.controller.service.write.StatusChange;
+import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import dev.metallbj.vectors.Vectors;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -51,6 +59,7 @@ class ControllerVectorsTest {
             "a Service keeps or gets back an address that it had, which MetalLB takes away though it is free and allowed: rest of the step";
     private static final String HEADLESS =
             "a Service without a cluster IP keeps the IP in its status: MetalLB does not count that IP as assigned";
+    private static final String PORT_FREED = "a freed port wakes no Service in MetalLB: compared after the next step";
     private static final String REPEATED = "events repeated at every pass";
 
     /** Surefire does not report a test factory that is aborted, but it does report a skipped class. */
@@ -72,7 +81,10 @@ class ControllerVectorsTest {
 
     private static final class Run {
         private final JsonNode vector;
-        private final VectorCluster cluster;
+        private final SimulatedCluster cluster = new SimulatedCluster(true);
+        private final FakeServiceStore store = cluster.services;
+        private final Map<ServiceKey, Set<String>> previousIps = new HashMap<>();
+        private List<Pool> pools = List.of();
         private final boolean hasMessages;
         private final Transitions theirs = new Transitions();
         private final Transitions ours = new Transitions();
@@ -80,22 +92,36 @@ class ControllerVectorsTest {
         Run(JsonNode vector) {
             this.vector = vector;
             this.hasMessages = vector.findValue("message") != null;
-            this.cluster = new VectorCluster(vector.path("lbClass").asText(), SKIPPED);
+            cluster.lbClass = vector.path("lbClass").asText();
+            cluster.stop();
         }
 
         void play() {
             int number = 0;
+            boolean isAhead = false;
             for (JsonNode step : vector.get("steps")) {
                 JsonNode expect = step.get("expect");
                 if (expect.path("loop").asBoolean()) {
                     SKIPPED.count(LOOP);
                     return;
                 }
-                cluster.play(step);
-                String where = vector.get("id").asText() + " step " + number++ + " " + step;
-                if (cluster.keepsMoreThan(expect.get("services"))) {
+                if (!isAhead) {
+                    cluster.events.clear();
+                    cluster.writes.clear();
+                }
+                Optional<ServiceView> before = view(subject(step));
+                play(step);
+                String where = vector.get("id").asText() + " step " + number++ + " ("
+                        + step.get("op").asText() + ")";
+                isAhead = before.filter(edited -> freedAPort(edited, expect.get("services")))
+                        .isPresent();
+                if (isAhead) {
+                    SKIPPED.count(PORT_FREED);
+                    continue;
+                }
+                if (keepsMoreThan(expect.get("services"))) {
                     SKIPPED.count(KEPT);
-                    cluster.resetTo(expect.get("services"));
+                    resetTo(expect.get("services"));
                     theirs.markEmitted(expect.get("events"));
                     ours.markEmitted(expect.get("events"));
                     continue;
@@ -105,6 +131,96 @@ class ControllerVectorsTest {
                 Set<String> theirWrites = compareWrites(where, expect.get("writes"));
                 compareEvents(where, expect.get("events"), theirWrites, subject(step));
             }
+        }
+
+        private void play(JsonNode step) {
+
+            cluster.keys().forEach(key -> remember(key, store.ips(key)));
+            switch (step.get("op").asText()) {
+                case "pools" -> {
+                    pools = VectorFile.pools(step).orElse(List.of());
+                    cluster.namespaces = VectorFile.namespaces(step);
+                    cluster.setPools(VectorFile.poolResources(step).toArray(IPAddressPool[]::new));
+                }
+                case "apply" -> {
+                    JsonNode service = step.get("service");
+                    store.apply(
+                            VectorFile.service(service),
+                            service.has("ingress")
+                                    ? VectorFile.texts(service.get("ingress"))
+                                    : view(subject(step))
+                                            .filter(_ -> service.path("type")
+                                                    .asText()
+                                                    .equals("LoadBalancer"))
+                                            .map(ServiceView::ingress)
+                                            .orElse(List.of()));
+                }
+                case "delete" -> store.delete(key(step.get("key").asText()));
+                case "restart" -> {
+                    pools = List.of();
+                    cluster.stop();
+                }
+                case "reprocess" -> cluster.reconcileAll();
+                default -> throw new IllegalArgumentException(step.toString());
+            }
+            previousIps.keySet().retainAll(cluster.keys());
+
+            cluster.pass(ServicePlanner.GRACE_PERIOD.multipliedBy(2));
+            cluster.writes.forEach(write -> remember(write.service(), write.before()));
+        }
+
+        private void remember(ServiceKey key, List<String> ips) {
+            previousIps.computeIfAbsent(key, _ -> new HashSet<>()).addAll(ips);
+        }
+
+        /** Returns whether the IPs differ only because Services kept a previous IP, which can also displace others. */
+        private boolean keepsMoreThan(JsonNode recorded) {
+            List<String> taken = cluster.keys().stream()
+                    .flatMap(key -> store.ips(key).stream())
+                    .toList();
+            boolean keeps = false;
+            for (ServiceKey key : cluster.keys()) {
+                Set<String> own = Set.copyOf(store.ips(key));
+                Set<String> other = Set.copyOf(
+                        VectorFile.texts(recorded.path(key.toString()).path("ingress")));
+                boolean kept = previousIps.getOrDefault(key, Set.of()).stream()
+                        .anyMatch(ip -> own.contains(ip) && !other.contains(ip));
+                if (!own.equals(other) && !kept && Collections.disjoint(other, taken)) {
+                    return false;
+                }
+                keeps |= kept;
+            }
+            return keeps;
+        }
+
+        /** Returns whether an edit of the ports let a Service join the IP that is still pending with MetalLB. */
+        private boolean freedAPort(ServiceView before, JsonNode recorded) {
+            return !view(before.key().toString()).orElseThrow().ports().containsAll(before.ports())
+                    && cluster.keys().stream()
+                            .anyMatch(key -> !key.equals(before.key())
+                                    && !Collections.disjoint(store.ips(key), before.ingress())
+                                    && recorded.path(key.toString())
+                                            .path("ingress")
+                                            .isEmpty());
+        }
+
+        private void resetTo(JsonNode recorded) {
+            for (ServiceKey key : cluster.keys()) {
+                JsonNode service = recorded.get(key.toString());
+                store.setIps(key, VectorFile.texts(service.path("ingress")));
+                store.edit(key, VectorFile.labels(service.path("annotations")), Optional.empty(), Optional.empty());
+            }
+            cluster.restart();
+            cluster.run();
+        }
+
+        private Optional<ServiceView> view(String service) {
+            return store.get(key(service)).map(ServiceViews::of);
+        }
+
+        private static ServiceKey key(String text) {
+            int slash = text.indexOf('/');
+            return new ServiceKey(text.substring(0, slash), text.substring(slash + 1));
         }
 
         private static String subject(JsonNode step) {
@@ -121,31 +237,35 @@ class ControllerVectorsTest {
                             VectorFile.texts(each.getValue().get("ingress")) + " "
                                     + VectorFile.labels(each.getValue().path("annotations"))));
             Map<String, String> actual = new TreeMap<>();
-            cluster.services()
-                    .forEach((key, stored) ->
-                            actual.put(key.toString(), stored.ingress() + " " + withoutHistory(stored.annotations())));
+            cluster.keys()
+                    .forEach(key ->
+                            actual.put(key.toString(), store.ips(key) + " " + withoutCopies(store.annotations(key))));
             assertEquals(expected, actual, where);
         }
 
-        /** Removes the history annotation, which MetalLB does not write. */
-        private static Map<String, String> withoutHistory(Map<String, String> annotations) {
+        /** Removes the annotations that MetalLB does not write. */
+        private static Map<String, String> withoutCopies(Map<String, String> annotations) {
             Map<String, String> theirs = new TreeMap<>(annotations);
             theirs.remove(Service.ADDRESS_HISTORY);
+            theirs.remove(HomeNode.ANNOTATION);
             return theirs;
         }
 
         private void compareCounters(String where, JsonNode expected) {
-            if (cluster.services().values().stream().anyMatch(VectorCluster.Stored::isHeadlessWithIp)) {
+            if (store.all().stream()
+                    .map(ServiceViews::of)
+                    .anyMatch(service ->
+                            !service.ingress().isEmpty() && service.clusterIps().contains("None"))) {
                 SKIPPED.count(HEADLESS);
                 return;
             }
-            Map<String, PoolCounters> counters = cluster.counters();
-            for (Pool pool : cluster.pools()) {
+
+            for (Pool pool : pools) {
                 JsonNode theirs = expected.get(pool.name());
                 if (theirs == null) {
                     continue;
                 }
-                PoolCounters actual = requireNonNull(counters.get(pool.name()));
+                PoolCounters actual = requireNonNull(cluster.loop().counters().get(pool.name()));
                 assertEquals(theirs.get("assignedIPv4").asLong(), actual.assignedIpv4(), where);
                 assertEquals(theirs.get("assignedIPv6").asLong(), actual.assignedIpv6(), where);
                 assertEquals(theirs.get("availableIPv4").asLong(), actual.availableIpv4(), where);
@@ -161,7 +281,10 @@ class ControllerVectorsTest {
             writes.forEach(
                     write -> expected.put(write.get("service").asText(), VectorFile.texts(write.get("ingress"))));
             Map<String, List<String>> actual = new TreeMap<>();
-            cluster.writes().forEach(write -> actual.put(write.service().toString(), write.ingress()));
+            cluster.writes.stream()
+                    .filter(StatusChange::movesAddresses)
+                    .forEach(change -> actual.put(
+                            change.service().toString(), change.write().ingress()));
             assertEquals(expected, actual, where);
             return expected.keySet();
         }
@@ -178,12 +301,11 @@ class ControllerVectorsTest {
                 }
             }
             List<String[]> actual = new ArrayList<>();
-            cluster.events()
-                    .forEach(each -> actual.add(new String[] {
-                        each.service().toString(),
-                        each.event().type() + " " + each.event().reason(),
-                        each.event().message()
-                    }));
+            cluster.events.stream()
+                    .filter(each -> !each.reason().equals("UnknownAnnotation"))
+                    .forEach(each -> actual.add(
+                            new String[] {each.service().toString(), each.type() + " " + each.reason(), each.message()
+                            }));
             withoutText(expected, actual);
             withoutNoPools(expected, actual);
             if (!hasMessages) {
@@ -203,9 +325,7 @@ class ControllerVectorsTest {
             boolean matches = event.contains(" Warning AllocationFailed ")
                     && !service.equals(subject)
                     && fromOurs.stream().noneMatch(own -> own.startsWith(service + " "))
-                    && cluster.stored(VectorCluster.key(service))
-                            .map(stored -> stored.ingress().isEmpty())
-                            .orElse(false);
+                    && view(service).map(stored -> stored.ingress().isEmpty()).orElse(false);
             if (matches) {
                 SKIPPED.count(NOT_CONCERNED);
             }
@@ -224,10 +344,11 @@ class ControllerVectorsTest {
         }
 
         private boolean isAboutSecondFamilyOfOne(JsonNode event) {
-            ServiceKey key = VectorCluster.key(event.get("service").asText());
+
             boolean matches = event.get("reason").asText().equals("AdditionalAssignFailed")
-                    && cluster.stored(key)
-                            .map(VectorCluster.Stored::prefersDualWithOneClusterIp)
+                    && view(event.get("service").asText())
+                            .map(service -> service.ipFamilyPolicy().equals("PreferDualStack")
+                                    && service.clusterIps().size() == 1)
                             .orElse(false);
             if (matches) {
                 SKIPPED.count(NO_SECOND);
@@ -248,7 +369,7 @@ class ControllerVectorsTest {
 
         // MetalLB emits no Event for a Service that is pending because there is no pool.
         private void withoutNoPools(List<String[]> expected, List<String[]> actual) {
-            if (cluster.pools().isEmpty() && expected.stream().noneMatch(event -> event[2].contains(EXHAUSTED))) {
+            if (pools.isEmpty() && expected.stream().noneMatch(event -> event[2].contains(EXHAUSTED))) {
                 actual.removeIf(event -> {
                     boolean matches = event[1].equals("Warning AllocationFailed") && event[2].endsWith(EXHAUSTED);
                     if (matches) {
