@@ -22,6 +22,7 @@ import dev.metallbj.speaker.bgp.peering.SessionLoop;
 import dev.metallbj.speaker.bgp.routes.AdvertisingNodes;
 import dev.metallbj.speaker.bgp.routes.LocalDelay;
 import dev.metallbj.speaker.bgp.routes.PathAttributes;
+import dev.metallbj.speaker.bgp.routes.PlacementCache;
 import dev.metallbj.speaker.bgp.routes.Route;
 import dev.metallbj.speaker.bgp.routes.RouteDecision;
 import dev.metallbj.speaker.bgp.routes.RouteDecision.Announce;
@@ -108,6 +109,7 @@ public final class BgpAnnouncer implements ClusterListener {
     private final SharedIpTable sharedIps;
     private final GatewayFilter gateways;
     private final RouteTable table = new RouteTable();
+    private final PlacementCache placements = new PlacementCache();
     private final Set<String> changedServices = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean configChanged = new AtomicBoolean(true);
     private final AtomicBoolean reconcileScheduled = new AtomicBoolean();
@@ -352,8 +354,12 @@ public final class BgpAnnouncer implements ClusterListener {
         Lookup lookup = cluster.service(service);
         RouteDecision decision = switch (lookup) {
             case Lookup.Present(ServiceView view) ->
-                sharedIps.restrict(currentRules.decide(view, before, sharedIps::hasAvailableNode));
-            case Lookup.Absent(String reason) -> new Withhold(reason);
+                sharedIps.restrict(currentRules.decide(
+                        view, placements.update(service, view, currentRules), sharedIps::hasAvailableNode));
+            case Lookup.Absent(String reason) -> {
+                placements.remove(service);
+                yield new Withhold(reason);
+            }
         };
         decision = gateways.restrict(service, decision);
         if (decision instanceof Announce announce) {

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Decides whether this node announces a Service. There is no election: every node that can serve an IP announces it.
@@ -24,32 +25,20 @@ import java.util.function.Predicate;
  * @param node this node
  */
 public record RouteRules(Config pools, BgpConfig config, NodeView node, boolean ignoreExcludeLabel) {
-    /**
-     * Returns what to announce, or the first reason not to.
-     *
-     * @param before the Service's current announcement. It survives the deletion of its pool, because the Service keeps
-     *     its IPs while a pool is replaced.
-     * @param hasAvailableNode tests whether a node without {@code NetworkUnavailable} can serve the Service. If none can, the
-     *     condition is ignored, because a network plugin also sets it during a harmless restart.
-     */
-    public RouteDecision decide(
-            ServiceView service, Optional<Announce> before, Predicate<ServiceView> hasAvailableNode) {
-        Pool pool = pools.poolOf(service.ips(), service.assignedFrom()).orElse(null);
-        if (pool != null) {
-            return decide(
-                    service,
-                    hasAvailableNode,
-                    pool.name(),
-                    advertisement -> advertisement.pools().contains(pool.name())
-                            && service.ips().stream().allMatch(ip -> fits(advertisement, pool, ip)));
-        }
-        if (before.isEmpty() || !before.get().ips().equals(service.ips())) {
-            return new Withhold("ipNotAllowed");
-        }
-        List<String> kept =
-                before.get().advertisements().stream().map(Advertisement::name).toList();
-        return decide(
-                service, hasAvailableNode, before.get().pool(), advertisement -> kept.contains(advertisement.name()));
+    /** The pool of a Service's IPs, and the names of this node's advertisements for them. */
+    public record Placement(String pool, List<IpAddress> ips, List<String> advertisements) {}
+
+    /** Returns the Service's placement; empty if no pool has its IPs. */
+    Optional<Placement> place(ServiceView service) {
+        return pools.poolOf(service.ips(), service.assignedFrom())
+                .map(pool -> new Placement(
+                        pool.name(),
+                        service.ips(),
+                        config.advertisements().stream()
+                                .filter(advertisement -> advertisement.pools().contains(pool.name())
+                                        && service.ips().stream().allMatch(ip -> fits(advertisement, pool, ip)))
+                                .map(Advertisement::name)
+                                .collect(Collectors.toUnmodifiableList())));
     }
 
     /** An aggregate that is larger than the IP's entry would attract traffic for addresses outside the pool. */
@@ -63,13 +52,19 @@ public record RouteRules(Config pools, BgpConfig config, NodeView node, boolean 
         return entries.isEmpty() || !entries.stream().allMatch(advertisement::exceeds);
     }
 
-    private RouteDecision decide(
-            ServiceView service,
-            Predicate<ServiceView> hasAvailableNode,
-            String pool,
-            Predicate<Advertisement> isOfPool) {
+    /**
+     * Returns what to announce, or the first reason not to.
+     *
+     * @param hasAvailableNode tests whether a node without {@code NetworkUnavailable} can serve the Service. If none can, the
+     *     condition is ignored, because a network plugin also sets it during a harmless restart.
+     */
+    public RouteDecision decide(
+            ServiceView service, Optional<Placement> placement, Predicate<ServiceView> hasAvailableNode) {
+        if (placement.isEmpty()) {
+            return new Withhold("ipNotAllowed");
+        }
         List<Advertisement> matching = new ArrayList<>(config.advertisements());
-        matching.removeIf(isOfPool.negate());
+        matching.removeIf(advertisement -> !placement.get().advertisements().contains(advertisement.name()));
         if (matching.isEmpty()) {
             return new Withhold("notOwner");
         }
@@ -92,7 +87,8 @@ public record RouteRules(Config pools, BgpConfig config, NodeView node, boolean 
         }
         boolean draining = service.trafficPolicy() == ServiceView.TrafficPolicy.LOCAL
                 && !service.endpoints().readyNodes().contains(node.name());
-        return new Announce(pool, service.ips(), List.copyOf(matching), peers(service.ips(), matching), draining);
+        return new Announce(
+                placement.get().pool(), service.ips(), List.copyOf(matching), peers(service.ips(), matching), draining);
     }
 
     /**

@@ -98,7 +98,7 @@ class BgpAnnounceVectorsTest {
             String expected = expect.path("services").path(key).asText();
             if (!expected.equals("conflictingAdvertisements")) {
                 // MetalLB withdraws for NetworkUnavailable as if another node could always serve.
-                RouteDecision decision = rules.decide(view(service), Optional.empty(), _ -> true);
+                RouteDecision decision = rules.decide(view(service), rules.place(view(service)), _ -> true);
                 assertEquals(
                         expected,
                         decision instanceof RouteDecision.Withhold(String reason) ? reason : "announce",

@@ -241,7 +241,8 @@ class RouteRulesTest {
                 Stream.of(ips).map(IpAddress::parse).toList(),
                 endpoints);
         RouteRules rules = new RouteRules(pools, parsed.config(), node, ignoreExcludeLabel);
-        RouteDecision decision = rules.decide(service.withAssignedFrom("lan"), Optional.empty(), _ -> hasAvailableNode);
+        RouteDecision decision =
+                rules.decide(service, rules.place(service.withAssignedFrom("lan")), _ -> hasAvailableNode);
         uncarried =
                 decision instanceof RouteDecision.Announce announce ? rules.uncarriedIp(announce) : Optional.empty();
         table.configure(parsed.config());

@@ -45,6 +45,8 @@ class RouteTableTest {
     private final BgpConfig config =
             new BgpConfig(List.of(PEER), List.of(advertisement("high", 200), advertisement("low", 50)));
     private final RouteTable table = new RouteTable();
+    private final PlacementCache placements = new PlacementCache();
+    private boolean hasPod = true;
 
     @BeforeEach
     void announceOne() {
@@ -90,6 +92,10 @@ class RouteTableTest {
     @Test
     void aRouteOutlivesItsPoolWhileTheServiceKeepsTheAddress() {
         assertEquals(table.get("one").orElseThrow(), decide(Config.EMPTY, "192.0.2.1"));
+        hasPod = false;
+        assertEquals(new RouteDecision.Withhold("noEndpoints"), decide(Config.EMPTY, "192.0.2.1"));
+        hasPod = true;
+        assertEquals(table.get("one").orElseThrow(), decide(Config.EMPTY, "192.0.2.1"), "after a Pod restart");
         assertEquals(new RouteDecision.Withhold("ipNotAllowed"), decide(Config.EMPTY, "192.0.2.2"));
     }
 
@@ -115,9 +121,9 @@ class RouteTableTest {
                 ServiceView.TrafficPolicy.CLUSTER,
                 false,
                 List.of(IpAddress.parse(ip)),
-                new Endpoints(true, Set.of()));
-        return new RouteRules(pools, config, new NodeView("node", Map.of(), false, false), false)
-                .decide(service, table.get("one"), _ -> true);
+                new Endpoints(hasPod, Set.of()));
+        RouteRules rules = new RouteRules(pools, config, new NodeView("node", Map.of(), false, false), false);
+        return rules.decide(service, placements.update("one", service, rules), _ -> true);
     }
 
     private static Advertisement advertisement(String name, int localPref) {
