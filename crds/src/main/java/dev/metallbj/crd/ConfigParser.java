@@ -13,6 +13,7 @@ import dev.metallbj.config.address.AddressOverlaps;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +81,21 @@ public final class ConfigParser {
             }
         }
         return new Config(readPools, usable, !parser.problems.isEmpty());
+    }
+
+    /** Returns the pools that may assign IPs: those that are valid and overlap no other, whether that is valid or not. */
+    public static Config parseAssignable(Collection<IPAddressPool> pools) {
+        Map<String, Pool> valid = new HashMap<>();
+        List<AddressOverlaps.Entry> entries = new ArrayList<>();
+        for (IPAddressPool resource : pools) {
+            List<ConfigProblem> found = new ArrayList<>();
+            Pool pool = new PoolReader(resource, new ProblemList(resource.describe(), found)).read(entries);
+            if (found.isEmpty()) {
+                valid.put(resource.describe(), pool);
+            }
+        }
+        valid.keySet().removeAll(AddressOverlaps.findPools(entries));
+        return new Config(List.copyOf(valid.values()), List.of());
     }
 
     /** Returns the problems of an advertisement, which do not depend on other objects. */

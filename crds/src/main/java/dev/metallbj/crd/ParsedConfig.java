@@ -32,8 +32,8 @@ public sealed interface ParsedConfig {
     }
 
     /**
-     * An invalid configuration. The controller applies no part of it, because skipping a pool would take IPs from
-     * Services. Speakers use {@link ConfigParser#parseUsable}.
+     * An invalid configuration. The controller then uses {@link ConfigParser#parseAssignable}, and speakers use
+     * {@link ConfigParser#parseUsable}.
      *
      * @param problems all problems found, so that users can fix them in one step; never empty
      */

@@ -138,7 +138,8 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         List<Pool> pools = configuration.config().pools();
         PoolChange change = allocator.setPools(pools, configuration.namespaces());
         homes.configure(pools, change.lost());
-        boolean problemChanged = planner.poolsChanged(pools, configuration.problem(), thread.nanoTime());
+        boolean problemChanged =
+                planner.poolsChanged(pools, configuration.expected(), configuration.problem(), thread.nanoTime());
         if (phase == Phase.RUNNING && !change.changed() && !problemChanged) {
             return;
         }
@@ -347,7 +348,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
 
     private boolean repeatUnconfirmed(ServiceView service) {
         return writes.repeatUnconfirmed(
-                service, ips -> allocator.mayShare(service.allocationRequest(), ParsedAddresses.skipMalformed(ips)));
+                service, ips -> planner.mayStillGet(service, ParsedAddresses.skipMalformed(ips)));
     }
 
     private void recordLatest(ServiceKey key) {

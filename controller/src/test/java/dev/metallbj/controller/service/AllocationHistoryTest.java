@@ -48,7 +48,8 @@ class AllocationHistoryTest {
         int limited = 0;
         for (long seed = FIRST_SEED; seed < FIRST_SEED + HISTORIES && failures.size() < MAX_FAILURES; seed++) {
             boolean annotationCopies = seed % 4 != 0;
-            List<Step> steps = RandomHistory.of(seed, STEPS);
+            List<Step> steps =
+                    seed % 3 == 0 ? RandomHistory.withSlowWrites(seed, STEPS) : RandomHistory.of(seed, STEPS);
             SimulatedCluster cluster = new SimulatedCluster(annotationCopies);
             if (run(steps, cluster).isPresent()) {
                 failures.add("seed " + seed + ":\n" + describe(reduce(steps, annotationCopies), annotationCopies));

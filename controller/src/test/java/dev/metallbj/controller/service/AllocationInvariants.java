@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.metallbj.config.Config;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.Pool;
@@ -15,6 +16,7 @@ import dev.metallbj.controller.service.request.ServiceView;
 import dev.metallbj.controller.service.request.ServiceViews;
 import dev.metallbj.controller.service.request.StoredState;
 import dev.metallbj.controller.service.write.StatusChange;
+import dev.metallbj.crd.ConfigParser;
 import dev.metallbj.crd.ParsedConfig;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Checks the promises of IP allocation against the stored objects of a {@link SimulatedCluster}, without using the
@@ -40,16 +43,23 @@ final class AllocationInvariants {
     /** A pool that was deleted at this time. */
     private record Deletion(Pool pool, long time) {}
 
+    /** The Service revision and the number of pool edits that the leader had processed when it sent a write. */
+    record Progress(long revision, int poolEdits) {}
+
+    /** One state of the stored pools, with those that may assign IPs and the speakers' configuration. */
+    private record StoredPools(List<Pool> assignable, Config announced) {}
+
     private record HeldIp(String uid, String ip) {}
 
     private final SimulatedCluster cluster;
     private final SortedMap<ServiceKey, ServiceView> services = new TreeMap<>();
     private final List<Deletion> deletions = new ArrayList<>();
     private final Set<String> withLostConditions = new HashSet<>();
+    private final List<StoredPools> poolEdits = new ArrayList<>(List.of(new StoredPools(List.of(), Config.EMPTY)));
     private List<Pool> validPools = List.of();
 
     // These fields cover the time since the cluster last settled.
-    private final List<List<Pool>> configurations = new ArrayList<>(List.of(List.of()));
+    private final List<StoredPools> configurations = new ArrayList<>(poolEdits);
     private final List<ServiceView> versions = new ArrayList<>();
     private final Set<String> modified = new HashSet<>();
     private final Map<String, Long> firstConflict = new HashMap<>();
@@ -90,17 +100,27 @@ final class AllocationInvariants {
     }
 
     void poolsStored() {
-        if (cluster.parsedPools() instanceof ParsedConfig.Valid valid) {
-            for (Pool pool : validPools) {
-                if (!exists(pool.name(), valid.config().pools())) {
-                    deletions.add(new Deletion(pool, cluster.nanoTime()));
-                }
-            }
-            validPools = valid.config().pools();
-            deletions.removeIf(deletion -> exists(deletion.pool().name(), validPools));
-            configurations.add(validPools);
-        }
+        Config announced = ConfigParser.parseUsable(cluster.pools(), List.of(), List.of());
+        List<Pool> assignable = cluster.pools().stream()
+                .flatMap(pool -> ConfigParser.parse(List.of(), pool) instanceof ParsedConfig.Valid valid
+                        ? valid.config().pools().stream()
+                        : Stream.empty())
+                .filter(pool -> announced.pools().stream().noneMatch(other -> overlap(pool, other)))
+                .toList();
+        validPools.stream()
+                .filter(pool -> !exists(pool.name(), assignable))
+                .forEach(pool -> deletions.add(new Deletion(pool, cluster.nanoTime())));
+        validPools = assignable;
+        deletions.removeIf(deletion -> exists(deletion.pool().name(), assignable));
+        poolEdits.add(new StoredPools(assignable, announced));
+        configurations.add(poolEdits.getLast());
         services.values().forEach(this::recordCauses);
+    }
+
+    private static boolean overlap(Pool one, Pool other) {
+        return !one.name().equals(other.name())
+                && one.ranges().stream()
+                        .anyMatch(range -> other.ranges().stream().anyMatch(range::overlaps));
     }
 
     /** Conditions that another client has removed are lost together with the process that remembers them. */
@@ -113,8 +133,8 @@ final class AllocationInvariants {
         }
     }
 
-    /** Checks a write that was sent when the controller had processed all events up to this revision. */
-    void written(StatusChange change, long knownRevision) {
+    /** Checks a write that was stored. */
+    void written(StatusChange change, Progress known) {
         ServiceView service = Objects.requireNonNull(services.get(change.service()));
         for (String ip : change.before()) {
             if (!service.ingress().contains(ip)) {
@@ -126,10 +146,10 @@ final class AllocationInvariants {
         }
         for (String ip : service.ingress()) {
             if (!change.before().contains(ip)) {
-                assertAllowed(service, ip);
+                assertAllowed(service, ip, poolEdits.get(known.poolEdits()));
                 for (ServiceView other : otherHolders(service, ip)) {
                     assertTrue(
-                            couldShare(service, other, knownRevision),
+                            couldShare(service, other, known.revision()),
                             () -> describe(service) + " got " + ip + ", which " + describe(other) + " still has");
                 }
             }
@@ -155,10 +175,11 @@ final class AllocationInvariants {
     }
 
     /** No Service may get an IP that MetalLB's rules forbid it, except by a restore. */
-    private void assertAllowed(ServiceView service, String ip) {
-        List<Pool> pools = configurations.stream()
-                .flatMap(configuration -> poolOf(ip, configuration).stream())
-                .toList();
+    private void assertAllowed(ServiceView service, String ip, StoredPools stored) {
+        assertTrue(
+                stored.announced().poolOf(IpAddress.parse(ip)).isPresent(),
+                () -> describe(service) + " got " + ip + ", which the speakers' configuration lacks");
+        List<Pool> pools = poolOf(ip, stored.assignable()).stream().toList();
         String requestedPool = service.annotations().addressPool();
         boolean isAllowed = RequestedAddresses.of(service) instanceof RequestedAddresses.Specific specific
                 ? specific.addresses().contains(IpAddress.parse(ip))
@@ -190,7 +211,7 @@ final class AllocationInvariants {
                     earliest = Math.min(earliest, lossBySharing(service, other));
                 }
             }
-            for (List<Pool> pools : configurations) {
+            for (StoredPools pools : configurations) {
                 earliest = Math.min(earliest, lossByRequestOrPools(service, ip, pools));
             }
             earliestLoss.merge(new HeldIp(service.uid(), ip), earliest, Math::min);
@@ -216,7 +237,8 @@ final class AllocationInvariants {
         return earliest;
     }
 
-    private long lossByRequestOrPools(ServiceView service, String ip, List<Pool> pools) {
+    private long lossByRequestOrPools(ServiceView service, String ip, StoredPools stored) {
+        List<Pool> pools = stored.assignable();
         long now = cluster.nanoTime();
         boolean isSingleStack = service.clusterIps().size() == 1;
         if (!service.isLoadBalancer()
@@ -230,6 +252,14 @@ final class AllocationInvariants {
         }
         Optional<Pool> pool = poolOf(ip, pools);
         String requestedPool = service.annotations().addressPool();
+        if (stored.announced().hasInvalidPools()) {
+            boolean requestsAnother = exists(requestedPool, pools)
+                    && pool.filter(own -> own.name().equals(requestedPool) && containsAll(own, service.ingress()))
+                            .isEmpty();
+            boolean needsPair =
+                    service.ingress().size() == 1 && service.ipFamilyPolicy().equals("RequireDualStack");
+            return requestsAnother || needsPair ? now : Long.MAX_VALUE;
+        }
         long earliest = Long.MAX_VALUE;
         if (!requestedPool.isEmpty() && !pool.map(Pool::name).equals(Optional.of(requestedPool))) {
             // A Service whose IPs no longer match its families or its requested IP is reassigned at once.
@@ -263,7 +293,7 @@ final class AllocationInvariants {
     /** The deletion of a pool starts a grace period, but the removal of a range or a foreign IP does not. */
     private long lossOutsidePools(String ip, List<Pool> pools) {
         List<Pool> previous = configurations.stream()
-                .flatMap(configuration -> poolOf(ip, configuration).stream())
+                .flatMap(configuration -> poolOf(ip, configuration.assignable()).stream())
                 .toList();
         return previous.isEmpty() || previous.stream().anyMatch(before -> exists(before.name(), pools))
                 ? cluster.nanoTime()
@@ -323,7 +353,7 @@ final class AllocationInvariants {
 
     private void forgetPast() {
         configurations.clear();
-        configurations.add(validPools);
+        configurations.add(poolEdits.getLast());
         deletions.clear();
         versions.clear();
         versions.addAll(services.values());

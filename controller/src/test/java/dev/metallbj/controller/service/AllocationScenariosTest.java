@@ -24,20 +24,27 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.controller.service.FakeServiceStore.Spec;
+import dev.metallbj.controller.service.StoredStateSteps.Overwrite;
+import dev.metallbj.controller.service.plan.PlanFixtures;
 import dev.metallbj.controller.service.request.AssignedCondition;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
+import dev.metallbj.crd.IPAddressPool;
+import dev.metallbj.crd.Selector;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Short histories with a known result. {@link AllocationInvariants} also checks each of their writes. */
 class AllocationScenariosTest {
     private static final Step ONE_IP = applyPool("p", "192.0.2.1/32");
     private static final Step TWO_IPS = applyPool("p", "192.0.2.1-192.0.2.2");
     private static final Step OVERLAPPING_POOL = applyPool("dns", "192.0.2.2/32");
+    private static final Step MALFORMED_POOL = applyPool("typo", "192.0.2.90");
+    private static final Step RESERVED_POOL = applyPool("public", false, List.of("192.0.2.9/32"));
 
     private final SimulatedCluster cluster = new SimulatedCluster(true);
 
@@ -194,6 +201,79 @@ class AllocationScenariosTest {
         run(ONE_IP, createService("a"), RESTART, hold(Delay.STANDBY), TWO_IPS, createService("b"), OVERLAPPING_POOL);
         run(Step.RELIST_POOLS, changeLeader(Delay.POOL_WATCH, 0), SETTLE);
         assertIps("a=1 b=2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theStoredValidPoolsAssignIpsWhileAnotherIsInvalid(boolean restarts) {
+        run(TWO_IPS, createService("a"), applyPool("q", "192.0.2.9/32"), MALFORMED_POOL, deletePool("p"));
+        run(restarts ? RESTART : pass(0), createService("b"), createService("c"), SETTLE);
+        assertIps("a=1 b=9 c=");
+        assertWaitsForPool("c", "typo");
+    }
+
+    @Test
+    void namespaceLabelsApplyWhileAPoolIsInvalid() {
+        var team = new Selector(Map.of("team", "a"), List.of());
+        cluster.applyPool(TestPools.pinned(
+                "team", new IPAddressPool.ServiceAllocation(1L, List.of(), List.of(team), List.of()), "192.0.2.9/32"));
+        run(ONE_IP, MALFORMED_POOL);
+        cluster.namespaces = Map.of("shop", Map.of("team", "a"));
+        run(MALFORMED_POOL, createService("a"));
+        assertIps("a=9");
+    }
+
+    @Test
+    void aServiceWithAClearedStatusWaitsForItsInvalidPool() {
+        run(TWO_IPS, createService("a"), applyPool("spare", "192.0.2.9/32"), OVERLAPPING_POOL);
+        run(StoredStateSteps.overwrite("a", Overwrite.REMOVE_IPS), SETTLE, RESTART, SETTLE);
+        assertWaitsForPool("a", "dns");
+        run(deletePool("dns"));
+        assertIps("a=1");
+    }
+
+    @Test
+    void anIpStaysWhileTheChartValuesHaveAPoolForIt() {
+        cluster.expectedPools = List.of(PlanFixtures.pool("q", "192.0.2.1/32"));
+        run(ONE_IP, createService("a"), deletePool("p"), pass(100), RESTART, pass(100));
+        assertIps("a=1");
+        cluster.expectedPools = List.of();
+        run(deletePool("p"), SETTLE);
+        assertIps("a=");
+    }
+
+    @Test
+    void aWriteThatTimesOutCausesAnEventAndIsRepeated() {
+        run(TWO_IPS, Step.slowWrites(30), loseResponse(false), createService("a"), pass(30));
+        assertTrue(cluster.takeEvents().getFirst().matches("a Warning StatusUpdateRejected: .*webhooks.*timeout"));
+        run(pass(31));
+        assertIps("a=1");
+    }
+
+    @Test
+    void aLostWriteIsNotRepeatedAfterItsPoolHasChanged() {
+        run(ONE_IP, loseResponse(false), rejectWrites("a"), createService("a"), pass(10));
+        run(applyPool("p", "192.0.2.9/32"), SETTLE);
+        assertIps("a=9");
+        assertEquals(1, cluster.writes.size());
+    }
+
+    @Test
+    void aRenumberedPoolDoesNotBringBackAReservedIp() {
+        run(ONE_IP, RESERVED_POOL, createService("a", Map.of(REQUESTED_POOL, "public"), Spec.DEFAULT));
+        run(annotate("a", REQUESTED_POOL, "p"), annotate("a", REQUESTED_POOL, ""), applyPool("p", "192.0.2.2/32"));
+        assertIps("a=2");
+    }
+
+    @Test
+    void aChangeOfTypeGivesUpAReservedIp() {
+        run(ONE_IP, RESERVED_POOL, createService("a", Map.of(REQUESTED_POOL, "public"), Spec.DEFAULT));
+        run(annotate("a", REQUESTED_POOL, ""));
+        assertIps("a=9");
+        for (String type : List.of("ClusterIP", "LoadBalancer")) {
+            run(Step.edit("a", type, spec -> spec.withType(type)));
+        }
+        assertIps("a=1");
     }
 
     private static Step sharing(String name, int port) {

@@ -111,6 +111,18 @@ class AssignmentLoopTest {
     }
 
     @Test
+    void storedIpsStayAtTheStartAndWhenTheirPoolGrows() {
+        ServiceKey early = services.create("early", 1, Map.of());
+        services.setIps(services.create("late", 2, Map.of()), List.of("192.0.2.8"));
+        cluster.setPools(pool("green", "192.0.2.8/30"));
+        assertEquals(List.of("192.0.2.9"), services.ips(early));
+
+        cluster.takeWrites();
+        cluster.setPools(pool("green", "192.0.2.0/24"));
+        assertEquals(0, cluster.takeWrites());
+    }
+
+    @Test
     void aFreedAddressIsOneWrite() {
         List<ServiceKey> waiting = createPending(SOME);
         cluster.events.clear();

@@ -375,6 +375,7 @@ class KeptAddressesTest {
         fresh.apply(svc("other"));
         fresh.setPools(HOME);
         assertEquals(List.of("192.0.2.11", "2001:db8::a1"), fresh.ips(restored));
+        assertTrue(fresh.takeEvents().stream().noneMatch(event -> event.contains("UnknownAnnotation")));
     }
 
     @Test

@@ -73,6 +73,19 @@ final class RandomHistory {
         return steps;
     }
 
+    /** Like {@link #of}, with slow admission webhooks and terms that end during a write as further steps. */
+    static List<Step> withSlowWrites(long seed, int length) {
+        RandomHistory history = new RandomHistory(seed);
+        List<Step> steps = of(seed, length);
+        for (int i = 0; i < length / 5; i++) {
+            Step step = i % 3 == 0
+                    ? history.oneOf(List.of(Step.REGAIN_LEASE, history.changeLeader()))
+                    : Step.slowWrites(history.oneOf(List.of(1, 5, 12, 30)));
+            steps.add(history.random.nextInt(steps.size()), step.shuffled(history.random.nextLong()));
+        }
+        return steps;
+    }
+
     private void add(int weight, Supplier<Step> kind) {
         for (int i = 0; i < weight; i++) {
             kinds.add(kind);

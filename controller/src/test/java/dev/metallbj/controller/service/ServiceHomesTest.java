@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.placement.choice.Announcers;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.controller.service.request.StoredState;
 import dev.metallbj.crd.IPAddressPool;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -102,6 +104,9 @@ class ServiceHomesTest {
         configure();
         assertTrue(home(web).startsWith("c@"), "asked for before it had an address");
 
+        // A node without a speaker is accepted too.
+        cluster.announcers =
+                cluster.announcers.map(all -> new Announcers(all.nodes(), Set.of("a", "c"), all.advertisements()));
         annotate(web, "metallb.io/home", "b");
         String revision = services.get(web).orElseThrow().resourceVersion();
         cluster.reconcileAll();

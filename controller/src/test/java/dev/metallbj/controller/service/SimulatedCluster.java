@@ -3,10 +3,12 @@ package dev.metallbj.controller.service;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.Layer2Advertisement;
+import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.placement.choice.Announcers;
 import dev.metallbj.controller.placement.choice.NodeFacts;
 import dev.metallbj.controller.service.plan.PlanFixtures.TestService;
+import dev.metallbj.controller.service.pool.PoolConfiguration;
 import dev.metallbj.controller.service.request.ServiceViews;
 import dev.metallbj.controller.service.write.StatusChange;
 import dev.metallbj.controller.service.write.StatusWriter.Outcome;
@@ -32,8 +34,8 @@ import java.util.function.Consumer;
  * write. The pools go through the real parser, and are stored even if they are invalid, as while the webhook is down.
  */
 final class SimulatedCluster {
-    /** Longer than a grace period after the longest backoff, or after a write that exceeded the repetition limit. */
-    private static final Duration SETTLING_TIME = Duration.ofSeconds(100);
+    /** Longer than a grace period after a slow write and the longest backoff or repetition interval. */
+    private static final Duration SETTLING_TIME = Duration.ofSeconds(130);
 
     private static final int MAX_TASKS = 50_000;
 
@@ -63,6 +65,9 @@ final class SimulatedCluster {
     Optional<Announcers> announcers = nodes("a", "b");
     Optional<String> legacyConfigMap = Optional.empty();
     int legacyConfigChecks;
+    List<Pool> expectedPools = List.of();
+    /** How long admission webhooks delay each write. */
+    Duration admissionTime = Duration.ZERO;
 
     private final ManualScheduler clock = new ManualScheduler();
     private final Map<String, IPAddressPool> pools = new TreeMap<>();
@@ -76,7 +81,7 @@ final class SimulatedCluster {
     private SimulatedReplica leader;
     private SimulatedReplica standby;
     private int poolEdits;
-    private long knownRevision;
+    private AllocationInvariants.Progress known = new AllocationInvariants.Progress(0, 0);
 
     SimulatedCluster(boolean annotationCopies) {
         this.annotationCopies = annotationCopies;
@@ -169,6 +174,10 @@ final class SimulatedCluster {
         return parsedPools;
     }
 
+    PoolConfiguration configuration() {
+        return PoolConfiguration.of(pools(), parsedPools, () -> namespaces, expectedPools);
+    }
+
     int poolEdits() {
         return poolEdits;
     }
@@ -255,7 +264,8 @@ final class SimulatedCluster {
 
     /** Requests in flight are stored or lost before the next term begins (ADR 10). */
     private void endTerm() {
-        List<Runnable> inFlight = List.copyOf(leader.requests);
+        List<Runnable> inFlight = new ArrayList<>(leader.requests);
+        inFlight.addAll(leader.inAdmission);
         inFlight.stream().filter(_ -> order.nextBoolean()).forEach(Runnable::run);
         leader.endTerm();
         invariants.termEnded();
@@ -313,6 +323,7 @@ final class SimulatedCluster {
     void endFaults() {
         delays.clear();
         rejected.clear();
+        admissionTime = Duration.ZERO;
         unansweredWrites.clear();
         run();
     }
@@ -334,9 +345,9 @@ final class SimulatedCluster {
         return clock.nanoTime();
     }
 
-    /** Runs a request that the leader sent when it had processed the events up to this revision. */
-    void receive(Runnable request, long processedRevision) {
-        knownRevision = processedRevision;
+    /** Runs a request that the leader sent when it had processed these events. */
+    void receive(Runnable request, AllocationInvariants.Progress progress) {
+        known = progress;
         request.run();
     }
 
@@ -346,7 +357,9 @@ final class SimulatedCluster {
             if (isStored) {
                 store(change);
             }
-            return new Outcome.Unreachable("timeout");
+            return admissionTime.isZero()
+                    ? new Outcome.Unreachable("connection reset")
+                    : new Outcome.TimedOut("timeout");
         }
         return store(change);
     }
@@ -358,7 +371,7 @@ final class SimulatedCluster {
         Outcome outcome = services.write(change);
         if (outcome instanceof Outcome.Written) {
             writes.add(change);
-            invariants.written(change, knownRevision);
+            invariants.written(change, known);
             otherClient.accept(change.service());
         }
         return outcome;

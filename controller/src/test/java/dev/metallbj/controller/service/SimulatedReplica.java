@@ -2,7 +2,6 @@ package dev.metallbj.controller.service;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.config.Config;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.service.plan.ServicePlanner;
 import dev.metallbj.controller.service.pool.PoolConfiguration;
@@ -11,13 +10,11 @@ import dev.metallbj.controller.service.request.ServiceViews;
 import dev.metallbj.controller.service.state.HomePlanner;
 import dev.metallbj.controller.service.thread.Scheduler;
 import dev.metallbj.controller.service.watch.LatestServiceCache;
-import dev.metallbj.crd.ParsedConfig;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -35,16 +32,19 @@ final class SimulatedReplica implements LatestServiceCache.Cache, Scheduler {
     final Deque<Runnable> poolWatch = new ArrayDeque<>();
     final Deque<Runnable> reconciler = new ArrayDeque<>();
     final Deque<Runnable> requests = new ArrayDeque<>();
+    final Deque<Runnable> inAdmission = new ArrayDeque<>();
     Optional<AssignmentLoop> loop = Optional.empty();
 
     private final SimulatedCluster cluster;
     private final SortedMap<ServiceKey, Service> cache = new TreeMap<>();
-    private PoolConfiguration pools = new PoolConfiguration(Config.EMPTY, Map.of(), Optional.empty());
+    private PoolConfiguration pools;
     private final AssignmentReporter reporter;
     private boolean relisting;
     private long cachedRevision;
     private long processedRevision;
     private int cachedPoolEdits;
+    private int configuredPoolEdits;
+    private int processedPoolEdits;
     private int reads;
 
     /** Starts a standby with complete caches. */
@@ -56,7 +56,7 @@ final class SimulatedReplica implements LatestServiceCache.Cache, Scheduler {
         cluster.services.all().forEach(service -> cache.put(ServiceViews.key(service), service));
         cachedRevision = cluster.services.revision();
         cachedPoolEdits = cluster.poolEdits();
-        read(cluster.parsedPools());
+        pools = cluster.configuration();
     }
 
     /** Acquires the Lease. */
@@ -90,7 +90,13 @@ final class SimulatedReplica implements LatestServiceCache.Cache, Scheduler {
         if (relisting) {
             inLoop(AssignmentLoop::suspend);
         }
-        inLoop(current -> current.configure(pools));
+        configure(pools, cachedPoolEdits);
+    }
+
+    private void configure(PoolConfiguration configuration, int edits) {
+        configuredPoolEdits = edits;
+        processedPoolEdits = relisting ? processedPoolEdits : edits;
+        inLoop(current -> current.configure(configuration));
     }
 
     /** Ends the loop, and cancels its requests. */
@@ -98,6 +104,7 @@ final class SimulatedReplica implements LatestServiceCache.Cache, Scheduler {
         inLoop(AssignmentLoop::end);
         loop = Optional.empty();
         requests.clear();
+        inAdmission.clear();
     }
 
     boolean isLeading() {
@@ -105,8 +112,18 @@ final class SimulatedReplica implements LatestServiceCache.Cache, Scheduler {
     }
 
     private void send(Runnable request) {
-        long known = processedRevision;
-        requests.add(() -> cluster.receive(request, known));
+        var known = new AllocationInvariants.Progress(processedRevision, processedPoolEdits);
+        Runnable received = () -> cluster.receive(request, known);
+        if (cluster.admissionTime.isZero()) {
+            requests.add(received);
+            return;
+        }
+        inAdmission.add(received);
+        cluster.after(cluster.admissionTime, () -> {
+            if (inAdmission.remove(received)) {
+                requests.add(received);
+            }
+        });
     }
 
     /** Queues the watch event for the current state of this Service. */
@@ -122,24 +139,16 @@ final class SimulatedReplica implements LatestServiceCache.Cache, Scheduler {
 
     /** Queues the watch event for the current state of the pools. */
     void poolsStored() {
-        ParsedConfig parsed = cluster.parsedPools();
+        PoolConfiguration current = cluster.configuration();
         int edits = cluster.poolEdits();
         poolWatch.add(() -> {
-            read(parsed);
+            pools = current;
             cachedPoolEdits = edits;
-            PoolConfiguration current = pools;
+
             if (isLeading()) {
-                execute(() -> inLoop(leader -> leader.configure(current)));
+                execute(() -> configure(current, edits));
             }
         });
-    }
-
-    private void read(ParsedConfig parsed) {
-        pools = switch (parsed) {
-            case ParsedConfig.Valid valid ->
-                new PoolConfiguration(valid.config(), cluster.namespaces, Optional.empty());
-            case ParsedConfig.Invalid invalid -> pools.withProblem(invalid.summary());
-        };
     }
 
     /** Replaces the outstanding watch events with a list, which has the Services in name order and deletions last. */
@@ -167,6 +176,7 @@ final class SimulatedReplica implements LatestServiceCache.Cache, Scheduler {
             execute(() -> {
                 processedRevision = revision;
                 relisting = false;
+                processedPoolEdits = configuredPoolEdits;
                 inLoop(AssignmentLoop::resume);
             });
         });

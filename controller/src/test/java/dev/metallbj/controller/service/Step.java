@@ -26,6 +26,7 @@ record Step(String text, Consumer<SimulatedCluster> action) {
     static final Step RELIST = new Step("the leader relists the Services", SimulatedCluster::relist);
     static final Step RELIST_POOLS = new Step("the standby relists the pools", SimulatedCluster::relistPools);
     static final Step RESTART = new Step("restart the controller", SimulatedCluster::restart);
+    static final Step REGAIN_LEASE = new Step("the leader loses and regains the Lease", SimulatedCluster::regainLease);
 
     static ServiceKey key(String name) {
         return new ServiceKey("shop", name);
@@ -121,6 +122,11 @@ record Step(String text, Consumer<SimulatedCluster> action) {
 
     static Step rejectWrites(String name) {
         return new Step("a policy rejects status writes to " + name, cluster -> cluster.rejectWrites(key(name)));
+    }
+
+    static Step slowWrites(int seconds) {
+        return new Step(
+                "each write takes " + seconds + " s", cluster -> cluster.admissionTime = Duration.ofSeconds(seconds));
     }
 
     static Step loseResponse(boolean isStored) {

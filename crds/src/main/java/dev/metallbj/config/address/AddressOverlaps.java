@@ -4,7 +4,10 @@ import dev.metallbj.config.ConfigProblem;
 import dev.metallbj.config.IpRange;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
 
 /** Finds overlapping entries of {@code spec.addresses}, within a pool or across pools (behaviour 1.1). */
 public final class AddressOverlaps {
@@ -31,25 +34,39 @@ public final class AddressOverlaps {
      * attributed to whichever of the two comes later in {@code entries}. Takes O(n log n) time.
      */
     public static List<ConfigProblem> find(List<Entry> entries) {
+        List<ConfigProblem> problems = new ArrayList<>();
+        forEachOverlap(entries, (a, b) -> problems.add(describeOverlap(a, b)));
+        return problems;
+    }
+
+    /** Returns the pools on both sides of every overlap, as named in messages. */
+    public static Set<String> findPools(List<Entry> entries) {
+        Set<String> pools = new HashSet<>();
+        forEachOverlap(
+                entries,
+                (a, b) -> pools.addAll(List.of(a.entry().object(), b.entry().object())));
+        return pools;
+    }
+
+    private static void forEachOverlap(List<Entry> entries, BiConsumer<IndexedEntry, IndexedEntry> action) {
         List<IndexedEntry> sorted = new ArrayList<>(entries.size());
         for (int i = 0; i < entries.size(); i++) {
             sorted.add(new IndexedEntry(entries.get(i), i));
         }
         sorted.sort(BY_FIRST_ADDRESS);
-        List<ConfigProblem> problems = new ArrayList<>();
+
         for (int i = 1, widest = 0; i < sorted.size(); i++) {
             // If any earlier entry overlaps this one, the entry with the highest last address does.
             if (sorted.get(widest)
                     .entry()
                     .range()
                     .overlaps(sorted.get(i).entry().range())) {
-                problems.add(describeOverlap(sorted.get(widest), sorted.get(i)));
+                action.accept(sorted.get(widest), sorted.get(i));
             }
             if (reachesFurther(sorted.get(i), sorted.get(widest))) {
                 widest = i;
             }
         }
-        return problems;
     }
 
     private static boolean reachesFurther(IndexedEntry a, IndexedEntry b) {

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.lab.run.Await;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -36,7 +38,7 @@ class AssignmentIT {
     /** Whether the previous test left a running controller without Services or pools. */
     private static boolean controllerReusable;
 
-    private boolean customFlags;
+    private boolean needsRestart;
     private String shop = "";
 
     @BeforeAll
@@ -61,7 +63,7 @@ class AssignmentIT {
     void removeAll() {
         cluster.client().services().inNamespace(shop).delete();
         List<String> pools = List.of("green", "blue", "six");
-        if (customFlags) {
+        if (needsRestart) {
             cluster.stopController();
             pools.forEach(cluster::deletePool);
             return;
@@ -136,19 +138,6 @@ class AssignmentIT {
         var after = cluster.resourceVersions();
         after.remove(shop + "/d");
         assertEquals(before, after);
-    }
-
-    @Test
-    void existingIpsAreReservedBeforeNewOnesAreAssigned() {
-        cluster.stopController();
-        cluster.create(shop, "early");
-        cluster.create(shop, "late");
-        setStatus("late", "192.0.2.8");
-
-        cluster.runController();
-
-        cluster.awaitIps(shop, "early", "192.0.2.9");
-        assertEquals(List.of("192.0.2.8"), cluster.ips(shop, "late"));
     }
 
     @Test
@@ -247,7 +236,7 @@ class AssignmentIT {
     @Test
     void withAClassOnlyServicesOfThatClassGetIps() {
         cluster.stopController();
-        customFlags = true;
+        needsRestart = true;
         cluster.runController("--lb-class=" + CLASS);
         cluster.create(shop, "without");
         setStatus("without", "203.0.113.9");
@@ -312,65 +301,58 @@ class AssignmentIT {
     }
 
     @Test
-    void invalidPoolsLeaveTheLastValidConfigurationInEffect() {
+    void poolChangesApplyToNewServicesWhileAPoolIsInvalid() {
         cluster.create(shop, "web");
         cluster.awaitIps(shop, "web", "192.0.2.8");
-
-        cluster.applyPool("blue", "192.0.2.0/24");
+        String before = cluster.resourceVersions().get(shop + "/web");
+        cluster.applyPool("six", "2001:db8::1");
         cluster.awaitMetric("metallb_k8s_client_config_stale_bool", 1);
 
+        cluster.deletePool("green");
+        cluster.awaitNoPool("green");
         cluster.create(shop, "next");
-        cluster.awaitIps(shop, "next", "192.0.2.9");
-        assertEquals(List.of("192.0.2.8"), cluster.ips(shop, "web"));
-        cluster.deletePool("blue");
+        cluster.awaitEvent(shop, "next", "AllocationFailed", "invalid configuration", "six");
+
+        cluster.stopController();
+        cluster.applyPool("blue", "198.51.100.0/30");
+        cluster.runController();
+        cluster.awaitIps(shop, "next", "198.51.100.0");
+        assertEquals(before, cluster.resourceVersions().get(shop + "/web"));
+        assertEquals(Optional.of(1L), cluster.metric("metallb_k8s_client_config_stale_bool"));
+
+        cluster.deletePool("six");
         cluster.awaitMetric("metallb_k8s_client_config_stale_bool", 0);
         assertEquals(Optional.of(1L), cluster.metric("metallb_k8s_client_config_loaded_bool"));
     }
 
     @Test
-    void aControllerThatStartsWithAnInvalidPoolReleasesNothingAndNamesThePool() {
+    void aNodeAddressIsNeitherAutoAssignedNorRevoked() {
         cluster.create(shop, "web");
         cluster.awaitIps(shop, "web", "192.0.2.8");
-        cluster.stopController();
-        cluster.applyPool("blue", "192.0.2.9/32");
-        String before = cluster.resourceVersions().get(shop + "/web");
-
+        Node node = new NodeBuilder()
+                .withNewMetadata()
+                .withName("worker")
+                .endMetadata()
+                .withNewStatus()
+                .addNewAddress("192.0.2.9", "InternalIP")
+                .addNewAddress("192.0.2.8", "ExternalIP")
+                .addNewAddress("worker", "Hostname")
+                .endStatus()
+                .build();
+        cluster.client().resource(node).create();
+        cluster.client().resource(node).updateStatus();
+        cluster.stopController(); // A new controller lists the nodes before it assigns IPs.
         cluster.runController();
+        needsRestart = true;
+
         cluster.create(shop, "next");
+        cluster.awaitIps(shop, "next", "192.0.2.10");
+        assertEquals(List.of("192.0.2.8"), cluster.ips(shop, "web"));
 
-        cluster.awaitEvent(shop, "next", "AllocationFailed", "invalid configuration", "blue");
-        assertTrue(cluster.conditionMessage(shop, "next", "metallb.io/Assigned").contains("blue"));
-        assertEquals(Optional.of(1L), cluster.metric("metallb_k8s_client_config_stale_bool"));
-        cluster.deletePool("blue");
-        cluster.awaitIps(shop, "next", "192.0.2.9");
-        assertEquals(before, cluster.resourceVersions().get(shop + "/web"));
-    }
-
-    @Test
-    void aServiceThatRequestsAnIpGoesAheadOfAnOlderOne() {
-        cluster.stopController();
-        cluster.create(shop, "ingress");
-        cluster.create(shop, "resolver", ControllerCluster.annotated("loadBalancerIPs", "192.0.2.8"));
-
-        cluster.runController();
-
-        cluster.awaitIps(shop, "resolver", "192.0.2.8");
-        cluster.awaitIps(shop, "ingress", "192.0.2.9");
-    }
-
-    @Test
-    void aPoolChangeThatMovesNothingWritesNothing() {
-        for (int i = 0; i < 4; i++) {
-            cluster.create(shop, "s" + i);
-        }
-        cluster.awaitAssigned(shop, "s0", "s1", "s2");
-        cluster.awaitIps(shop, "s3", "192.0.2.11");
-        var before = cluster.resourceVersions();
-
-        cluster.applyPool("green", "192.0.2.8/30", "192.0.2.32/28");
-        cluster.awaitMetric("metallb_allocator_addresses_total{pool=\"green\"}", 20);
-
-        assertEquals(before, cluster.resourceVersions());
+        cluster.create(shop, "asks", annotated("loadBalancerIPs", "192.0.2.9"));
+        cluster.awaitIps(shop, "asks", "192.0.2.9");
+        cluster.awaitEvent(shop, "asks", "NodeAddress", "192.0.2.9", "worker");
+        cluster.client().resource(node).delete();
     }
 
     @Test

@@ -67,7 +67,7 @@ final class PlanBuilder {
     /** The corrected pools may satisfy the request, so the Service keeps its IPs unless another Service holds them. */
     private Plan waitForValidPools(Waiting waiting, String message) {
         AllocationRequest request = service.allocationRequest();
-        // As in kept(), conflicts on IPs outside the last valid pools are left for later.
+        // As in kept(), conflicts on IPs outside the valid pools are left for later.
         boolean keeps = !service.ingress().isEmpty()
                 && (allocator.mayShare(request, service.addresses())
                         || allocator.allowedPoolOf(request, service.addresses()).isEmpty());
@@ -128,15 +128,22 @@ final class PlanBuilder {
 
     private Plan pending(Waiting waiting, AssignedCondition condition) {
         allocator.unassign(key);
-        // The annotation of a restored Service shows which pool it waits for, and that it had an IP in the backup.
-        Optional<String> pool =
-                service.annotations().allocatedFrom().filter(name -> service.isRestored() && !allocator.hasPool(name));
-        DesiredStatus status = new DesiredStatus(List.of(), pool, Optional.of(condition));
+        DesiredStatus status = new DesiredStatus(List.of(), awaitedPool(), Optional.of(condition));
         return plan(
                 status.leavesAddresses(service) && condition.isStoredIn(service)
                         ? Optional.empty()
                         : Optional.of(status),
                 Optional.of(waiting));
+    }
+
+    /**
+     * Returns the missing pool of a Service that was restored, or whose status another client cleared while a pool is
+     * invalid. The pool annotation stays on such a Service, and shows that it had an IP.
+     */
+    Optional<String> awaitedPool() {
+        boolean waits = service.isRestored()
+                || poolProblem.isPresent() && service.ingress().isEmpty();
+        return service.annotations().allocatedFrom().filter(name -> waits && !allocator.hasPool(name));
     }
 
     /** Returns the plan for a Service that is no longer of type LoadBalancer. */

@@ -32,11 +32,11 @@ public final class PlanMessages {
     /**
      * Names the invalid pools first, because the message may be truncated.
      *
-     * @param failure why the last valid pools have no IP for the Service; empty if there are no such pools
+     * @param failure why the valid pools have no IP for the Service; empty if there are no such pools
      */
     static String invalidPools(String problem, String failure) {
         return "no available IPs until this invalid configuration is corrected: " + problem
-                + (failure.isEmpty() ? "" : ". With the last valid pools: " + failure);
+                + (failure.isEmpty() ? "" : ". With the valid pools: " + failure);
     }
 
     static String assigned(Assignment assignment) {

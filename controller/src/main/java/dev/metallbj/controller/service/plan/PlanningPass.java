@@ -43,7 +43,7 @@ final class PlanningPass {
     private final AllocationRequest request;
     private final Optional<String> oldConfigMap;
     private final Optional<String> poolProblem;
-    private final Optional<GraceContext> moment;
+    private final Optional<GraceContext> grace;
     private final PlanBuilder builder;
 
     /**
@@ -58,21 +58,21 @@ final class PlanningPass {
      *
      * @param oldConfigMap the legacy ConfigMap to mention if there is no pool
      * @param poolProblem why the stored pools are invalid; empty if they are valid
-     * @param moment empty to plan without grace periods
+     * @param grace empty to plan without grace periods
      */
     PlanningPass(
             Allocator allocator,
             ServiceView service,
             Optional<String> oldConfigMap,
             Optional<String> poolProblem,
-            Optional<GraceContext> moment) {
+            Optional<GraceContext> grace) {
         this.allocator = allocator;
         this.service = service;
         this.key = service.key();
         this.request = service.allocationRequest();
         this.oldConfigMap = oldConfigMap;
         this.poolProblem = poolProblem;
-        this.moment = moment;
+        this.grace = grace;
         this.builder = new PlanBuilder(allocator, service, poolProblem);
     }
 
@@ -94,6 +94,14 @@ final class PlanningPass {
         if (!allocator.hasPools()) {
             return builder.rejected(
                     new Waiting.ForConfiguration(PendingReason.NO_POOLS), PlanMessages.noPools(oldConfigMap));
+        }
+        if (poolProblem.isPresent()
+                && present.isEmpty()
+                && wantsIpOutsidePools()
+                && builder.awaitedPool().isPresent()) {
+            return builder.rejected(
+                    new Waiting.ForConfiguration(PendingReason.INVALID_CONFIGURATION),
+                    "none contains the service's previous IP");
         }
         Optional<Waiting> restoreGrace = present.isEmpty() ? gracePeriodForPreviousPool() : Optional.empty();
         if (restoreGrace.isPresent()) {
@@ -171,15 +179,15 @@ final class PlanningPass {
 
     /** Starts a grace period if the requested pool is unknown, because a pool may be in the middle of a rename. */
     private Optional<Plan> keepDespiteUnknownPool(Assignment kept, RequestedAddresses requested) {
-        if (moment.isEmpty()
+        if (grace.isEmpty()
                 || poolProblem.isPresent()
                 || !requestsUnknownPool()
                 || requested instanceof Invalid
                 || !requestsNothingElse(kept.addresses(), kept.pool())) {
             return Optional.empty();
         }
-        ReassignmentGracePeriod period = moment.get().gracePeriod();
-        return waitUntil(List.of(), period.endForEdit(key, moment.get().now())).map(waiting -> {
+        ReassignmentGracePeriod period = grace.get().gracePeriod();
+        return waitUntil(List.of(), period.endForEdit(key, grace.get().now())).map(waiting -> {
             String message = builder.withOverriddenAnnotations(
                     PlanMessages.keptUnknownPool(kept, service.annotations().addressPool(), period.duration()));
             builder.addEvent(warning(EventReason.ALLOCATION_FAILED, message));
@@ -226,7 +234,7 @@ final class PlanningPass {
     }
 
     /**
-     * Returns whether the Service has the IPs that it requests, and only the last valid pools would take them. The stored
+     * Returns whether the Service has the IPs that it requests, and only the valid pools would take them. The stored
      * pools may allow them once they are corrected.
      */
     private boolean dependsOnInvalidPools() {
@@ -247,40 +255,40 @@ final class PlanningPass {
         Optional<IpAddress> outside =
                 current.stream().filter(address -> !isInPool(address)).findFirst();
         String pool = service.annotations().allocatedFrom().orElse("");
-        if (moment.isEmpty() || outside.isEmpty() || poolProblem.isPresent() || !requestsNothingElse(current, pool)) {
+        if (grace.isEmpty() || outside.isEmpty() || poolProblem.isPresent() || !requestsNothingElse(current, pool)) {
             return Optional.empty();
         }
-        ReassignmentGracePeriod period = moment.get().gracePeriod();
+        ReassignmentGracePeriod period = grace.get().gracePeriod();
         return waitUntil(
                 List.of(),
                 period.endForMissingPool(
-                        outside.get(), !allocator.hasPool(pool), moment.get().now()));
+                        outside.get(), !allocator.hasPool(pool), grace.get().now()));
     }
 
     /** Starts a grace period for a Service without an IP if the pool of its last IP may be about to be restored. */
     private Optional<Waiting> gracePeriodForPreviousPool() {
-        List<IpAddress> latest = AddressHistory.latest(service, allocator);
-        if (moment.isEmpty()
-                || latest.isEmpty()
-                || isInPool(latest.getFirst())
-                || !service.annotations().addressPool().isEmpty()
-                || !(RequestedAddresses.of(service) instanceof None)) {
+        if (grace.isEmpty() || !wantsIpOutsidePools()) {
             return Optional.empty();
         }
-        boolean isPoolMissing = service.annotations()
-                .allocatedFrom()
-                .filter(pool -> !allocator.hasPool(pool))
-                .isPresent();
-        ReassignmentGracePeriod period = moment.get().gracePeriod();
-        long now = moment.get().now();
+        ReassignmentGracePeriod period = grace.get().gracePeriod();
+        long now = grace.get().now();
         return waitUntil(
                 List.of(),
-                service.isRestored() && isPoolMissing ? period.endForRestore(key, now) : period.endForOtherPools(now));
+                builder.awaitedPool().isPresent() ? period.endForRestore(key, now) : period.endForOtherPools(now));
+    }
+
+    /** Returns whether the Service requests nothing, and its last IP is in no pool. */
+    private boolean wantsIpOutsidePools() {
+        List<IpAddress> latest = AddressHistory.latest(service, allocator);
+        return !latest.isEmpty()
+                && !isInPool(latest.getFirst())
+                && service.annotations().addressPool().isEmpty()
+                && RequestedAddresses.of(service) instanceof None;
     }
 
     /** Starts a grace period if the Services that share the IP may just be edited one after another. */
     private Optional<Waiting> gracePeriodForSharedIp(List<IpAddress> current) {
-        if (moment.isEmpty()
+        if (grace.isEmpty()
                 || allocator.mayShare(request, current)
                 || !allocator.couldShareWithSameKey(request, current)
                 || allocator
@@ -290,7 +298,7 @@ final class PlanningPass {
             return Optional.empty();
         }
         return waitUntil(
-                current, moment.get().gracePeriod().endForEdit(key, moment.get().now()));
+                current, grace.get().gracePeriod().endForEdit(key, grace.get().now()));
     }
 
     private static Optional<Waiting> waitUntil(List<IpAddress> shared, OptionalLong until) {

@@ -28,7 +28,7 @@ final class ReassignmentGracePeriod {
     /** How long the other pools of a manifest may take to follow the first. */
     private static final Duration OTHER_POOLS_TIMEOUT = Duration.ofSeconds(5);
 
-    /** Restored Services that start to wait within this time share one timer. */
+    /** Services that start to wait within this time share one timer. */
     private static final long RESOLUTION_NANOS = Duration.ofSeconds(1).toNanos();
 
     /** A deleted pool, whose IPs stay with their Services until {@code end}. */
@@ -40,6 +40,7 @@ final class ReassignmentGracePeriod {
     private final Map<ServiceKey, Long> restores = new HashMap<>();
     private final Duration limit;
     private Optional<List<Pool>> pools = Optional.empty();
+    private List<Pool> expected = List.of();
     private long started;
     private OptionalLong firstPoolCreated = OptionalLong.empty();
 
@@ -54,6 +55,10 @@ final class ReassignmentGracePeriod {
      * @param mayBeDeleted whether the Service's pool may have been deleted before this controller saw it
      */
     OptionalLong endForMissingPool(IpAddress address, boolean mayBeDeleted, long now) {
+        // Admission webhooks can delay the second step of a rename in the chart values for any time.
+        if (expected.stream().anyMatch(pool -> pool.contains(address))) {
+            return until(now - Math.floorMod(now, RESOLUTION_NANOS), limit.plusNanos(RESOLUTION_NANOS), now);
+        }
         for (Deletion deletion : deletions.reversed()) {
             if (deletion.pool().contains(address)) {
                 return ifAhead(deletion.end(), now);
@@ -87,7 +92,8 @@ final class ReassignmentGracePeriod {
      * can have followed. A new pool shows that a restore is still in progress, so the restored Services start to wait
      * again.
      */
-    void poolsChanged(List<Pool> next, long now) {
+    void poolsChanged(List<Pool> next, List<Pool> nextExpected, long now) {
+        expected = nextExpected;
         if (pools.isEmpty()) {
             started = now;
         }

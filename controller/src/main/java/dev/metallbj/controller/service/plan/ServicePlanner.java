@@ -87,15 +87,16 @@ public final class ServicePlanner {
     /**
      * Updates the grace periods after the allocator's pools were set.
      *
+     * @param expected the pools that the chart values define
      * @param problem why the stored pools are invalid; empty if they are these pools
      * @param now monotonic nanoseconds
      * @return whether the problem has changed
      */
-    public boolean poolsChanged(List<Pool> pools, Optional<String> problem, long now) {
+    public boolean poolsChanged(List<Pool> pools, List<Pool> expected, Optional<String> problem, long now) {
         if (poolProblem.isPresent()) {
             gracePeriod.restart(now); // The periods do not run out while a pool is invalid.
         }
-        gracePeriod.poolsChanged(pools, now);
+        gracePeriod.poolsChanged(pools, expected, now);
         boolean changed = !problem.equals(poolProblem);
         poolProblem = problem;
         return changed;
@@ -108,6 +109,15 @@ public final class ServicePlanner {
      */
     public OccupancyChange record(ServiceView service, List<String> sent) {
         return allocator.record(service.allocationRequest(), service.addresses(), ParsedAddresses.skipMalformed(sent));
+    }
+
+    /** Returns whether the current pools and sharing rules allow the IPs of an earlier plan for this revision. */
+    public boolean mayStillGet(ServiceView service, List<IpAddress> ips) {
+        return allocator.mayShare(service.allocationRequest(), ips)
+                && allocator.allowedPoolOf(service.allocationRequest(), ips).isPresent()
+                && ips.stream()
+                        .anyMatch(ip -> service.addresses().contains(ip)
+                                || AddressHistory.isAvailableAnyway(service, ip, allocator));
     }
 
     /** Like {@link #adopt(Collection, Consumer)}, when no write has been sent. */
@@ -157,8 +167,8 @@ public final class ServicePlanner {
         return plan(service, Optional.of(new PlanningPass.GraceContext(gracePeriod, now)));
     }
 
-    private Plan plan(ServiceView service, Optional<PlanningPass.GraceContext> moment) {
-        Plan plan = new PlanningPass(allocator, service, oldConfigMap, poolProblem, moment).run();
+    private Plan plan(ServiceView service, Optional<PlanningPass.GraceContext> grace) {
+        Plan plan = new PlanningPass(allocator, service, oldConfigMap, poolProblem, grace).run();
         boolean inGracePeriod =
                 plan.waiting().filter(Waiting.ForGracePeriod.class::isInstance).isPresent();
         if (plan.after().isPresent() && !inGracePeriod) {

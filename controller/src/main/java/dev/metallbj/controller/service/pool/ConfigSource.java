@@ -1,6 +1,7 @@
 package dev.metallbj.controller.service.pool;
 
 import dev.metallbj.config.Config;
+import dev.metallbj.config.Pool;
 import dev.metallbj.controller.leader.Term;
 import dev.metallbj.crd.ConfigParser;
 import dev.metallbj.crd.IPAddressPool;
@@ -26,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches pools and Namespaces, and provides the configuration in effect. While the pools are invalid, the last valid
- * ones stay in effect, an error is logged once, and {@code metallb_k8s_client_config_stale_bool} is 1.
+ * Watches pools and Namespaces, and provides the configuration in effect. While a pool is invalid, an error is
+ * logged once, and {@code metallb_k8s_client_config_stale_bool} is 1.
  *
  * @param <P> the primary resource of the operator that this source belongs to
  */
@@ -54,12 +55,11 @@ public final class ConfigSource<P extends HasMetadata> {
     private final AtomicLong changes = new AtomicLong();
     private volatile @Nullable SharedEventSource<IPAddressPool, P> pools;
     private volatile @Nullable SharedEventSource<Namespace, P> namespaces;
-    private volatile Optional<Config> appliedConfig = Optional.empty();
-    private volatile String error = "";
+    private volatile Optional<PoolConfiguration> published = Optional.empty();
 
     // The remaining fields are used only on the reconciler thread.
     private Optional<Consumer<PoolConfiguration>> listener = Optional.empty();
-    private Optional<PoolConfiguration> published = Optional.empty();
+    private List<Pool> expected = List.of();
 
     /**
      * Creates the source. Its caches are created by {@link #eventSources}.
@@ -91,6 +91,14 @@ public final class ConfigSource<P extends HasMetadata> {
         read();
     }
 
+    /** Sets the pools that the chart values define, which may not be stored yet. Reconciler thread. */
+    public void expect(List<Pool> defined) {
+        if (!defined.equals(expected)) {
+            expected = defined;
+            read();
+        }
+    }
+
     /**
      * Lists the stored objects on the calling thread, and returns a test of whether the caches have reached them.
      *
@@ -99,7 +107,7 @@ public final class ConfigSource<P extends HasMetadata> {
     public BooleanSupplier listStored(Term term) {
         BooleanSupplier hasPools = created(pools).listStored(term);
         boolean selectsNamespaces =
-                appliedConfig.filter(ConfigSource::needsNamespaces).isPresent();
+                effectiveConfig().filter(PoolConfiguration::needsNamespaces).isPresent();
         BooleanSupplier hasNamespaces = selectsNamespaces ? created(namespaces).listStored(term) : () -> true;
         return () -> hasPools.getAsBoolean() && hasNamespaces.getAsBoolean() && !readScheduled.get();
     }
@@ -138,63 +146,40 @@ public final class ConfigSource<P extends HasMetadata> {
         // Advertisements are left out, because an invalid one must not block IP assignment.
         ParsedConfig parsed = ConfigParser.parse(objects, List.of());
         observer.configParsed(parsed);
-        switch (parsed) {
-            case ParsedConfig.Valid valid -> accept(valid);
-            case ParsedConfig.Invalid invalid -> reject(invalid);
+        PoolConfiguration next = PoolConfiguration.of(objects, parsed, this::labels, expected);
+        next.problem().ifPresentOrElse(_ -> metrics.configRejected(), metrics::configLoaded);
+        // A change can have no effect, for example another spelling of the same address.
+        if (!published.equals(Optional.of(next))) {
+            logValidity(next.problem().orElse(""));
+            published = Optional.of(next);
+            listener.get().accept(next);
         }
         changes.incrementAndGet();
     }
 
-    private void accept(ParsedConfig.Valid valid) {
-        metrics.configLoaded();
-        if (!error.isEmpty()) {
-            error = "";
-            LOG.atInfo().addKeyValue("event", LogEvent.CONFIG_LOADED).log("the pool configuration is valid again");
-        }
-        Map<String, Map<String, String>> labels = needsNamespaces(valid.config()) ? labels() : Map.of();
-        PoolConfiguration next = new PoolConfiguration(valid.config(), labels, Optional.empty());
-        if (published.filter(next::equals).isPresent()) {
-            return; // The change has no effect, for example another spelling of the same address.
-        }
-        for (String warning : valid.warnings()) {
-            LOG.atWarn().addKeyValue("event", LogEvent.CONFIG_WARNING).log(warning);
-        }
-        appliedConfig = Optional.of(valid.config());
-        publish(next);
-    }
-
-    private void publish(PoolConfiguration next) {
-        published = Optional.of(next);
-        listener.ifPresent(target -> target.accept(next));
-    }
-
-    private void reject(ParsedConfig.Invalid invalid) {
-        metrics.configRejected();
-        String summary = invalid.summary();
-        if (summary.equals(error)) {
+    private void logValidity(String problem) {
+        if (problem.equals(error())) {
             return;
         }
-        error = summary;
-        LOG.atError()
-                .addKeyValue("event", LogEvent.CONFIG_STALE)
-                .addKeyValue("problems", summary)
-                .log(
-                        appliedConfig.isPresent()
-                                ? "the pool configuration is invalid; Services keep their IPs, and new IPs come from the"
-                                        + " last valid pools"
-                                : "the pool configuration is invalid; Services keep their IPs, but no IP is assigned"
-                                        + " until it is corrected");
-        publish(published.orElse(PoolConfiguration.of(Config.EMPTY)).withProblem(summary));
+        if (problem.isEmpty()) {
+            LOG.atInfo().addKeyValue("event", LogEvent.CONFIG_LOADED).log("the pool configuration is valid again");
+        } else {
+            LOG.atError()
+                    .addKeyValue("event", LogEvent.CONFIG_STALE)
+                    .addKeyValue("problems", problem)
+                    .log("the pool configuration is invalid; Services keep their IPs, and new IPs come only from the"
+                            + " pools that are valid and overlap no other");
+        }
     }
 
-    /** Returns the last valid configuration, which has pools but no advertisements. Any thread. */
+    /** Returns the pools that may assign IPs, without advertisements. Any thread. */
     public Optional<Config> effectiveConfig() {
-        return appliedConfig;
+        return published.map(PoolConfiguration::config);
     }
 
     /** Returns why the latest pools were rejected, or an empty string if they are valid. Any thread. */
     public String error() {
-        return error;
+        return published.flatMap(PoolConfiguration::problem).orElse("");
     }
 
     /** Returns all cached pools, including invalid ones; none before the cache has synced. Any thread. */
@@ -227,11 +212,5 @@ public final class ConfigSource<P extends HasMetadata> {
             labels.put(namespace.getMetadata().getName(), own == null ? Map.of() : own);
         }
         return labels;
-    }
-
-    private static boolean needsNamespaces(Config config) {
-        return config.pools().stream()
-                .flatMap(pool -> pool.serviceAllocation().stream())
-                .anyMatch(allocation -> !allocation.namespaceSelectors().isEmpty());
     }
 }

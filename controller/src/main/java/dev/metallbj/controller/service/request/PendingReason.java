@@ -16,7 +16,7 @@ public enum PendingReason {
     INVALID("Invalid"),
     /** There is no pool at all. */
     NO_POOLS("NoPools"),
-    /** An IPAddressPool is invalid, and the last valid pools cannot satisfy the request. */
+    /** An IPAddressPool is invalid, and the valid pools cannot satisfy the request. */
     INVALID_CONFIGURATION("InvalidConfiguration");
 
     private final String condition;

@@ -5,6 +5,7 @@ import dev.metallbj.config.ConfigProblem;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.service.plan.ServicePlanner;
+import dev.metallbj.controller.service.pool.PoolConfiguration;
 import dev.metallbj.controller.webhook.UnavailableException;
 import dev.metallbj.controller.webhook.admission.AdmissionRequest.Item;
 import dev.metallbj.controller.webhook.admission.AdmissionRequest.Operation;
@@ -87,7 +88,7 @@ record PoolValidator(
             return new Decision.Denied(ProblemFormatter.message(own) + (overlapsAnother ? RENAME_NOTE : ""));
         }
         List<String> warnings = new ArrayList<>(ConfigWarnings.of(pool));
-        warnings.add(pool.describe() + " will have no effect until this is corrected: "
+        warnings.add(pool.describe() + " can assign IPs, but no Service loses an IP until this is corrected: "
                 + ProblemFormatter.line(problems.getFirst())
                 + (problems.size() == 1 ? "" : "; and " + (problems.size() - 1) + " more"));
         return new Decision.Allowed(warnings);
@@ -139,7 +140,8 @@ record PoolValidator(
                 case ParsedConfig.Valid valid ->
                     moving(pool.describe() + ": deleting it removes", GRACE_PERIOD_NOTE, affected, valid.config());
                 case ParsedConfig.Invalid invalid ->
-                    List.of(pool.describe() + ": deleting it will have no effect until this is corrected: "
+                    List.of(pool.describe() + ": its Services keep their IPs, which restarted speakers do not"
+                            + " announce, until this is corrected: "
                             + ProblemFormatter.line(invalid.problems().getFirst()));
             };
         } catch (UnavailableException e) {
@@ -178,11 +180,7 @@ record PoolValidator(
     }
 
     private Map<String, Map<String, String>> namespacesFor(Config config) throws UnavailableException {
-        boolean needed = config.pools().stream()
-                .anyMatch(pool -> pool.serviceAllocation()
-                        .filter(allocation -> !allocation.namespaceSelectors().isEmpty())
-                        .isPresent());
-        return needed ? stored.namespaces() : Map.of();
+        return PoolConfiguration.needsNamespaces(config) ? stored.namespaces() : Map.of();
     }
 
     /** Parses one pool. Returns empty if it is invalid. */

@@ -84,6 +84,24 @@ class StatusWriteQueueTest {
     }
 
     @Test
+    void requestsThatHangInOneNamespaceDelayNoOther() throws Exception {
+        for (int i = 0; i < 60; i++) {
+            submit("s" + i);
+        }
+        for (int i = 0; i < StatusWriteQueue.MAX_IN_FLIGHT; i++) {
+            next();
+        }
+        for (String name : List.of("web", "mail")) {
+            StatusChange change =
+                    StatusChange.of(new ServiceKey("other", name), service(name, "u1", 1), GIVE, List.of());
+            thread.execute(() -> writes.submit(change));
+            Request request = next();
+            assertEquals(change, request.change());
+            request.response().add(done(request));
+        }
+    }
+
+    @Test
     void sendsTheNextRequestWhenOneFinishes() throws Exception {
         for (int i = 0; i < StatusWriteQueue.MAX_IN_FLIGHT + 1; i++) {
             submit("s" + i);

@@ -151,15 +151,20 @@ class PoolChangeImpactTest {
         webhook.pool("r", "{addresses: [203.0.113.0/24]}");
         webhook.stored("r").setSpec(webhook.stored("q").getSpec());
         webhook.service("shop", "web", 0, Map.of(), "192.0.2.200");
-        String problem =
-                "will have no effect until this is corrected: IPAddressPool metallb-system/r: spec.addresses[0]"
-                        + " \"198.51.100.0/24\" overlaps \"198.51.100.0/24\"";
+        String problem = "until this is corrected: IPAddressPool metallb-system/r: spec.addresses[0]"
+                + " \"198.51.100.0/24\" overlaps \"198.51.100.0/24\"";
         List<String> warnings = warnings("{addresses: [192.0.2.0/25]}");
-        assertTrue(warnings.getFirst().startsWith("IPAddressPool metallb-system/p " + problem), warnings::toString);
+        assertTrue(
+                warnings.getFirst()
+                        .startsWith(
+                                "IPAddressPool metallb-system/p can assign IPs, but no Service loses an IP " + problem),
+                warnings::toString);
         assertEquals(2, warnings.size(), "one, continued");
         warnings = webhook.deletePool("p").warnings();
         assertTrue(
-                warnings.getFirst().startsWith("IPAddressPool metallb-system/p: deleting it " + problem),
+                warnings.getFirst()
+                        .startsWith("IPAddressPool metallb-system/p: its Services keep their IPs, which restarted"
+                                + " speakers do not announce, " + problem),
                 warnings::toString);
         assertEquals(2, warnings.size(), "one, continued");
     }

@@ -158,7 +158,8 @@ class PoolValidatorTest {
         assertAllowed(donor.pool("b", "{addresses: [198.51.100.0/28]}"));
         // Simulates pools that were stored while the webhook was off.
         donor.pools.put("c", donor.stored("b"));
-        String warning = "IPAddressPool metallb-system/new will have no effect until this is corrected: IPAddressPool"
+        String warning = "IPAddressPool metallb-system/new can assign IPs, but no Service loses an IP until this is"
+                + " corrected: IPAddressPool"
                 + " metallb-system/b: metadata.name \"b\" is also the name of another pool; rename one";
         assertEquals(
                 List.of(warning),
