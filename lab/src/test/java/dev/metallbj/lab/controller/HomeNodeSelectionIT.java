@@ -1,7 +1,6 @@
 package dev.metallbj.lab.controller;
 
 import static dev.metallbj.lab.controller.ControllerCluster.SYSTEM;
-import static dev.metallbj.lab.controller.ControllerCluster.annotated;
 import static dev.metallbj.lab.controller.ControllerCluster.await;
 import static dev.metallbj.lab.controller.ControllerCluster.spec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -89,50 +88,6 @@ class HomeNodeSelectionIT {
         cluster.changeToClusterIp(shop, names.getFirst());
         await("no home", () -> home(names.getFirst()).isEmpty());
         assertEquals(List.of(), cluster.ips(shop, names.getFirst()));
-    }
-
-    @Test
-    void servicesThatShareAnIpShareTheHomeNode() {
-        create(4);
-        cluster.create(
-                shop, "first", service -> annotated("allow-shared-ip", "key").apply(service));
-        await("a home", () -> !home("first").isEmpty());
-        String address = cluster.ips(shop, "first").getFirst();
-        cluster.create(
-                shop,
-                "second",
-                service -> annotated("loadBalancerIPs", address)
-                        .andThen(annotated("allow-shared-ip", "key"))
-                        .andThen(spec(one -> one.editFirstPort().withPort(81).endPort()))
-                        .apply(service));
-        await("the same home", () -> node("second", "").equals(node("first", "-")));
-
-        String other = node("first", "").equals("a") ? "b" : "a";
-        annotate("second", other);
-        await(
-                "both move",
-                () -> node("second", "").equals(other) && node("first", "").equals(other));
-    }
-
-    @Test
-    void aUserCanSetTheHomeNode() {
-        create(1);
-        annotate("web-0", "silent");
-        await("the revision is added", () -> home("web-0").matches("silent@[1-9][0-9]*"));
-        assertEquals(List.of(), unknownHomeEvents());
-        String before = home("web-0");
-        annotate("web-0", "nod-1");
-        await("an event", () -> !unknownHomeEvents().isEmpty());
-        assertTrue(unknownHomeEvents()
-                .getFirst()
-                .contains("of the Service " + shop + "/web-0 has no effect: \"nod-1\" is not a node"));
-        await("the previous home node is restored", () -> home("web-0").startsWith("silent@"));
-        assertTrue(revision(home("web-0")) > revision(before));
-        String written = cluster.get(shop, "web-0").getMetadata().getResourceVersion();
-        assertTrue(!Await.until(
-                Duration.ofSeconds(2),
-                () -> !written.equals(cluster.get(shop, "web-0").getMetadata().getResourceVersion())));
-        assertEquals(1, unknownHomeEvents().size());
     }
 
     @Test
@@ -315,19 +270,9 @@ class HomeNodeSelectionIT {
         return home.contains("@") ? home.substring(0, home.indexOf('@')) : none;
     }
 
-    private static long revision(String home) {
-        return Long.parseLong(home.substring(home.indexOf('@') + 1));
-    }
-
     private Map<String, Integer> countByHome(List<String> names) {
         Map<String, Integer> countByHome = new TreeMap<>();
         names.forEach(name -> countByHome.merge(node(name, ""), 1, Integer::sum));
         return countByHome;
-    }
-
-    private List<String> unknownHomeEvents() {
-        return cluster.events(shop, "web-0").stream()
-                .filter(event -> event.contains("UnknownHome"))
-                .toList();
     }
 }

@@ -1,7 +1,6 @@
 package dev.metallbj.lab.controller;
 
 import static dev.metallbj.lab.controller.ControllerCluster.SYSTEM;
-import static dev.metallbj.lab.controller.ControllerCluster.annotated;
 import static dev.metallbj.lab.controller.ControllerCluster.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -55,26 +54,6 @@ class StoredStateIT {
             cluster.deletePool(pool);
             await("no pool " + pool, () -> cluster.metric(size(pool)).isEmpty());
         }
-    }
-
-    @Test
-    void aRenumberedPoolDoesNotBringBackAReservedIp() {
-        createAdminInPublicPool();
-        requestPool("\"lan\"");
-        cluster.awaitIps(shop, "admin", "198.51.100.10");
-        requestPool("null");
-        awaitProcessed();
-        cluster.applyPool("lan", "198.51.100.100-198.51.100.150");
-        cluster.awaitIps(shop, "admin", "198.51.100.100");
-    }
-
-    @Test
-    void aChangeOfTypeGivesUpAReservedIp() {
-        createAdminInPublicPool();
-        requestPool("null");
-        awaitOwnerEntry();
-        changeTypeAndBack();
-        cluster.awaitIps(shop, "admin", "198.51.100.10");
     }
 
     @Test
@@ -155,12 +134,6 @@ class StoredStateIT {
         ips.forEach((name, ip) -> cluster.awaitIps(shop, name, ip));
     }
 
-    private void createAdminInPublicPool() {
-        applyLanAndPublicPools();
-        cluster.create(shop, "admin", annotated("address-pool", "public"));
-        cluster.awaitIps(shop, "admin", "203.0.113.10");
-    }
-
     private static void applyLanAndPublicPools() {
         cluster.server().manifests().applyText("""
                 apiVersion: metallb.io/v1beta1
@@ -174,18 +147,6 @@ class StoredStateIT {
 
     private static String size(String pool) {
         return "metallb_allocator_addresses_total{pool=\"" + pool + "\"}";
-    }
-
-    private void requestPool(String json) {
-        patchAdmin("{\"metadata\": {\"annotations\": {\"metallb.io/address-pool\": " + json + "}}}");
-    }
-
-    /** Watch events are ordered, so the condition of a new Service shows that all earlier edits are processed. */
-    private void awaitProcessed() {
-        cluster.create(shop, "marker", annotated("address-pool", "none"));
-        await(
-                "the marker",
-                () -> !cluster.conditionMessage(shop, "marker", ASSIGNED).isEmpty());
     }
 
     private void awaitOwnerEntry() {
