@@ -127,6 +127,15 @@ class DocumentsTest {
         assertTrue(objects > 10, "only " + objects + " objects found");
     }
 
+    @Test
+    void theLabsRoutersUseTheConfigurationsOfTheBgpGuide() throws IOException {
+        String guide = Files.readString(ProjectFiles.get("docs/guides/bgp.md"));
+        for (String file : List.of("lab/routers/frr.conf", "lab/routers/bird.conf")) {
+            String configuration = Files.readString(ProjectFiles.get(file)).replace("ROUTER_ID", "198.51.100.1");
+            assertTrue(guide.contains("\n" + configuration + "```"), file + " differs from the BGP guide");
+        }
+    }
+
     /** Derives anchors as Markdown renderers do: lowercase, with hyphens for spaces and without punctuation. */
     private static Set<String> anchors(String page) {
         Set<String> anchors = new HashSet<>();

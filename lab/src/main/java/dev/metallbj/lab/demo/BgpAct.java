@@ -38,7 +38,7 @@ final class BgpAct implements Act {
         Frr router = new Frr(lab, lab.segment().addClient("router", 10));
         RoutedClient client = new RoutedClient(lab, router, 1);
         runner.step("Start an FRR router (lab/routers/frr.conf) and a client behind it, and create a Service", () -> {
-            router.start();
+            router.startWithBfd();
             demo.startComponents();
             objects.dns("Cluster");
             demo.awaitReady();

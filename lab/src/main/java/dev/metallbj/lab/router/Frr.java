@@ -8,11 +8,15 @@ import dev.metallbj.lab.process.Processes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs FRR with BFD and with zebra, which installs the routes in the kernel. */
 public final class Frr extends Router {
+    /** The BGP guide's line that enables BFD for all neighbors. */
+    public static final String BFD = " neighbor nodes bfd 3 100 100\n";
+
     /** Hides two directories: killed daemons leave files in one, and FRR 8's bfdd has a socket in the other. */
     private static final String PRIVATE_TMP_SCRIPT =
             "set -e; for d in /var/tmp/frr /run/frr; do mkdir -p $d; mount -t tmpfs frr $d; done; exec \"$@\"";
@@ -23,6 +27,16 @@ public final class Frr extends Router {
 
     public Frr(Processes processes, Host host) {
         super(processes, host, "frr.conf");
+    }
+
+    /** Starts the router with BFD for all neighbors. FRR 10.3 then accepts only BGPPeers that have a BFD profile. */
+    public void startWithBfd() {
+        startWithBfd(UnaryOperator.identity());
+    }
+
+    /** Like {@link #startWithBfd()}, with an edited configuration. */
+    public void startWithBfd(UnaryOperator<String> edit) {
+        start(text -> edit.apply(text + BFD));
     }
 
     @Override

@@ -81,11 +81,6 @@ public abstract sealed class Router permits Frr, Bird, GoBgp, ExaBgp {
         return host.addresses().v4();
     }
 
-    /** Returns the daemons in the order in which they started. */
-    public List<Child> daemons() {
-        return List.copyOf(daemons);
-    }
-
     /** Returns the next hops of {@link #routes}. */
     public Set<String> nextHops(String prefix) {
         return routes(prefix).stream().map(ReceivedRoute::nextHop).collect(Collectors.toCollection(TreeSet::new));

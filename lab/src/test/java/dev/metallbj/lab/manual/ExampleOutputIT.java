@@ -26,7 +26,6 @@ import org.junit.jupiter.api.TestFactory;
 class ExampleOutputIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(45);
     private static final List<String> GUIDES = List.of("docs/guides/layer2.md", "docs/guides/bgp-examples.md");
-    private static final Pattern LABEL_COMMAND = Pattern.compile("(?m)^kubectl label nodes .*");
     private static final Pattern STATUS_OUTPUT =
             Pattern.compile("(?m)^\\$ (kubectl get service(?:l2|bgp)statuses .*)\\n([^`]*)");
 
@@ -67,7 +66,7 @@ class ExampleOutputIT {
     private void check(Example example) {
         runner.clear();
         assertOutput("kubectl get servicel2statuses,servicebgpstatuses -A -o name", "");
-        LABEL_COMMAND.matcher(example.text()).results().forEach(command -> runner.run(command.group()));
+        runner.labelNodes(example);
         runner.apply(example);
         runner.run("kubectl create service loadbalancer web --tcp=80");
         lab.endpoints().setReady("default", "web", lab.nodes());

@@ -69,6 +69,14 @@ public final class ExampleRunner {
                 .allMatch(pool -> pool.get("status") != null);
     }
 
+    /** Runs the example's commands that label nodes. */
+    public void labelNodes(Example example) {
+        example.text()
+                .lines()
+                .filter(line -> line.startsWith("kubectl label nodes "))
+                .forEach(this::run);
+    }
+
     /** Deletes all LoadBalancer Services and the configuration. */
     public void clear() {
         run("""

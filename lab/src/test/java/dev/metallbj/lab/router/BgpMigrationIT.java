@@ -50,7 +50,7 @@ class BgpMigrationIT {
             LabNode migrated = bgp.lab.node("node-a");
             LabNode remaining = bgp.lab.node("node-b");
             Frr router = new Frr(bgp.lab, bgp.host("router"));
-            router.start(text -> text.replace("64512", "64513").replaceAll(".* bfd .*\n", ""));
+            router.start(text -> text.replace("64512", "64513"));
             Bird metalLb = new Bird(bgp.lab, remaining.host());
             metalLb.start(_ -> nativeSpeakerConfiguration(router));
             bgp.lab.apiServer().manifests().applyText(NATIVE_SPEAKER_POD, bgp.lab.namespace(), Map.of());
@@ -81,7 +81,7 @@ class BgpMigrationIT {
     void eachNodeKeepsItsRouteUntilItsFrrIsStopped() {
         try (BgpLab bgp = new BgpLab(Lab.withSharedApiServer().nodes(2))) {
             Frr router = new Frr(bgp.lab, bgp.host("router"));
-            router.start(text -> text.replace("bfd 3 100 100", "bfd 30 300 300"));
+            router.start(text -> text + " neighbor nodes bfd 30 300 300\n");
             List<Frr> frrK8s = new ArrayList<>();
             for (LabNode node : bgp.lab.nodes()) {
                 Frr frr = new Frr(bgp.lab, node.host());

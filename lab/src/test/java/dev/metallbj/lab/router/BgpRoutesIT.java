@@ -49,8 +49,7 @@ class BgpRoutesIT {
         frr = new Frr(bgp.lab, bgp.host("frr"));
         bird = new Bird(bgp.lab, bgp.host("bird"));
         routers = List.of(frr, bird, new GoBgp(bgp.lab, bgp.host("gobgp")), new ExaBgp(bgp.lab, bgp.host("exabgp")));
-        // These peers have no BFD profile, and FRR 10.3 rejects a neighbor whose BFD session is down.
-        routers.forEach(router -> router.start(config -> config.replaceAll("neighbor nodes bfd .*", "")));
+        routers.forEach(Router::start);
         bgp.startComponents();
     }
 

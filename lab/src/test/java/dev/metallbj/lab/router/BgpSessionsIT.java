@@ -79,7 +79,7 @@ class BgpSessionsIT {
 
     @Test
     void ibgpOverIpv6CarriesAFourOctetAsnAndALocalPreference() {
-        frr.start(text -> text.replaceAll("6451[23]", "4200000001")
+        frr.startWithBfd(text -> text.replaceAll("6451[23]", "4200000001")
                         .replace(node.addresses().v4(), node.addresses().v6())
                 + " neighbor nodes password s3cret\n");
         bgp.objects.apply(
@@ -120,7 +120,7 @@ class BgpSessionsIT {
                                 + frr.host().namespace().name(),
                         "link set up0 up"));
         frr.host().namespace().ip("link", "set", "down0", "up");
-        frr.start(text -> text + " neighbor down0 interface peer-group nodes\n");
+        frr.startWithBfd(text -> text + " neighbor down0 interface peer-group nodes\n");
         peer("myASN: 64512, dynamicASN: external, interface: up0, bfdProfile: patient");
         bgp.awaitText("via inet6 fe80::", () -> frr.host().namespace().ip("route", "show", PREFIX));
         bgp.awaitText("dev down0", () -> frr.host().namespace().ip("-6", "route", "show", PREFIX_V6));
@@ -130,7 +130,8 @@ class BgpSessionsIT {
     @Test
     void aRouterTwoHopsAwayGetsRoutesAndMultiHopBfd() {
         moveRouterBehindGateway("203.0.113.200", "203.0.113.201");
-        frr.start(text -> text + " neighbor nodes ebgp-multihop 2\n neighbor nodes update-source 203.0.113.201\n");
+        frr.startWithBfd(
+                text -> text + " neighbor nodes ebgp-multihop 2\n neighbor nodes update-source 203.0.113.201\n");
         peer(ASNS + "ebgpMultiHop: true, bfdProfile: patient, peerAddress: 203.0.113.201");
         awaitRoute();
         bgp.await(1L, frr::bfdSessionsUp);
@@ -141,7 +142,7 @@ class BgpSessionsIT {
     void bfdIsMultiHopForARoutedIbgpPeerInsideAWiderOnLinkPrefix() {
         moveRouterBehindGateway("203.0.113.202", "203.0.113.203");
         node.host().namespace().ip("route", "add", "203.0.113.192/28", "dev", "eth0");
-        frr.start(text -> text.replace("64513", "64512") + " neighbor nodes update-source 203.0.113.203\n");
+        frr.startWithBfd(text -> text.replace("64513", "64512") + " neighbor nodes update-source 203.0.113.203\n");
         peer("myASN: 64512, peerASN: 64512, bfdProfile: patient, peerAddress: 203.0.113.203");
         bgp.await(1L, frr::bfdSessionsUp);
         assertTrue(frr.show("bfd peers").findPath("multihop").asBoolean(false));
@@ -235,7 +236,7 @@ class BgpSessionsIT {
         addLinkToRouter(
                 List.of("addr add 2001:db8:7::1/128 dev wan nodad", "route add 2001:db8:7::/64 dev wan"),
                 "addr add 2001:db8:7::100/64 dev lan nodad");
-        frr.start(text -> text.replace("64513", Integer.toString(routerAsn))
+        frr.startWithBfd(text -> text.replace("64513", Integer.toString(routerAsn))
                 .replace(node.addresses().v4(), "2001:db8:7::1"));
         peer("myASN: 64512, peerASN: " + routerAsn + ", bfdProfile: patient, peerAddress: '2001:db8:7::100'");
         bgp.await(1L, frr::bfdSessionsUp);
@@ -362,7 +363,7 @@ class BgpSessionsIT {
 
     @Test
     void warningsAppearAsEventsAndNodeProblemsUntilTheyAreFixed() {
-        frr.start(text -> text.replaceAll(" neighbor nodes bfd.*", ""));
+        frr.start();
         bgp.objects.peer(frr, "holdTime: 0s, " + ONLY_NODE_A);
         awaitEvent("ConfigurationWarning: BGPPeer " + bgp.lab.namespace() + "/" + frr + ": spec.holdTime \"0s\"");
         bgp.awaitText(

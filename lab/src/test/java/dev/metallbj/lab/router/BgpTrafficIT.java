@@ -55,7 +55,7 @@ class BgpTrafficIT {
         frr = new Frr(bgp.lab, bgp.host("frr"));
         bird = new Bird(bgp.lab, bgp.host("bird"));
         clients = List.of(new RoutedClient(bgp.lab, frr, 1), new RoutedClient(bgp.lab, bird, 2));
-        frr.start();
+        frr.startWithBfd();
         bird.start();
         bgp.objects.apply("BFDProfile", "bfd", "receiveInterval: 1000, transmitInterval: 300, detectMultiplier: 10");
         List.of(frr, bird).forEach(router -> bgp.objects.peer(router, "bfdProfile: bfd, enableGracefulRestart: true"));

@@ -13,7 +13,7 @@ public final class ClusterRouter {
 
     public ClusterRouter(LocalCluster cluster, Installation installation) {
         frr = new Frr(new Processes(cluster.run()), cluster.segment().addClient("router", 10));
-        frr.start(text -> text + " neighbor nodes password s3cret\n");
+        frr.startWithBfd(text -> text + " neighbor nodes password s3cret\n");
         installation.kubectl(
                 "apply",
                 "-n",

@@ -68,6 +68,7 @@ public final class BgpOutageBenchmark {
         objects.apply("BFDProfile", "fast", "receiveInterval: 100, transmitInterval: 100");
         objects.peer(router, "holdTime: 9s");
         fault("cable pulled, hold time 9 s", this::unplug, node.host()::plugIn);
+        router.configure(Frr.BFD.strip());
         objects.peer(router, "bfdProfile: fast");
         fault("cable pulled, BFD 3 × 100 ms", this::unplug, node.host()::plugIn);
         fault("node cordoned", () -> node.setUnschedulable(true), () -> node.setUnschedulable(false));
@@ -96,7 +97,7 @@ public final class BgpOutageBenchmark {
                 "router restarted",
                 () -> {
                     router.kill();
-                    router.start();
+                    router.startWithBfd();
                     awaitPaths(3);
                 },
                 () -> {});
