@@ -183,12 +183,10 @@ public final class Bench {
                 .filter(result -> !failures.contains(result.name()))
                 .toList();
         JsonReport.write(json, machine, options.effort(), begin, complete);
-        for (String name : PerformancePage.PAGES) {
-            Path page = ProjectFiles.get(name);
-            Files.writeString(page, PerformancePage.update(Files.readString(page), JsonReport.read(json)));
-        }
+        Path page = ProjectFiles.get(PerformancePage.PAGE);
+        Files.writeString(page, PerformancePage.update(Files.readString(page), JsonReport.read(json)));
         List<String> names = complete.stream().map(BenchmarkResult::name).toList();
-        System.out.println("published " + names + " in lab/bench/bench.json and " + PerformancePage.PAGES);
+        System.out.println("published " + names + " in lab/bench/bench.json and " + PerformancePage.PAGE);
     }
 
     private int summary() {

@@ -16,7 +16,8 @@ import java.util.List;
 record Options(Effort effort, List<String> only, boolean docs) {
     static final List<String> QUICK_BENCHMARKS = List.of("arp", "rest", "requests", "failover-repeated");
     static final String USAGE =
-            "usage: Bench [--quick] [--only=NAME,...] [--docs]; --docs publishes the results: lab/bench/bench.json, docs/reference/performance.md";
+            "usage: Bench [--quick] [--only=NAME,...] [--docs]; --docs publishes the results: lab/bench/bench.json, "
+                    + PerformancePage.PAGE;
 
     /**
      * Parses the arguments.

@@ -13,15 +13,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Generates the tables of the {@link #PAGES} from the published benchmark results.
+ * Generates the tables of the {@link #PAGE} from the published benchmark results.
  *
  * <p>Each table is between {@code <!-- bench NAME -->} and {@code <!-- end -->}; the rest of the page is left
  * unchanged. {@code <!-- bench NAME | COLUMN | COLUMN -->} selects columns. A table shows the
  * measured values without the project's internal targets. A benchmark needs no table.
  */
 final class PerformancePage {
-    /** The page for users, and the one for developers. */
-    static final List<String> PAGES = List.of("docs/reference/performance.md", "docs/development/benchmarks.md");
+    static final String PAGE = "docs/development/benchmarks.md";
 
     /** The benchmarks whose results are published, and which {@code make bench} runs by default. */
     static final Set<String> BENCHMARKS = Set.of(

@@ -22,8 +22,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.FieldSource;
 
 class PerformancePageTest {
     private static final String RESULTS = "lab/bench/bench.json";
@@ -90,10 +88,9 @@ class PerformancePageTest {
     }
 
     /** With {@code -Ddocs.update=true}, regenerates the tables from the stored results without running a benchmark. */
-    @ParameterizedTest
-    @FieldSource("dev.metallbj.lab.bench.PerformancePage#PAGES")
-    void thePublishedPagesShowThePublishedNumbers(String name) throws IOException {
-        Path file = ProjectFiles.get(name);
+    @Test
+    void thePublishedPageShowsThePublishedNumbers() throws IOException {
+        Path file = ProjectFiles.get(PerformancePage.PAGE);
         String page = Files.readString(file);
         String wanted = PerformancePage.update(page, JsonReport.read(ProjectFiles.get(RESULTS)));
         if (Boolean.getBoolean("docs.update")) {
