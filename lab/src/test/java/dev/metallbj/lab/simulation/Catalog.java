@@ -49,7 +49,8 @@ final class Catalog {
             "nodes=4 local=4 TWO_NETWORKS FEW_PODS SHARED_IP",
             "nodes=3 local=3 TWO_NETWORKS NAMED_INTERFACE SHARED_MAC NO_ADDRESS",
             "nodes=3 local=3 IPV6 TWO_NETWORKS NAMED_INTERFACE FEW_PODS API_ON_NODE",
-            "nodes=4 local=4 TWO_NETWORKS ISOLATED_PORTS");
+            "nodes=4 local=4 TWO_NETWORKS ISOLATED_PORTS",
+            "nodes=3 local=3 TWO_NETWORKS FEW_PODS VPN");
 
     private static final List<Plan> PAIR_LAYOUTS =
             plans("nodes=3 local=3 SHARED_IP", "nodes=4 local=4 TWO_NETWORKS FEW_PODS");

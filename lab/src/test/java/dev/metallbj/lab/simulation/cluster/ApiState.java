@@ -3,16 +3,19 @@ package dev.metallbj.lab.simulation.cluster;
 import dev.metallbj.election.Endpoints;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.election.ServiceView;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The API server's objects at one resourceVersion. The collections are never modified.
  *
  * @param revision of the last change of any object
  * @param countedRevision of the last change of a Node, Service or EndpointSlice, the only kinds that speakers count
+ * @param readySince the Ready nodes, each with the resourceVersion at which it became Ready
  * @param readySpeakers nodes whose speaker Pod is ready
  * @param containers the status of each node's speaker container
  * @param services by namespace/name
@@ -21,7 +24,7 @@ public record ApiState(
         long revision,
         long countedRevision,
         SortedMap<String, NodeView> nodes,
-        Set<String> readyNodes,
+        Map<String, String> readySince,
         Set<String> readySpeakers,
         SortedMap<String, String> containers,
         SortedMap<String, Service> services) {
@@ -29,7 +32,11 @@ public record ApiState(
     public record Service(ServiceView view, long revision) {}
 
     static final ApiState EMPTY =
-            new ApiState(0, 0, new TreeMap<>(), Set.of(), Set.of(), new TreeMap<>(), new TreeMap<>());
+            new ApiState(0, 0, new TreeMap<>(), Map.of(), Set.of(), new TreeMap<>(), new TreeMap<>());
+
+    Set<String> readyNodes() {
+        return readySince.keySet();
+    }
 
     public NodeView node(String name) {
         return Objects.requireNonNull(nodes.get(name));
@@ -48,12 +55,24 @@ public record ApiState(
                 && service(service).canServeFrom(node);
     }
 
+    /** What a speaker sees whose watch on the Services has read another state. */
+    ApiState withServicesOf(ApiState other) {
+        return new ApiState(
+                Math.max(revision, other.revision),
+                Math.max(countedRevision, other.countedRevision),
+                nodes,
+                readySince,
+                readySpeakers,
+                containers,
+                other.services);
+    }
+
     ApiState withNode(NodeView node) {
         return new ApiState(
                 revision + 1,
                 revision + 1,
                 with(nodes, node.name(), node),
-                readyNodes,
+                readySince,
                 readySpeakers,
                 containers,
                 services);
@@ -61,10 +80,12 @@ public record ApiState(
 
     ApiState withReadiness(Set<String> newNodes, Set<String> newSpeakers) {
         return new ApiState(
-                newNodes.equals(readyNodes) ? revision : revision + 1,
-                newNodes.equals(readyNodes) ? countedRevision : revision + 1,
+                newNodes.equals(readyNodes()) ? revision : revision + 1,
+                newNodes.equals(readyNodes()) ? countedRevision : revision + 1,
                 nodes,
-                newNodes,
+                newNodes.stream()
+                        .collect(Collectors.toMap(
+                                name -> name, name -> readySince.getOrDefault(name, Long.toString(revision)))),
                 newSpeakers,
                 containers,
                 services);
@@ -75,7 +96,7 @@ public record ApiState(
                 revision + 1,
                 countedRevision,
                 nodes,
-                readyNodes,
+                readySince,
                 readySpeakers,
                 with(containers, node, status),
                 services);
@@ -83,7 +104,7 @@ public record ApiState(
 
     /** A change that affects no election, such as that of an unrelated EndpointSlice. */
     ApiState withUnrelatedChange() {
-        return new ApiState(revision + 1, revision + 1, nodes, readyNodes, readySpeakers, containers, services);
+        return new ApiState(revision + 1, revision + 1, nodes, readySince, readySpeakers, containers, services);
     }
 
     ApiState withService(ServiceView view) {
@@ -93,7 +114,7 @@ public record ApiState(
     ApiState withoutService(String key) {
         SortedMap<String, Service> rest = new TreeMap<>(services);
         rest.remove(key);
-        return new ApiState(revision + 1, revision + 1, nodes, readyNodes, readySpeakers, containers, rest);
+        return new ApiState(revision + 1, revision + 1, nodes, readySince, readySpeakers, containers, rest);
     }
 
     ApiState withEndpoints(String key, Endpoints endpoints) {
@@ -103,7 +124,7 @@ public record ApiState(
 
     private ApiState with(String key, Service service) {
         return new ApiState(
-                revision + 1, revision + 1, nodes, readyNodes, readySpeakers, containers, with(services, key, service));
+                revision + 1, revision + 1, nodes, readySince, readySpeakers, containers, with(services, key, service));
     }
 
     private static <T> SortedMap<String, T> with(SortedMap<String, T> map, String key, T value) {

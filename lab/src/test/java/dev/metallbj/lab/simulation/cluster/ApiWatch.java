@@ -2,11 +2,15 @@ package dev.metallbj.lab.simulation.cluster;
 
 import dev.metallbj.lab.simulation.time.Alarm;
 import dev.metallbj.lab.simulation.time.Scheduler;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Delivers the API server's states to one speaker. They arrive late, possibly out of order, and not at all while the API
- * server is unreachable.
+ * Delivers the API server's states to one speaker. They arrive late, and not at all while the API server is
+ * unreachable. A watch that reconnects skips to the current state, as with a list.
  */
 final class ApiWatch {
     private static final long STARTUP_TIME = 200 * Scheduler.MILLISECOND;
@@ -17,7 +21,8 @@ final class ApiWatch {
     private final Consumer<ApiState> receiver;
     private final Alarm reconnect;
     private final Runnable unwatch;
-    private long requestedRevision;
+    private final Map<WatchedKind, Long> requested = new EnumMap<>(WatchedKind.class);
+    private final Map<WatchedKind, ApiState> received = new EnumMap<>(WatchedKind.class);
     private boolean closed;
 
     ApiWatch(Cluster cluster, Node node, Consumer<ApiState> receiver) {
@@ -39,11 +44,27 @@ final class ApiWatch {
             return;
         }
         ApiState sent = cluster.api().state();
-        if (!node.reachesApi()) {
-            reconnect.ringBy(cluster.scheduler().now() + RECONNECT_INTERVAL);
-        } else if (sent.revision() > requestedRevision) {
-            requestedRevision = sent.revision();
-            cluster.scheduler().after(node.watchLag(), () -> receiver.accept(sent));
+        List<WatchedKind> kinds = new ArrayList<>();
+        for (WatchedKind kind : WatchedKind.values()) {
+            if (!node.isWatching(kind)) {
+                reconnect.ringBy(cluster.scheduler().now() + RECONNECT_INTERVAL);
+            } else if (sent.revision() > requested.getOrDefault(kind, 0L)) {
+                requested.put(kind, sent.revision());
+                kinds.add(kind);
+            }
+        }
+        if (!kinds.isEmpty()) {
+            cluster.scheduler().after(node.watchLag(), () -> deliver(kinds, sent));
+        }
+    }
+
+    private void deliver(List<WatchedKind> kinds, ApiState sent) {
+        kinds.forEach(
+                kind -> received.merge(kind, sent, (before, _) -> before.revision() > sent.revision() ? before : sent));
+        ApiState nodes = received.get(WatchedKind.NODES);
+        ApiState services = received.get(WatchedKind.SERVICES);
+        if (nodes != null && services != null) {
+            receiver.accept(nodes.withServicesOf(services));
         }
     }
 }

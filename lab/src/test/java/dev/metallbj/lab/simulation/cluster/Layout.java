@@ -62,7 +62,9 @@ public record Layout(
         /** The first Service shares its IPs with one more. Both are {@code Local}, and have one node in common. */
         SHARED_IP,
         /** No unrelated object changes. Otherwise one does every second, which shows a speaker that its view is outdated. */
-        IDLE
+        IDLE,
+        /** eth0 is a VPN, which carries neither ARP nor NDP. Needs {@link #TWO_NETWORKS}. */
+        VPN
     }
 
     public boolean has(Option option) {

@@ -50,6 +50,7 @@ public final class Node {
     private final List<Port> servicePorts;
     private final Kernel kernel = new Kernel(ports);
     private final List<Condition> conditions = new ArrayList<>();
+    private final List<WatchedKind> closedWatches = new ArrayList<>();
     private Optional<SimulatedSpeaker> speaker = Optional.empty();
     private int newestRules;
     private ApiState proxyView = ApiState.EMPTY;
@@ -111,6 +112,11 @@ public final class Node {
     /** The port for gossip and the API. */
     public Port managementPort() {
         return ports.getFirst();
+    }
+
+    /** Whether the port carries only IP packets. */
+    boolean isVpn(Port port) {
+        return port.equals(managementPort()) && cluster.layout().has(Layout.Option.VPN);
     }
 
     /** The ports on the clients' segment that the L2Advertisement allows. */
@@ -245,6 +251,16 @@ public final class Node {
     /** Sets the Node's Ready condition to False. */
     public Runnable markNotReady() {
         return hold(Condition.NOT_READY);
+    }
+
+    /** Keeps one of the speaker's watches from reconnecting. */
+    public Runnable closeWatch(WatchedKind kind) {
+        closedWatches.add(kind);
+        return () -> closedWatches.remove(kind);
+    }
+
+    boolean isWatching(WatchedKind kind) {
+        return reachesApi() && !closedWatches.contains(kind);
     }
 
     /** Delays the watch events that this node receives. */

@@ -19,6 +19,7 @@ import java.util.Set;
 /** Replaces rtnetlink: it describes a node's ports to the production speaker. */
 final class NodeLinks {
     private static final int IFF_UP_BROADCAST = 0x3;
+    private static final int IFF_UP_NOARP = 0x81;
     private static final int ARPHRD_ETHER = 1;
     private static final int FIRST_INTERFACE_INDEX = 2;
     private static final InterfaceExcludes NO_EXCLUDES = InterfaceExcludes.of(List.of(), _ -> {});
@@ -39,7 +40,7 @@ final class NodeLinks {
                     index,
                     port.name(),
                     ARPHRD_ETHER,
-                    IFF_UP_BROADCAST,
+                    node.isVpn(port) ? IFF_UP_NOARP : IFF_UP_BROADCAST,
                     Optional.of(port.mac()),
                     0,
                     port.hasCarrier(),

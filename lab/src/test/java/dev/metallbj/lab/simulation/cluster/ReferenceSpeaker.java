@@ -70,7 +70,7 @@ final class ReferenceSpeaker implements SimulatedSpeaker, Delegate {
         gossipAlarm = new Alarm(scheduler, this::stepGossip);
         claimAlarm = new Alarm(scheduler, this::repeatClaims);
         watch = new ApiWatch(cluster, node, state -> {
-            received = state.revision() > received.revision() ? state : received;
+            received = state;
             readApi();
         });
         virtualAgent = new VirtualAgent(
@@ -106,7 +106,7 @@ final class ReferenceSpeaker implements SimulatedSpeaker, Delegate {
     }
 
     private void readApi() {
-        if (!isRunning() || received.revision() == view.revision()) {
+        if (!isRunning() || received.equals(view)) {
             return;
         }
         ApiState before = view;

@@ -46,9 +46,6 @@ final class SpeakerCache implements ClusterView {
 
     private void apply(ApiState next) {
         ApiState before = state;
-        if (next.revision() <= before.revision()) {
-            return;
-        }
         state = next;
         hasBeenReady |= next.readyNodes().contains(node.name());
         next.services().forEach((key, service) -> {
@@ -64,7 +61,7 @@ final class SpeakerCache implements ClusterView {
                 speakerChangedAt.put(name, cluster.scheduler().now());
             }
         });
-        if (!next.nodes().equals(before.nodes()) || !next.readyNodes().equals(before.readyNodes())) {
+        if (!next.nodes().equals(before.nodes()) || !next.readySince().equals(before.readySince())) {
             inbox.clusterChanged();
         }
         if (before.revision() == 0) {

@@ -4,6 +4,7 @@ import dev.metallbj.election.NodeView;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.lab.simulation.cluster.Cluster;
 import dev.metallbj.lab.simulation.cluster.Node;
+import dev.metallbj.lab.simulation.cluster.WatchedKind;
 import dev.metallbj.lab.simulation.network.FrameRule;
 import dev.metallbj.lab.simulation.network.Gateway;
 import dev.metallbj.lab.simulation.network.Impairment;
@@ -25,6 +26,9 @@ import java.util.function.Predicate;
 /** Applies the faults of a plan to a cluster at their times, and reports which ones were active recently. */
 public final class FaultInjector {
     private static final double LOSS_RATE = 0.2;
+
+    /** A speaker waits up to 20 s for a watch's response, and then up to 8 s before it retries. */
+    private static final long MAX_WATCH_BACKOFF = 28 * Scheduler.SECOND;
 
     private final Cluster cluster;
     private final Scheduler scheduler;
@@ -131,12 +135,7 @@ public final class FaultInjector {
             case SWITCH_OFF -> each(segment.ports(), Port::disconnect);
             case POWER_CUT -> cutPower(time);
             case API_DOWN -> cluster.api().stop();
-            case CONTROL_PLANE_OUTAGE ->
-                each(cluster.nodes(), one -> {
-                    Runnable reconnect = block(one.managementPort(), Set.of(Traffic.API));
-                    return () -> scheduler.after(
-                            time * one.number() / cluster.nodes().size(), reconnect);
-                });
+            case CONTROL_PLANE_OUTAGE -> cutOffControlPlane(time);
             case ROLLOUT -> {
                 cluster.controlPlane().rollOut();
                 yield () -> {};
@@ -213,6 +212,28 @@ public final class FaultInjector {
         Set<Port> side = new HashSet<>(Set.of(cluster.clients().getLast().port()));
         nodes(fault).forEach(node -> side.addAll(node.ports()));
         return segment.impair(Impairment.dropAll((from, to) -> side.contains(from) != side.contains(to)));
+    }
+
+    private Runnable cutOffControlPlane(long returnTime) {
+        SplittableRandom random = new SplittableRandom(plan.seed());
+        List<Runnable> repairs = new ArrayList<>();
+        for (Node node : cluster.nodes()) {
+            repairs.add(block(node.managementPort(), Set.of(Traffic.API)));
+            repairs.add(delayed(
+                    returnTime
+                            * (node.number() - 1)
+                            / Math.max(1, cluster.nodes().size() - 1),
+                    node.stopAgents()));
+            for (WatchedKind kind : WatchedKind.values()) {
+                repairs.add(
+                        delayed(random.nextLong(Math.min(returnTime, MAX_WATCH_BACKOFF) + 1), node.closeWatch(kind)));
+            }
+        }
+        return all(repairs);
+    }
+
+    private Runnable delayed(long delay, Runnable action) {
+        return () -> scheduler.after(delay, action);
     }
 
     private Runnable cutPower(long maxBootTime) {

@@ -63,7 +63,10 @@ public enum FaultKind {
     /** All nodes and the API server lose power. Each then needs a different time to boot, up to the value. */
     POWER_CUT(Target.CLUSTER),
     API_DOWN(Target.CLUSTER),
-    /** No node reaches the API server, but Kubernetes' controllers run. The nodes return over the time of the value. */
+    /**
+     * No node reaches the API server, but Kubernetes' controllers run. Afterwards, the kubelets and each of the speakers'
+     * watches reconnect one by one, over the time of the value.
+     */
     CONTROL_PLANE_OUTAGE(Target.CLUSTER),
     /** The Pods of all Services are replaced, so that stale forwarding rules lead nowhere. */
     ROLLOUT(Target.CLUSTER),

@@ -91,6 +91,7 @@ public final class RandomPlan {
                 case NO_ADDRESS -> options.contains(Option.TWO_NETWORKS) ? 0.2 : 0;
                 case FLOATING_IP, API_ON_NODE, SHARED_IP -> 0.2;
                 case FEW_PODS, IDLE -> 0.5;
+                case VPN -> options.contains(Option.TWO_NETWORKS) ? 0.15 : 0;
             };
             SplittableRandom source = option.compareTo(Option.SHARED_MAC) < 0 ? random : details;
             if (option == Option.FAST_FAILOVER ? isFast : source.nextDouble() < share) {
