@@ -82,6 +82,9 @@ final class OwnershipRules {
         if (unheard.isPresent()) {
             return Step.to(new Idle(unheard.get()), "the owner has not reported a change");
         }
+        if (unowned.previous().filter(this::hasReadMore).isPresent()) {
+            return Step.to(unowned, "the owner has withdrawn the IPs for a reason that this speaker has not read");
+        }
         if (first.equals(self)) {
             return takeUnowned(unowned);
         }
@@ -103,6 +106,17 @@ final class OwnershipRules {
     private boolean stillAnnounces(Owner owner) {
         String speaker = owner.speaker();
         return situation.isMember(speaker) ? situation.knowledge(speaker) == Knowledge.PENDING : keepsByProof(owner);
+    }
+
+    /**
+     * A live owner that stops although it should keep the IPs has read a change that this speaker has not. Neither a
+     * resourceVersion nor a failed watch shows that reliably: each watch reconnects separately, and a dead one seems idle.
+     */
+    private boolean hasReadMore(Owner stopped) {
+        return stopped.presumedAt() == 0
+                && situation.isMember(stopped.node())
+                && situation.knowledge(stopped.node()) == Knowledge.CURRENT
+                && situation.keeps(stopped.node(), stopped.tenure());
     }
 
     private boolean keepsByProof(Owner owner) {
