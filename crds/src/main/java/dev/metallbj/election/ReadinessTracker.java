@@ -1,15 +1,19 @@
 package dev.metallbj.election;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Turns the history of the Nodes' Ready conditions into the inputs of {@link Forwarding} (behaviour 5.12).
  *
- * <p>Around an outage of the control plane, the Nodes become NotReady and Ready one by one, although none forwards
- * better than another. The conditions have therefore <em>settled</em> only when they stop changing, or all Nodes are
- * Ready. The first ones count as settled, so that a restarted speaker agrees with the others.
+ * <p>A Node that stays NotReady loses its traffic only to one that has been Ready for a while. After an outage of the
+ * control plane, the Nodes return one by one, although none forwards better than another. The first conditions count as
+ * old, so that a restarted speaker agrees with the others.
  *
  * <p>Pure and not thread-safe. Times are monotonic nanoseconds.
  */
@@ -24,18 +28,20 @@ public final class ReadinessTracker {
     private static final Duration MAX_BOOT_TIME = Duration.ofMinutes(5);
 
     /** Twice the interval at which a kubelet updates its Node. */
-    private static final long QUIET_PERIOD = Duration.ofSeconds(20).toNanos();
+    private static final long NOT_READY_PERIOD = Duration.ofSeconds(20).toNanos();
 
-    /** A Node whose condition keeps changing must not hide the failure of another. */
-    private static final long MAX_UNSETTLED_PERIOD = Duration.ofSeconds(60).toNanos();
+    /** A kubelet reports Ready at its first update after its Node watch is back, whose backoff reaches 60 s. */
+    private static final long RETURN_PERIOD = Duration.ofSeconds(75).toNanos();
 
     private final long bootDelay;
-    private final Set<String> recent = new HashSet<>();
-    private final Set<String> lasting = new HashSet<>();
-    private Set<String> current = Set.of();
-    private Set<String> settled = Set.of();
-    private long settlesAt = NEVER;
-    private long settlesAtLatest = Long.MIN_VALUE;
+
+    /** For each NotReady Node, from when that justifies a move. */
+    private final Map<String, Long> lastsFrom = new HashMap<>();
+
+    /** For each Node that has just become Ready, until when it ties with those that have not. */
+    private final Map<String, Long> tiesUntil = new HashMap<>();
+
+    private Map<String, String> ready = Map.of();
     private long bootEndsAt = NEVER;
 
     /** @param bootDelay how long this node counts as booting once it is Ready; zero unless the machine has just booted */
@@ -52,41 +58,45 @@ public final class ReadinessTracker {
      * Applies the current conditions. Call it after each change of a Node, and at {@link #nextDue}.
      *
      * @param notReady the Nodes whose Ready condition is {@code False} or {@code Unknown}
+     * @param readySince the other Nodes, each with its {@code lastTransitionTime}. That is never compared with a clock;
+     *     a new value shows a return even if this speaker has missed the outage
      * @param hasBeenReady whether this speaker's Node has been Ready since the speaker started
      */
-    public void follow(Set<String> notReady, boolean hasBeenReady, long now) {
+    public void follow(Set<String> notReady, Map<String, String> readySince, boolean hasBeenReady, long now) {
         if (hasBeenReady) {
             bootEndsAt = Math.min(bootEndsAt, now + bootDelay);
         }
-        if (!notReady.equals(current)) {
-            current = Set.copyOf(notReady);
-            recent.addAll(current);
-            lasting.retainAll(current);
-            settlesAtLatest = Math.min(settlesAtLatest, now + MAX_UNSETTLED_PERIOD);
-            settlesAt = Math.min(settlesAtLatest, now + QUIET_PERIOD);
-        }
-        if (now >= settlesAt || current.isEmpty()) {
-            settled = current;
-            recent.retainAll(current);
-            lasting.addAll(current);
-            settlesAt = NEVER;
-            settlesAtLatest = NEVER;
-        }
+        boolean isFirst = ready.isEmpty() && lastsFrom.isEmpty();
+        lastsFrom.keySet().retainAll(notReady);
+        notReady.forEach(node -> lastsFrom.putIfAbsent(node, isFirst ? now : now + NOT_READY_PERIOD));
+        readySince.forEach((node, since) -> {
+            if (!isFirst && !since.equals(ready.get(node))) {
+                tiesUntil.put(node, now + RETURN_PERIOD);
+            }
+        });
+        tiesUntil.values().removeIf(until -> now >= until || notReady.isEmpty());
+        ready = readySince;
     }
 
-    /** Returns the Nodes that have been NotReady at any time since the conditions last settled. */
+    /** Returns the Nodes that are NotReady, and those that have not been Ready for long enough to outrank them. */
     public Set<String> recentlyNotReady() {
-        return Set.copyOf(recent);
+        Set<String> nodes = new HashSet<>(lastsFrom.keySet());
+        nodes.addAll(tiesUntil.keySet());
+        return nodes;
     }
 
-    /** Returns the Nodes that have been NotReady ever since the conditions last settled. */
-    public Set<String> lastinglyNotReady() {
-        return Set.copyOf(lasting);
+    /** Returns the Nodes that have been NotReady for longer than a kubelet needs to restart. */
+    public Set<String> lastinglyNotReady(long now) {
+        return lastsFrom.entrySet().stream()
+                .filter(entry -> now >= entry.getValue())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 
-    /** Returns whether the Node was NotReady when the conditions last settled. */
-    public boolean hasSettledAsNotReady(String node) {
-        return settled.contains(node);
+    /** Returns whether the Node stays NotReady, while one of the speakers' Nodes has been Ready for a while. */
+    public boolean isOutranked(String node, Members speakers, long now) {
+        return now >= lastsFrom.getOrDefault(node, NEVER)
+                && ready.keySet().stream().anyMatch(other -> speakers.isLive(other) && !tiesUntil.containsKey(other));
     }
 
     /** Returns whether this node's network plugin may still be starting after a boot. */
@@ -96,6 +106,8 @@ public final class ReadinessTracker {
 
     /** Returns when a result changes next without a change of a Node, as of the last {@link #follow} at this time. */
     public long nextDue(long now) {
-        return Math.min(settlesAt, isBooting(now) ? bootEndsAt : NEVER);
+        return Stream.concat(lastsFrom.values().stream(), tiesUntil.values().stream())
+                .filter(time -> time > now)
+                .reduce(isBooting(now) ? bootEndsAt : NEVER, Math::min);
     }
 }

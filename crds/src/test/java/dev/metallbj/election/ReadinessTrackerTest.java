@@ -5,63 +5,70 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Checks when Ready conditions count as settled, and when a boot ends (behaviour 5.12). */
+/** Checks when a Ready condition justifies a move, and when a boot ends (behaviour 5.12). */
 class ReadinessTrackerTest {
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
     private final ReadinessTracker tracker = new ReadinessTracker(Duration.ZERO);
 
     @Test
-    void theFirstConditionsCountAsSettled() {
+    void theFirstConditionsCountAsOld() {
         follow(-5, "a");
-        assertEquals(Set.of("a"), tracker.lastinglyNotReady());
+        assertEquals(Set.of("a"), tracker.recentlyNotReady());
+        assertTrue(isOutranked("a", -5));
         assertEquals(ReadinessTracker.NEVER, tracker.nextDue(-5 * SECOND));
     }
 
     @Test
-    void aLaterConditionLastsAfterTheQuietPeriod() {
+    void eachNodeHasItsOwnTimer() {
         follow(0);
         follow(10, "a");
-        assertEquals(Set.of("a"), tracker.recentlyNotReady());
-        assertEquals(Set.of(), tracker.lastinglyNotReady());
-        assertEquals(30 * SECOND, tracker.nextDue(10 * SECOND));
-        follow(30, "a");
-        assertEquals(Set.of("a"), tracker.lastinglyNotReady());
-    }
-
-    @Test
-    void aNodeThatReturnsFirstDoesNotOutrankTheOthers() {
-        follow(0, "a", "b");
-        follow(100, "b");
+        follow(25, "a", "b");
         assertEquals(Set.of("a", "b"), tracker.recentlyNotReady());
-        assertEquals(Set.of("b"), tracker.lastinglyNotReady());
-        assertTrue(tracker.hasSettledAsNotReady("a"));
-        follow(105);
-        assertEquals(Set.of(), tracker.recentlyNotReady());
-        assertFalse(tracker.hasSettledAsNotReady("a"));
+        assertEquals(30 * SECOND, tracker.nextDue(25 * SECOND));
+        assertEquals(Set.of(), tracker.lastinglyNotReady(29 * SECOND));
+        assertEquals(Set.of("a"), tracker.lastinglyNotReady(30 * SECOND));
+        assertEquals(45 * SECOND, tracker.nextDue(30 * SECOND));
     }
 
     @Test
-    void aFlappingNodeHidesAnotherFailureForAMinuteAtMost() {
+    void aNodeThatReturnsFirstOutranksTheOthersOnlyAfter75Seconds() {
+        follow(0, "a", "b", "c");
+        assertFalse(isOutranked("b", 0));
+        follow(100, "b", "c");
+        follow(174, "b");
+        assertEquals(Set.of("a", "b", "c"), tracker.recentlyNotReady());
+        assertFalse(isOutranked("b", 174));
+        follow(175, "b");
+        assertTrue(isOutranked("b", 175));
+        follow(176);
+        assertEquals(Set.of(), tracker.recentlyNotReady());
+    }
+
+    @Test
+    void aNewTransitionTimeShowsAReturnThatWasMissed() {
         follow(0);
-        for (int second = 0; second < 60; second += 10) {
-            follow(second, "failed");
-            follow(second + 5, "failed", "flapping");
-        }
-        assertEquals(Set.of(), tracker.lastinglyNotReady());
-        follow(60, "failed");
-        assertEquals(Set.of("failed"), tracker.lastinglyNotReady());
+        tracker.follow(Set.of("b"), Map.of("a", "2027-01-01T00:00:00Z", "c", ""), true, SECOND);
+        assertEquals(Set.of("a", "b"), tracker.recentlyNotReady());
+    }
+
+    @Test
+    void aNodeWithoutASpeakerOutranksNoOther() {
+        follow(0, "a", "b");
+        assertFalse(tracker.isOutranked("a", Members.of(Set.of("a", "b")), 0));
     }
 
     @Test
     void theBootDelayBeginsWhenTheNodeIsReady() {
         ReadinessTracker booted = new ReadinessTracker(Duration.ofSeconds(60));
-        booted.follow(Set.of("a"), false, 0);
-        booted.follow(Set.of(), true, 100 * SECOND);
-        booted.follow(Set.of(), true, 130 * SECOND);
+        booted.follow(Set.of("a"), Map.of(), false, 0);
+        booted.follow(Set.of(), Map.of("a", ""), true, 100 * SECOND);
+        booted.follow(Set.of(), Map.of("a", ""), true, 130 * SECOND);
         assertEquals(160 * SECOND, booted.nextDue(130 * SECOND));
         assertTrue(booted.isBooting(159 * SECOND));
         assertFalse(booted.isBooting(160 * SECOND));
@@ -69,6 +76,12 @@ class ReadinessTrackerTest {
     }
 
     private void follow(int second, String... notReady) {
-        tracker.follow(Set.of(notReady), true, second * SECOND);
+        Map<String, String> ready = new HashMap<>(Map.of("a", "", "b", "", "c", ""));
+        ready.keySet().removeAll(Set.of(notReady));
+        tracker.follow(Set.of(notReady), ready, true, second * SECOND);
+    }
+
+    private boolean isOutranked(String node, int second) {
+        return tracker.isOutranked(node, Members.EVERY_NODE, second * SECOND);
     }
 }

@@ -258,7 +258,7 @@ public final class BgpAnnouncer implements ClusterListener {
 
     private void followReadiness() {
         long now = System.nanoTime();
-        readiness.follow(cluster.notReadyNodes(), cluster.hasBeenReady(), now);
+        readiness.follow(cluster.notReadyNodes(), cluster.readySince(), cluster.hasBeenReady(), now);
         long next = readiness.nextDue(now);
         if (next != ReadinessTracker.NEVER && next != readinessDue) {
             schedule(Duration.ofNanos(next - now), this::clusterChanged);
@@ -404,11 +404,11 @@ public final class BgpAnnouncer implements ClusterListener {
         }
     }
 
-    /** Routers move traffic at every change of the preference, so only a settled Ready condition counts (behaviour 5.12). */
+    /** Routers move traffic at every change of the preference, so a mere doubt does not count (behaviour 5.12). */
     private boolean mayNotForward() {
         return !cluster.hasBeenReady()
                 || readiness.isBooting(System.nanoTime())
-                || readiness.hasSettledAsNotReady(settings.node());
+                || readiness.isOutranked(settings.node(), cluster.speakerNodes(), System.nanoTime());
     }
 
     /** Exits, so that routers drop the routes that are no longer maintained. The kubelet restarts the speaker. */

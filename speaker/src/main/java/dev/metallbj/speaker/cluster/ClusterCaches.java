@@ -348,6 +348,11 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     }
 
     @Override
+    public Map<String, String> readySince() {
+        return nodes.readySince();
+    }
+
+    @Override
     public boolean hasBeenReady() {
         return nodes.hasBeenReady();
     }

@@ -9,15 +9,15 @@ import dev.metallbj.runtime.kubernetes.model.Node;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The Node fields that the election needs. Written by the client's callback thread, and read by any thread. */
 final class NodeTable {
     private final Map<String, NodeView> nodes = new ConcurrentHashMap<>();
-    /** The Nodes that Kubernetes reports as not ready or unreachable. */
-    private final Set<String> down = ConcurrentHashMap.newKeySet();
+    /** The Nodes that are not reported as NotReady, with the time of their last transition. */
+    private final Map<String, String> readySince = new ConcurrentHashMap<>();
 
     private final String own;
     private final Runnable onChange;
@@ -56,7 +56,11 @@ final class NodeTable {
 
     /** Returns whether the Node exists and is not reported as NotReady. */
     boolean isUp(String name) {
-        return nodes.containsKey(name) && !down.contains(name);
+        return readySince.containsKey(name);
+    }
+
+    Map<String, String> readySince() {
+        return Map.copyOf(readySince);
     }
 
     Collection<String> names() {
@@ -66,18 +70,15 @@ final class NodeTable {
     void accept(Change<Node> change) {
         NodeView before;
         NodeView after = null;
-        boolean wasUp = isUp(change.key());
+        String wasReadySince = readySince.get(change.key());
         if (change.kind() == Change.Kind.DELETED) {
             before = nodes.remove(change.key());
-            down.remove(change.key());
+            readySince.remove(change.key());
         } else {
             after = view(change.key(), change.object());
+            readySince.compute(
+                    change.key(), (_, _) -> findReadySince(change.object()).orElse(null));
             before = nodes.put(change.key(), after);
-            if (isDown(change.object().getStatus().conditions())) {
-                down.add(change.key());
-            } else {
-                down.remove(change.key());
-            }
         }
         if (change.key().equals(own)) {
             ownUid = Optional.ofNullable(change.object().getMetadata().getUid());
@@ -85,7 +86,10 @@ final class NodeTable {
         boolean isReadyNow =
                 !hasBeenReady && change.key().equals(own) && change.object().isTrue("Ready");
         hasBeenReady |= isReadyNow;
-        if (isReadyNow || wasUp != isUp(change.key()) || before == null || !before.equals(after)) {
+        if (isReadyNow
+                || !Objects.equals(wasReadySince, readySince.get(change.key()))
+                || before == null
+                || !before.equals(after)) {
             onChange.run();
         }
     }
@@ -99,8 +103,15 @@ final class NodeTable {
                 node.ownAddresses());
     }
 
-    private static boolean isDown(List<Condition> conditions) {
-        return conditions.stream()
-                .anyMatch(one -> one.type().equals("Ready") && !one.status().equals("True"));
+    /** A Node without the condition counts as Ready. */
+    private static Optional<String> findReadySince(Node node) {
+        for (Condition condition : node.getStatus().conditions()) {
+            if (condition.type().equals("Ready")) {
+                return condition.status().equals("True")
+                        ? Optional.of(condition.lastTransitionTime())
+                        : Optional.empty();
+            }
+        }
+        return Optional.of("");
     }
 }

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** An in-memory replacement for the informer caches. Tests modify it and then notify the {@link Inbox}. */
@@ -85,6 +86,11 @@ public class FakeCluster implements ClusterView {
     @Override
     public Optional<NodeLease> lease(String node) {
         return Optional.empty();
+    }
+
+    @Override
+    public Map<String, String> readySince() {
+        return nodes().stream().collect(Collectors.toMap(NodeView::name, _ -> ""));
     }
 
     @Override

@@ -129,6 +129,11 @@ final class SpeakerCache implements ClusterView {
     }
 
     @Override
+    public Map<String, String> readySince() {
+        return state.readySince();
+    }
+
+    @Override
     public boolean hasBeenReady() {
         return hasBeenReady;
     }

@@ -54,7 +54,8 @@ class ForwardingTest {
 
         script.begin("NOT_READY n3");
         script.end("AGENTS_DOWN n1");
-        script.runIdle(30_000);
+        // While another Node is NotReady, one that returns has to be Ready for 75 s.
+        script.runIdle(77_000);
         assertEquals(SERVICES, script.countOwnedBy("n1"));
         script.assertMovesPerIpAtMost(2);
     }
@@ -104,6 +105,57 @@ class ForwardingTest {
         }
         script.runIdle(30_000);
         script.assertNoMoves();
+    }
+
+    /** Kubernetes marks all Pods as not ready. The seed decides the order in which the watches reconnect. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
+    void kubeletsThatReturn70SecondsApartMoveNothing(int seed) {
+        Script script = start("IDLE seed=" + seed);
+        script.services().forEach(service -> script.api().setPods(service, List.of("n2"), List.of("n2")));
+        script.begin("CONTROL_PLANE_OUTAGE 70000");
+        script.runIdle(100_000);
+        script.end("CONTROL_PLANE_OUTAGE 70000");
+        script.runIdle(100_000);
+        script.assertNoMoves();
+        script.ips().forEach(ip -> assertEquals(1, script.recorder().replies(ip).size()));
+    }
+
+    @Test
+    void aSpeakerWithStaleCachesTakesNoIpThatItsOwnerHasWithdrawn() {
+        Script script = start("IDLE");
+        script.begin("API_BLOCKED n1");
+        script.services().forEach(service -> script.api().setPods(service, List.of(), List.of()));
+        script.runIdle(30_000);
+        script.assertNoMoves();
+    }
+
+    @Test
+    void kubeletRestartsMoveNothingWhileOneNodeStaysNotReady() {
+        Script script = new Script("IDLE nodes=5 services=20");
+        script.begin("REBOOT n5");
+        script.settle(2 * GRACE_PERIOD);
+        for (String node : List.of("n1", "n2", "n3", "n4")) {
+            script.begin("NOT_READY " + node);
+            script.runIdle(12_000);
+            script.end("NOT_READY " + node);
+            script.runIdle(6_000);
+        }
+        script.runIdle(90_000);
+        script.assertNoMoves();
+    }
+
+    @Test
+    void theIpsOfANodeThatDoesNotReturnAfterAnOutageMoveOnce() {
+        Script script = start("IDLE");
+        int owned = script.countOwnedBy("n2");
+        script.begin("CONTROL_PLANE_OUTAGE 70000", "AGENTS_DOWN n2");
+        script.runIdle(100_000);
+        script.end("CONTROL_PLANE_OUTAGE 70000");
+        script.runIdle(120_000);
+        assertEquals(0, script.countOwnedBy("n2"));
+        script.runIdle(60_000);
+        assertEquals(owned, script.recorder().moveCount());
     }
 
     @Test

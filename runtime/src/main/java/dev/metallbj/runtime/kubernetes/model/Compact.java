@@ -49,12 +49,18 @@ final class Compact {
         return value == null ? EndpointConditions.UNKNOWN : value;
     }
 
-    /** Keeps the conditions that behaviour 5 uses, without times. Otherwise each heartbeat would count as a change. */
+    /** Keeps the conditions that behaviour 5 uses, without their messages. */
     static List<Condition> nodeConditions(@Nullable List<Condition> values) {
         return list(values).stream()
                 .filter(condition -> condition.type().equals("NetworkUnavailable")
                         || condition.type().equals("Ready"))
-                .map(condition -> new Condition(condition.type(), condition.status(), condition.reason(), "", "", 0))
+                .map(condition -> new Condition(
+                        condition.type(),
+                        condition.status(),
+                        condition.reason(),
+                        "",
+                        condition.lastTransitionTime(),
+                        0))
                 .toList();
     }
 

@@ -97,7 +97,7 @@ public final class LiveSpeakers {
             boolean haveNodesChanged, GroupSnapshot group, Predicate<String> lacksHoldings, long now) {
         boolean isDue = haveNodesChanged || now >= nextDue();
         if (isDue) {
-            readiness.follow(cluster.notReadyNodes(), cluster.hasBeenReady(), now);
+            readiness.follow(cluster.notReadyNodes(), cluster.readySince(), cluster.hasBeenReady(), now);
             readinessDue = readiness.nextDue(now);
         }
         Set<String> before = unresponsive;
@@ -120,7 +120,7 @@ public final class LiveSpeakers {
         return new ElectionViews(
                 current,
                 withoutFailures(current, group, own),
-                current.withoutDoubts(responsive(readiness.lastinglyNotReady())));
+                current.withoutDoubts(responsive(readiness.lastinglyNotReady(now))));
     }
 
     /** An unresponsive speaker may have read neither its Node's condition nor a takeover, so both nodes would announce. */

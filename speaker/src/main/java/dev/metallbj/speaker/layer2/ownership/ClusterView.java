@@ -7,6 +7,7 @@ import dev.metallbj.election.ServiceView;
 import dev.metallbj.speaker.layer2.standin.KubeletView;
 import dev.metallbj.speaker.membership.SpeakerPod;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -53,6 +54,9 @@ public interface ClusterView extends KubeletView {
                 .filter(name -> !isReady(name))
                 .collect(Collectors.toSet());
     }
+
+    /** Returns a copy of the other nodes' names, each with the {@code lastTransitionTime} of its Ready condition. */
+    Map<String, String> readySince();
 
     /** Returns whether this speaker's Node has been Ready since the speaker started. Once true, it stays true. */
     boolean hasBeenReady();
