@@ -99,9 +99,7 @@ enum Scenario {
             "nodes=3 TWO_NETWORKS; 14.818..32 DEAF n3 eth0", Limits.DEFAULT, losesTheClusterNetworkAt(15)),
     DEAD_GOSSIP_INTERFACE_BESIDE_SECOND_NIC("nodes=3 SECOND_NIC; 15..32 DEAD_PORT n3 eth0"),
     GOSSIP_CARRIER_RETURNS_BEFORE_ITS_PORT_FORWARDS(
-            "nodes=2 TWO_NETWORKS; 15..20 CABLE n2 eth0; 16..45 DEAD_PORT n2 eth0",
-            Limits.DEFAULT,
-            losesTheClusterNetworkAt(15)),
+            "nodes=2 TWO_NETWORKS; 15..20 CABLE n2 eth0; 16..45 DEAD_PORT n2 eth0", Limits.DEFAULT, noMovesUntil(60)),
     CABLE_RETURNS_TO_DEAD_PORT("nodes=2 TWO_NETWORKS NAMED_INTERFACE; 19..23 CABLE n2 eth1; 20..45 DEAD_PORT n2 eth1"),
     SUCCESSOR_FREEZES("nodes=3 TWO_NETWORKS; 15..26 DEAD_PORT n3 eth1; 28..44 FREEZE n1"),
     SPEAKER_STARTS_DURING_SWITCH_STALL(
@@ -174,8 +172,15 @@ enum Scenario {
             isAnnouncingAt(40)),
     NODE_LOSES_THE_CLUSTER_NETWORK(
             "nodes=3 TWO_NETWORKS NAMED_INTERFACE; 15..45 CABLE n1 eth0", Limits.DEFAULT, losesTheClusterNetworkAt(15)),
+    /** Both sides have a Pod of every Service, and neither can tell whose port has failed. */
     ONE_OF_TWO_NODES_LOSES_THE_CLUSTER_NETWORK(
-            "nodes=2 TWO_NETWORKS; 15..45 DEAD_PORT n1 eth0", Limits.DEFAULT, losesTheClusterNetworkAt(15)),
+            "nodes=2 TWO_NETWORKS; 15..45 DEAD_PORT n1 eth0", Limits.DEFAULT, noMovesUntil(60)),
+    NODE_LOSES_THE_VPN(
+            "nodes=3 TWO_NETWORKS VPN IDLE; 15..45 DEAD_PORT n1 eth0", Limits.DEFAULT, losesTheClusterNetworkAt(15)),
+    GOSSIP_BLOCKED_ON_AN_UNADVERTISED_INTERFACE(
+            "nodes=3 TWO_NETWORKS NAMED_INTERFACE FEW_PODS; 15..45 GOSSIP_BLOCKED n1",
+            Limits.DEFAULT,
+            noMovesUntil(60)),
     API_OUTAGE_WHILE_GOSSIP_IS_BLOCKED(
             "nodes=3; 15..55 GOSSIP_BLOCKED n1; 18..24 NOT_READY n2; 25..45 API_DOWN",
             Limits.DEFAULT,
@@ -234,12 +239,12 @@ enum Scenario {
         };
     }
 
-    /** The node keeps its IPs by proof until it has missed a change in the API, and they then move once. */
+    /** The node keeps its IPs until its proofs have lasted for two seconds, and they then move once. */
     private static Consumer<History> losesTheClusterNetworkAt(int seconds) {
-        return noMovesUntil(seconds + 5)
-                .andThen(failsOverWithin(4, seconds + 5))
-                .andThen(isAnnouncingAt(seconds + 9))
-                .andThen(onlyFirstFaultMoves(seconds + 9, seconds + 16));
+        return noMovesUntil(seconds + 1)
+                .andThen(failsOverWithin(3, seconds + 1))
+                .andThen(isAnnouncingAt(seconds + 4))
+                .andThen(onlyFirstFaultMoves(seconds + 4, seconds + 16));
     }
 
     private static Consumer<History> isReplyingAt(double seconds) {

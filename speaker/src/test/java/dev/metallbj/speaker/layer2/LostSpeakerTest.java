@@ -14,11 +14,12 @@ import dev.metallbj.speaker.layer2.packet.LivenessProbe;
 import dev.metallbj.speaker.layer2.packet.ProofFrame;
 import dev.metallbj.speaker.layer2.packet.ProofKeys;
 import dev.metallbj.speaker.layer2.packet.Reach;
-import dev.metallbj.speaker.layer2.packet.Reach.ApiAccess;
+import dev.metallbj.speaker.layer2.packet.Reach.Side;
 import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import dev.metallbj.speaker.membership.SpeakerPod;
+import dev.metallbj.speaker.netlink.Carrier;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.speaker.netlink.Links;
 import java.time.Duration;
@@ -30,7 +31,7 @@ import java.util.Set;
 import javax.crypto.Mac;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a speaker that gossip declares dead keeps its IPs only by proof frames (behaviour 7.2 and 7.3). */
 class LostSpeakerTest {
@@ -54,12 +55,10 @@ class LostSpeakerTest {
 
     private byte[] secret = bench.gossip.proofKey();
     private int counter;
-    private int revision;
     private int addressee = ProofFrame.NO_REQUEST;
-    private boolean sendsTimestamps = true;
 
-    /** What node-2 reports about its side; empty for a speaker of 0.4.0. */
-    private Optional<Reach> reach = Optional.of(new Reach(ApiAccess.CONNECTED, Set.of()));
+    /** What node-2 reports about its side. */
+    private Reach reach = new Reach(Side.CONNECTED, Set.of());
 
     /** How far the clock of node-2 is ahead of this node's. */
     private Duration clockLead = Duration.ZERO;
@@ -68,6 +67,7 @@ class LostSpeakerTest {
     private final List<ProofFrame.Received> proofs = new ArrayList<>();
 
     LostSpeakerTest() {
+        bench.carrier = Optional.of(new Carrier("eth0", true, 0));
         bench.cluster.node("node-2", Map.of());
         bench.cluster.node("node-3", Map.of());
         second.announce(THEIRS);
@@ -167,20 +167,12 @@ class LostSpeakerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, true", "300, true", "2, false", "300, false"})
-    void repeatedFramesDoNotDelayTheTakeover(int frames, boolean keepsTimestamps) {
+    @ValueSource(ints = {2, 300})
+    void repeatedFramesDoNotDelayTheTakeover(int frames) {
         provesOn = Set.of("eth0");
         status(Status.DEAD);
         bench.advance(Duration.ofSeconds(90));
-        List<ProofFrame.Received> recorded = proofs.subList(0, frames).stream()
-                .map(frame -> new ProofFrame.Received(
-                        frame.content(),
-                        frame.tag(),
-                        frame.timestamp().filter(_ -> keepsTimestamps),
-                        frame.trailer().filter(_ -> keepsTimestamps),
-                        frame.source(),
-                        "eth0"))
-                .toList();
+        List<ProofFrame.Received> recorded = List.copyOf(proofs.subList(0, frames));
         provesOn = Set.of();
 
         for (int i = 0; i < 40; i++) {
@@ -188,19 +180,6 @@ class LostSpeakerTest {
             bench.advance(Duration.ofMillis(200));
             assertTrue(i < 7 || bench.announces(THEIRS), "after frame " + i);
         }
-    }
-
-    /** Its last metadata is that of the current version, as after a rollback while gossip is blocked. */
-    @Test
-    void aSpeakerThatSendsNoTimestampsKeepsItsIps() {
-        sendsTimestamps = false;
-        provesOn = Set.of("eth0");
-        bench.moves.clear();
-        status(Status.DEAD);
-
-        bench.advance(Duration.ofMinutes(2));
-
-        assertEquals(List.of(), bench.moves);
     }
 
     @Test
@@ -212,7 +191,7 @@ class LostSpeakerTest {
         bench.advance(Duration.ofSeconds(5));
 
         assertFalse(bench.announces(THEIRS));
-        long lead = requests.getLast().timestamp().orElseThrow().millis() - bench.wallMillis();
+        long lead = requests.getLast().signed().millis() - bench.wallMillis();
         assertEquals(clockLead.toMillis(), lead);
     }
 
@@ -225,10 +204,8 @@ class LostSpeakerTest {
         bench.inbox.offer(sign(request, 2, 0, "eth0"));
         bench.iterate();
 
-        assertTrue(requests.getFirst().content().responds());
-        assertEquals(
-                bench.wallMillis(),
-                requests.getFirst().timestamp().orElseThrow().millis());
+        assertTrue(requests.getFirst().signed().content().responds());
+        assertEquals(bench.wallMillis(), requests.getFirst().signed().millis());
     }
 
     @Test
@@ -258,14 +235,14 @@ class LostSpeakerTest {
     }
 
     @Test
-    void handsOverItsIpsWhenItHasLostGossipAndTheApiServer() {
+    void handsOverItsIpsWhenItHasLostTheClusterNetwork() {
         loseGossip();
-        revision++;
-        bench.advance(Duration.ofMillis(4_900));
-        assertEquals(ApiAccess.CONNECTED, ownReach().apiAccess());
+        splitClusterNetwork();
+        bench.advance(Duration.ofSeconds(1));
+        assertEquals(Side.CONNECTED, ownReach().side());
 
         bench.advance(Duration.ofSeconds(1));
-        assertEquals(ApiAccess.CUT_OFF_ALONE, ownReach().apiAccess());
+        assertEquals(Side.CUT_OFF_ALONE, ownReach().side());
         assertTrue(givesProofs());
         assertTrue(bench.announces(OURS), "no other node has taken over yet");
 
@@ -273,16 +250,16 @@ class LostSpeakerTest {
         bench.advance(Duration.ofSeconds(30));
         assertFalse(bench.announces(OURS));
 
-        bench.cluster.revision = revision;
-        bench.advance(Duration.ofSeconds(1));
-        assertEquals(ApiAccess.CONNECTED, ownReach().apiAccess());
+        provesOn = Set.of("eth0", "eth1");
+        bench.advance(Duration.ofMillis(2_500));
+        assertEquals(Side.CONNECTED, ownReach().side());
     }
 
     @Test
     void announcesWithoutTheClusterNetworkWhatTheOtherSideCannotServe() {
         loseGossip();
-        reach = Optional.of(new Reach(ApiAccess.CONNECTED, Set.of(slot(OURS), slot(THEIRS))));
-        revision++;
+        reach = new Reach(Side.CONNECTED, Set.of(slot(OURS), slot(THEIRS)));
+        splitClusterNetwork();
         bench.advance(Duration.ofSeconds(7));
         claim(OURS, FakeGossip.mac(2), Claim.Form.GRATUITOUS_REPLY);
 
@@ -299,7 +276,7 @@ class LostSpeakerTest {
         bench.serviceChanged("theirs");
         loseGossip();
 
-        reach = Optional.of(new Reach(ApiAccess.CUT_OFF_ALONE, Set.of(slot(THEIRS))));
+        reach = new Reach(Side.CUT_OFF_ALONE, Set.of(slot(THEIRS)));
         bench.advance(Duration.ofSeconds(7));
 
         assertFalse(bench.announces(THEIRS));
@@ -320,26 +297,10 @@ class LostSpeakerTest {
         assertEquals(Set.of(), ownReach().unserved());
     }
 
-    /** That speaker takes over only when the proofs end, and may withdraw an IP without reporting it. */
-    @Test
-    void besideAnOlderSpeakerEndsItsProofsAndAnnouncesWhatItCanServe() {
-        reach = Optional.empty();
-        loseGossip();
-        assertFalse(bench.announces(THEIRS));
-
-        revision++;
-        bench.advance(Duration.ofSeconds(7));
-        claim(OURS, FakeGossip.mac(2), Claim.Form.GRATUITOUS_REPLY);
-
-        assertFalse(givesProofs());
-        assertTrue(bench.announces(OURS));
-        assertTrue(bench.announces(THEIRS));
-    }
-
     @Test
     void announcesAgainWithoutTheClusterNetworkIfNoOtherSpeakerIsLeft() {
         loseGossip();
-        revision++;
+        splitClusterNetwork();
         bench.advance(Duration.ofSeconds(7));
         claim(OURS, FakeGossip.mac(2), Claim.Form.GRATUITOUS_REPLY);
         assertFalse(bench.announces(OURS));
@@ -351,43 +312,47 @@ class LostSpeakerTest {
     }
 
     @Test
-    void keepsItsIpsIfTheOtherSpeakersHaveLostTheApiServerToo() {
-        revision++;
+    void blockedGossipIsNoSplit() {
         loseGossip();
-
         bench.advance(Duration.ofMinutes(1));
-
-        assertEquals(ApiAccess.CONNECTED, ownReach().apiAccess());
+        assertEquals(Side.CONNECTED, ownReach().side());
     }
 
     @Test
-    void keepsItsIpsWithoutTheApiServerWhileGossipReachesASpeaker() {
+    void keepsItsIpsInASplitWhileGossipReachesASpeaker() {
         loseGossip();
         third.status(Status.ALIVE);
-        revision++;
+        splitClusterNetwork();
 
         bench.advance(Duration.ofMinutes(1));
 
         claim(OURS, FakeGossip.mac(2), Claim.Form.REPLY);
 
-        assertEquals(ApiAccess.CUT_OFF_TOGETHER, ownReach().apiAccess());
+        assertEquals(Side.CUT_OFF_TOGETHER, ownReach().side());
         assertTrue(givesProofs());
         assertTrue(bench.announces(OURS));
     }
 
     /** Adds a Service that this node announces, and lets gossip lose both peers. Only node-2 gives proofs. */
     private void loseGossip() {
+        Link eth0 = AnnouncerFixture.withNetworks(bench.links.all().getFirst(), "198.51.100.0/24");
+        bench.links = new Links(List.of(eth0, AnnouncerFixture.link(3, "eth1", "02:00:5e:10:00:03")), Map.of());
+        bench.carrier = Optional.of(new Carrier("eth1", true, 0));
         bench.cluster.service("ours", OURS);
         bench.serviceChanged("ours");
-        provesOn = Set.of("eth0");
+        provesOn = Set.of("eth0", "eth1");
         addressee = ProofFrame.ALL;
         third.status(Status.DEAD);
         status(Status.DEAD);
         bench.advance(Duration.ofSeconds(10));
     }
 
+    private void splitClusterNetwork() {
+        provesOn = Set.of("eth0");
+    }
+
     private Reach ownReach() {
-        return requests.getLast().trailer().orElseThrow().reach();
+        return requests.getLast().signed().reach();
     }
 
     private static int slot(String ip) {
@@ -395,7 +360,14 @@ class LostSpeakerTest {
     }
 
     private boolean givesProofs() {
-        return requests.getLast().content().responds();
+        return requests.stream()
+                .filter(frame ->
+                        frame.source().equals(bench.links.all().getFirst().mac()))
+                .toList()
+                .getLast()
+                .signed()
+                .content()
+                .responds();
     }
 
     @Test
@@ -585,9 +557,8 @@ class LostSpeakerTest {
     }
 
     private void receiveProof(AnnouncerFixture receiver, int sender, Set<String> interfaces) {
-        int number = sendsTimestamps ? ProofFrame.counter(counter++) : counter++ & 0xff;
-        ProofFrame proof =
-                new ProofFrame(ProofFrame.sender("node-" + sender), number, true, addressee, revision, revision);
+        int number = ProofFrame.counter(counter++);
+        ProofFrame proof = new ProofFrame(ProofFrame.sender("node-" + sender), number, true, addressee, 0, 0);
         for (String name : interfaces) {
             ProofFrame.Received frame = sign(proof, sender, receiver.wallMillis() + clockLead.toMillis(), name);
             proofs.add(frame);
@@ -598,13 +569,7 @@ class LostSpeakerTest {
     private ProofFrame.Received sign(ProofFrame proof, int sender, long millis, String interfaceName) {
         String node = "node-" + sender;
         Mac key = ProofKeys.of(secret);
-        return new ProofFrame.Received(
-                proof,
-                proof.tag(node, key),
-                Optional.of(proof.timestamp(node, millis, key)).filter(_ -> sendsTimestamps),
-                reach.map(each -> proof.trailer(node, millis, each, key)).filter(_ -> sendsTimestamps),
-                FakeGossip.mac(sender),
-                interfaceName);
+        return new ProofFrame.Received(proof.sign(node, millis, reach, key), FakeGossip.mac(sender), interfaceName);
     }
 
     private void claim(String ip, MacAddress mac, Claim.Form form) {

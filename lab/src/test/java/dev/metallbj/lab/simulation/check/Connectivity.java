@@ -11,6 +11,7 @@ import dev.metallbj.lab.simulation.network.Traffic;
 import dev.metallbj.lab.simulation.time.Scheduler;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -57,28 +58,13 @@ final class Connectivity {
         return false;
     }
 
-    /**
-     * Whether speakers cannot notice a broken path between the nodes: a third one relays their gossip, or it looks like
-     * blocked gossip, which must move nothing. It does until one side has missed a change in the API.
-     */
-    static boolean hidesSplit(Cluster cluster, Node node, Node other) {
-        return (isCurrent(cluster, node) && isCurrent(cluster, other))
-                || cluster.nodes().stream().noneMatch(Node::reachesApi)
-                || hasRelay(cluster, node, other);
-    }
-
-    private static boolean isCurrent(Cluster cluster, Node node) {
-        return node.reachesApi()
-                || node.proxyView().countedRevision() == cluster.api().state().countedRevision();
-    }
-
-    /** Whether the node reaches neither the API server nor another speaker, while another node reaches the API server. */
-    boolean isAloneWithoutApi(Node node) {
-        return !node.reachesApi()
-                && cluster.nodes().stream().anyMatch(Node::reachesApi)
-                && cluster.nodes().stream()
-                        .noneMatch(other ->
-                                !other.equals(node) && other.hasActiveSpeaker() && canGossipDirectly(node, other));
+    /** Whether the node gossips with no other speaker, and cannot exchange ARP with one on the cluster network. */
+    boolean isAloneInSplit(Node node) {
+        List<Node> others = cluster.nodes().stream()
+                .filter(other -> !other.equals(node) && other.hasActiveSpeaker())
+                .toList();
+        return others.stream().noneMatch(other -> canGossipDirectly(node, other))
+                && others.stream().anyMatch(other -> !connects(node.managementPort(), other.managementPort()));
     }
 
     /** Whether frames pass between the nodes on the clients' segment. */
@@ -100,7 +86,8 @@ final class Connectivity {
         return canGossipDirectly(one, other) || hasRelay(cluster, one, other);
     }
 
-    private static boolean hasRelay(Cluster cluster, Node one, Node other) {
+    /** Whether a third speaker relays the nodes' gossip, so that they cannot notice a broken path between them. */
+    static boolean hasRelay(Cluster cluster, Node one, Node other) {
         return cluster.nodes().stream()
                 .anyMatch(third ->
                         third.hasActiveSpeaker() && canGossipDirectly(one, third) && canGossipDirectly(third, other));

@@ -62,7 +62,7 @@ final class InvariantChecker {
                 obligedNode(seen, client)
                         .ifPresent(candidate -> track(
                                 new Subject(Invariant.AVAILABLE, ip, Optional.of(client)),
-                                takeoverLimit(seen, candidate),
+                                connectivity.hasGossipWitness(candidate) ? limits.available() : Limits.WITHOUT_WITNESS,
                                 () -> candidate + " could serve " + ip + " to " + host + ", but it is announced by "
                                         + seen));
             } else if (!hasCorrectCache(seen, client)) {
@@ -75,17 +75,6 @@ final class InvariantChecker {
                                         .orElse("no MAC address") + ", but it is announced by " + seen);
             }
         }
-    }
-
-    private long takeoverLimit(Observation seen, Node candidate) {
-        if (!connectivity.hasGossipWitness(candidate)) {
-            return Limits.WITHOUT_WITNESS;
-        }
-        boolean isSplit = seen.replies().stream()
-                .anyMatch(reply -> !seen.reachesPod(reply.receiver())
-                        && !connectivity.canGossip(candidate, reply.node())
-                        && Connectivity.canProve(candidate, reply.node()));
-        return isSplit ? Limits.SPLIT_CLUSTER_NETWORK : limits.available();
     }
 
     /** Checks the state after the faults have ended and the cluster has had time to settle. */

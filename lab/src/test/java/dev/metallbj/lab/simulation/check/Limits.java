@@ -10,12 +10,6 @@ public record Limits(long available, long unique, long correctCaches) {
     /** Replaces {@code available} for a node that cannot rule out its own isolation, and so waits as MetalLB does. */
     static final long WITHOUT_WITNESS = 30 * Scheduler.SECOND;
 
-    /**
-     * Replaces {@code available} while the announcer gives proofs, but reaches no Pod. That shows only when one side has
-     * missed a change in the API for 5 s.
-     */
-    static final long SPLIT_CLUSTER_NETWORK = 7 * Scheduler.SECOND;
-
     /** How long a Node may be NotReady before its stale forwarding rules count against {@code available}. */
     static final long NOT_READY = 25 * Scheduler.SECOND;
 

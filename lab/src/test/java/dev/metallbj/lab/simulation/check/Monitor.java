@@ -209,7 +209,7 @@ public final class Monitor {
     }
 
     private boolean isCutOff(Node owner, Observation seen) {
-        return connectivity.isAloneWithoutApi(owner)
+        return connectivity.isAloneInSplit(owner)
                 || (!seen.reachesPod(owner) && cluster.nodes().stream().anyMatch(seen::reachesPod));
     }
 

@@ -77,11 +77,10 @@ final class MoveJudge {
                                 || (!disables(fault) && cluster.nodes().size() == 2)));
     }
 
-    /** Such a node reaches neither the API server nor any Pod, so it may give its IPs away. */
+    /** Such a node may give its IPs away. On a VPN, any failure of gossip looks like that. */
     boolean hasLostClusterNetwork(Node node) {
         return recently(node, fault -> isLocal(fault) && fault.impairs(Network.ETH0) && fault.kind() != FaultKind.SLOW)
-                || (recently(node, fault -> fault.kind() == FaultKind.GOSSIP_BLOCKED)
-                        && recently(node, Fault::blocksApi));
+                || (cluster.layout().has(Layout.Option.VPN) && faults.anyWithin(AFTEREFFECT, Fault::impairsGossip));
     }
 
     /** A speaker with an outdated view acts on API changes late. */

@@ -166,7 +166,7 @@ public final class AnnouncementPlanner {
             probeInputs = Optional.of(current);
             context.interfaces.follow(
                     interfaces, network.gossipInterface(), network.gateways().byInterface(), now);
-            context.proofs.follow(interfaces, speakerNodes, predecessors, announces, now);
+            context.proofs.follow(interfaces, network.gossipInterface(), speakerNodes, predecessors, announces, now);
             context.interfaces.retainInterfaces(network.links());
             context.proofs.retainInterfaces(network.links());
         }
@@ -383,11 +383,17 @@ public final class AnnouncementPlanner {
         if (context.mayTakeOver && !service.winner.isEmpty() && !service.decidedIps.isEmpty()) {
             table.step(service, situation);
         } else if (context.mayTakeOver
-                || !service.isHeld()
+                || !service.isHeld() && !hasProvenOwner(service, situation)
                 || service.winner.isEmpty() && !lacksCandidate
                 || dependsOnGossipInterface(service, situation)) {
             table.reset(service, situation.now());
         }
+    }
+
+    /** A proven owner sends no reports, so a speaker that forgot it while rejoining would take its IPs. */
+    private boolean hasProvenOwner(ServiceState service, ServiceSituation situation) {
+        return service.ownership instanceof Ownership.Idle idle
+                && situation.isProven(idle.owner().speaker());
     }
 
     /** While this speaker rejoins, it keeps only the IPs whose clients could reach it in the meantime. */

@@ -4,7 +4,7 @@ import dev.metallbj.config.HomeNode;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.election.RuleSet;
-import dev.metallbj.speaker.layer2.packet.Reach.ApiAccess;
+import dev.metallbj.speaker.layer2.packet.Reach.Side;
 import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.layer2.probe.Target;
 import dev.metallbj.speaker.layer2.standin.SpoofCheckFrame;
@@ -225,11 +225,11 @@ public final class OwnershipTable {
         if (context.interfaces.conclude(now)) {
             forEachInvolving(Set.of(context.node), urgent, later);
         }
-        boolean wasConnected = context.proofs.apiAccess() == ApiAccess.CONNECTED;
+        boolean wasConnected = context.proofs.side() == Side.CONNECTED;
         if (context.proofs.conclude(now)) {
             forEachService(later);
         }
-        if (wasConnected && context.proofs.apiAccess() != ApiAccess.CONNECTED) {
+        if (wasConnected && context.proofs.side() != Side.CONNECTED) {
             context.notices.accept(new Notice.ClusterNetworkLost());
         }
         boolean hasRecovered = context.interfaces.takeRecovered();

@@ -2,10 +2,9 @@ package dev.metallbj.speaker.layer2.ownership;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.layer2.packet.Reach;
-import dev.metallbj.speaker.layer2.packet.Reach.ApiAccess;
+import dev.metallbj.speaker.layer2.packet.Reach.Side;
 import dev.metallbj.speaker.layer2.probe.ProofTracker;
 import java.util.HashSet;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -21,13 +20,12 @@ record Sides(Set<String> better, Set<String> equal) {
         if (proven.isEmpty() || !isSplit(proofs, proven)) {
             return new Sides(Set.of(), proven);
         }
-        int own = rank(servesOwn, proofs.apiAccess());
+        int own = rank(servesOwn, proofs.side());
         Set<String> better = new HashSet<>();
         Set<String> equal = new HashSet<>();
         for (String node : proven) {
-            // Without a report, nothing shows that the other side announces the IP.
-            Optional<Reach> reach = proofs.reach(node);
-            int other = rank(reach.filter(each -> each.serves(ip)).isPresent(), apiAccess(proofs, node));
+            Reach reach = proofs.reach(node);
+            int other = rank(reach.serves(ip), reach.side());
             if (other >= own) {
                 (other > own ? better : equal).add(node);
             }
@@ -36,19 +34,15 @@ record Sides(Set<String> better, Set<String> equal) {
     }
 
     private static boolean isSplit(ProofTracker proofs, Set<String> proven) {
-        return proofs.apiAccess() != ApiAccess.CONNECTED
-                || proven.stream().anyMatch(node -> apiAccess(proofs, node) != ApiAccess.CONNECTED);
-    }
-
-    private static ApiAccess apiAccess(ProofTracker proofs, String node) {
-        return proofs.reach(node).map(Reach::apiAccess).orElse(ApiAccess.CONNECTED);
+        return proofs.side() != Side.CONNECTED
+                || proven.stream().anyMatch(node -> proofs.reach(node).side() != Side.CONNECTED);
     }
 
     /**
      * A side that cannot serve outranks no other, because that one's report may be about another IP. A group that is cut
      * off may be most of the cluster, so only a single node ranks lower for that.
      */
-    private static int rank(boolean serves, ApiAccess access) {
-        return !serves ? 0 : access == ApiAccess.CUT_OFF_ALONE ? 1 : 2;
+    private static int rank(boolean serves, Side side) {
+        return !serves ? 0 : side == Side.CUT_OFF_ALONE ? 1 : 2;
     }
 }

@@ -16,23 +16,22 @@ import java.util.zip.CRC32;
  * @param unserved the {@link #slot}s of the IPs for which the side lacks a candidate or an endpoint. IPs may share a
  *     slot, so a side can seem unable to serve an IP that it serves, but not the reverse
  */
-public record Reach(ApiAccess apiAccess, Set<Integer> unserved) {
+public record Reach(Side side, Set<Integer> unserved) {
     private static final int SLOTS = 256;
 
     /** The length on the wire, in bytes. */
     static final int LENGTH = 1 + SLOTS / Byte.SIZE;
 
     /** The values of the first byte, from 0. */
-    private static final List<ApiAccess> CODES =
-            List.of(ApiAccess.CONNECTED, ApiAccess.CUT_OFF_TOGETHER, ApiAccess.CUT_OFF_ALONE);
+    private static final List<Side> CODES = List.of(Side.CONNECTED, Side.CUT_OFF_TOGETHER, Side.CUT_OFF_ALONE);
 
-    /** Whether the side reads the API. */
-    public enum ApiAccess {
-        /** Nothing shows that the side has lost the API server. */
+    /** Whether the cluster network is split, as the speaker sees it. */
+    public enum Side {
+        /** Nothing shows a split. */
         CONNECTED,
-        /** The side has lost the API server, and has several speakers. */
+        /** The network is split, and this side has several speakers. */
         CUT_OFF_TOGETHER,
-        /** The speaker has lost the API server and all other speakers. */
+        /** The network is split, and the speaker reaches no other one through it. */
         CUT_OFF_ALONE
     }
 
@@ -59,7 +58,7 @@ public record Reach(ApiAccess apiAccess, Set<Integer> unserved) {
     ByteBuffer write(ByteBuffer out) {
         BitSet bits = new BitSet(SLOTS);
         unserved.forEach(bits::set);
-        return out.put((byte) CODES.indexOf(apiAccess)).put(Arrays.copyOf(bits.toByteArray(), LENGTH - 1));
+        return out.put((byte) CODES.indexOf(side)).put(Arrays.copyOf(bits.toByteArray(), LENGTH - 1));
     }
 
     /** Reads {@link #LENGTH} bytes. An unknown first byte is read as the highest known one. */

@@ -2,12 +2,12 @@ package dev.metallbj.speaker.layer2.probe;
 
 import dev.metallbj.speaker.layer2.packet.ProofFrame;
 import dev.metallbj.speaker.layer2.packet.Reach;
+import dev.metallbj.speaker.layer2.packet.Reach.Side;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -25,17 +25,11 @@ final class LostSpeaker {
     /** A working watch lags by less than this. */
     private static final long MAX_VIEW_LAG = Duration.ofSeconds(2).toNanos();
 
-    /** Longer than {@link #MAX_VIEW_LAG}, because IPs move when it has passed. */
-    private static final long API_LOSS_TIMEOUT = Duration.ofSeconds(5).toNanos();
-
     /** A speaker that returns from an outage is proven before gossip has found it, but not for this long. */
     private static final long MIN_LASTING = Duration.ofSeconds(2).toNanos();
 
     /** The revisions that each speaker has to reach, because the other one had read them at the given time. */
     private record Lag(int own, int other, long since) {}
-
-    /** An object that the lost speaker was seen to read at the given time, and that this one has not read. */
-    private record Missed(int revision, long since) {}
 
     /** When the proof on each interface expires. */
     private final Map<String, Long> validUntil = new HashMap<>();
@@ -44,8 +38,7 @@ final class LostSpeaker {
     private Optional<Lag> lag = Optional.empty();
     private boolean hasSameView = true;
     private int readUpTo;
-    private OptionalInt revision = OptionalInt.empty();
-    private Optional<Missed> missed = Optional.empty();
+    private long splitSeenAt = LONG_AGO;
     private long provenSince;
     private boolean isLasting;
     private boolean wasAudible;
@@ -55,14 +48,13 @@ final class LostSpeaker {
     /** When any of its frames last arrived. */
     long heardAt = LONG_AGO;
 
-    /** What its last frame has reported; empty if that had no valid trailer, as with speakers up to 0.4.0. */
-    Optional<Reach> reach = Optional.empty();
+    /** What its last frame has reported. */
+    Reach reach = new Reach(Side.CONNECTED, Set.of());
 
     /** Returns whether the frame is new, rather than a copy of the previous one on that interface. */
     boolean isNew(ProofFrame.Received frame) {
-        return !Objects.equals(
-                counters.put(frame.interfaceName(), frame.content().counter()),
-                frame.content().counter());
+        int counter = frame.signed().content().counter();
+        return !Objects.equals(counters.put(frame.interfaceName(), counter), counter);
     }
 
     /** Records a response. Returns whether the speaker was not proven on that interface before. */
@@ -105,13 +97,6 @@ final class LostSpeaker {
     /** Compares the two views of the API. Returns whether {@link #hasSameView} has changed. */
     boolean compareViews(ProofFrame frame, int revision, int readUpTo, long now) {
         this.readUpTo = frame.readUpTo();
-        // Being ahead is not enough: a watch event may have reached only one speaker before both lost the API server.
-        boolean hasAdvanced = frame.revision() - this.revision.orElse(frame.revision()) > 0;
-        this.revision = OptionalInt.of(frame.revision());
-        Predicate<Missed> isUnread = each -> readUpTo - each.revision < 0;
-        missed = missed.filter(isUnread)
-                .or(() -> Optional.of(new Missed(frame.revision(), now))
-                        .filter(each -> hasAdvanced && isUnread.test(each)));
         Predicate<Lag> isOpen = each -> frame.readUpTo() - each.own < 0 || readUpTo - each.other < 0;
         lag = lag.filter(isOpen)
                 .or(() -> Optional.of(new Lag(revision, frame.revision(), now)).filter(isOpen));
@@ -125,15 +110,19 @@ final class LostSpeaker {
         return hasSameView;
     }
 
-    /** Returns whether it has evidently reached the API server while this speaker has not. */
-    boolean showsApiLoss(long now) {
-        return isProvenAnywhere()
-                && missed.filter(each -> now - each.since >= API_LOSS_TIMEOUT).isPresent();
+    /**
+     * Records a response while the gossip interface has no proof. A firewall does not block ARP, but a split does. If the
+     * speaker already reports the split, this side follows at once, so that both rank the sides alike.
+     */
+    void respondedElsewhere(long now) {
+        if (isLasting || reach.side() != Side.CONNECTED) {
+            splitSeenAt = now;
+        }
     }
 
-    /** Returns whether it was seen to read an object that this speaker has not read. */
-    boolean isAhead() {
-        return missed.isPresent();
+    /** Returns whether it runs beyond a split of the cluster network. After a repair, gossip gets time to find it. */
+    boolean isBeyondSplit(long now) {
+        return isProvenAnywhere() && now - splitSeenAt < MIN_LASTING;
     }
 
     boolean isProvenAnywhere() {

@@ -38,14 +38,13 @@ public final class ProofPreloader {
         segments.follow(GroupSnapshot.OFF, new OpenInterfaces(Map.of(IpFamily.IPV4, List.of(LINK))), Links.NONE);
         ProofTracker tracker =
                 new ProofTracker(self, segments, new byte[16], new ProofClock(0, 0), FailoverTime.DEFAULT);
-        tracker.follow(INTERFACES, Set.of(lost), Set.of(), true, 0);
+        tracker.follow(INTERFACES, LINK.name(), Set.of(lost), Set.of(), true, 0);
         return tracker;
     }
 
     private static void deliver(ProofTracker sender, ProofTracker receiver) {
         sender.collect(new FrameBudget(), 0, 0, Set.of(), 0, proof -> {
-            byte[] frame = new byte[ProofFrame.LENGTH];
-            proof.content().write(frame, LINK.mac().bits(), 0, proof.tag(), proof.timestamp(), proof.trailer());
+            byte[] frame = proof.signed().toBytes(LINK.mac(), 0);
             ProofFrame.read(frame, frame.length, LINK.name()).ifPresent(read -> receiver.received(read, 0, 0, 0));
         });
     }

@@ -3,7 +3,7 @@ package dev.metallbj.speaker.layer2.probe;
 import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.ProofFrame;
 import dev.metallbj.speaker.layer2.packet.Reach;
-import dev.metallbj.speaker.layer2.packet.Reach.ApiAccess;
+import dev.metallbj.speaker.layer2.packet.Reach.Side;
 import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
@@ -54,12 +54,7 @@ public final class ProofTracker {
     private static final int MAX_MACS = 1_024;
 
     /** A frame to broadcast on an interface. */
-    public record Outgoing(
-            String interfaceName,
-            ProofFrame content,
-            long tag,
-            ProofFrame.Timestamp timestamp,
-            ProofFrame.Trailer trailer) {}
+    public record Outgoing(String interfaceName, ProofFrame.Signed signed) {}
 
     private static final class Channel {
         /** Since when proofs could have arrived. Their absence before that shows nothing. */
@@ -105,9 +100,10 @@ public final class ProofTracker {
     /** The interfaces as the lost speakers know them from gossip. They remember one with a subnet while it is down. */
     private final Map<String, Link> gossiped = new HashMap<>();
 
+    private String gossipInterface = "";
     private boolean changed;
     private boolean reconnected;
-    private ApiAccess apiAccess = ApiAccess.CONNECTED;
+    private Side side = Side.CONNECTED;
 
     private long respondedAt = LostSpeaker.LONG_AGO;
     private long urgentUntil = LostSpeaker.LONG_AGO;
@@ -132,16 +128,27 @@ public final class ProofTracker {
     /**
      * Applies a change of the {@link Segments} or the speakers.
      *
-     * @param interfaces those on which to send and accept frames
+     * @param interfaces those on which IPs may be announced; empty turns the frames off
+     * @param gossipInterface the one that has the gossip address, where missing proofs show a split
      * @param speakerNodes the other nodes that have a speaker Pod
      * @param watched the nodes from which this one would take over; they are asked as soon as they are suspect
      * @param announces whether this speaker announces the IPs that it wins, which is what its responses state
      */
     public void follow(
-            Set<String> interfaces, Set<String> speakerNodes, Set<String> watched, boolean announces, long now) {
+            Set<String> interfaces,
+            String gossipInterface,
+            Set<String> speakerNodes,
+            Set<String> watched,
+            boolean announces,
+            long now) {
 
-        channels.keySet().retainAll(interfaces);
-        interfaces.forEach(name -> channels.computeIfAbsent(name, _ -> new Channel(now)));
+        this.gossipInterface = gossipInterface;
+        Set<String> names = new HashSet<>(interfaces);
+        if (!names.isEmpty() && segments.links().containsKey(gossipInterface)) {
+            names.add(gossipInterface);
+        }
+        channels.keySet().retainAll(names);
+        names.forEach(name -> channels.computeIfAbsent(name, _ -> new Channel(now)));
         GroupSnapshot group = segments.group();
         Set<String> missing = new HashSet<>(speakerNodes);
         missing.addAll(group.peers().keySet());
@@ -204,10 +211,10 @@ public final class ProofTracker {
      * @param revision and {@code readUpTo} describe this speaker's view of the API, as in {@link ProofFrame}
      */
     public void received(ProofFrame.Received frame, long revision, long readUpTo, long now) {
-        ProofFrame content = frame.content();
+        ProofFrame content = frame.signed().content();
         Channel channel = channels.get(frame.interfaceName());
         Optional<String> sender = Stream.concat(lost.keySet().stream(), segments.group().peers().keySet().stream())
-                .filter(node -> ProofFrame.sender(node) == content.sender() && content.tag(node, key) == frame.tag())
+                .filter(node -> frame.signed().isFrom(node, key))
                 .findFirst();
         if (channel == null || sender.isEmpty()) {
             return;
@@ -220,9 +227,9 @@ public final class ProofTracker {
         boolean isRequest = content.addressee() != ProofFrame.NO_REQUEST;
         if (isLost ? isRequest : ProofFrame.addresses(content.addressee(), self)) {
             channel.requestedAt = now;
-            channel.owesResponse |= mayRespond(channel) && now - channel.respondedAt >= MIN_RESPONSE_INTERVAL;
+            channel.owesResponse |= channel.mayRespond && now - channel.respondedAt >= MIN_RESPONSE_INTERVAL;
         }
-        if (!isRecent(frame, sender.get(), now)) {
+        if (!clock.receive(frame.signed().millis(), now)) {
             // It may be the sender's clock that is behind. The response sets it.
             return;
         }
@@ -246,41 +253,14 @@ public final class ProofTracker {
             channel.usableSince = now + INTERVAL;
         }
         boolean viewChanged = speaker.compareViews(content, (int) revision, (int) readUpTo, now);
-        Optional<Reach> reach = verifiedReach(frame, sender.get());
+        Reach reach = frame.signed().reach();
         boolean reachChanged = !reach.equals(speaker.reach);
         speaker.reach = reach;
         changed |= (speaker.becomesLasting(now) || isProven || viewChanged || reachChanged) && isDead;
-        reconnected |= isDead && (isProven || endsSilence && segments.group().hasLive());
-    }
-
-    private Optional<Reach> verifiedReach(ProofFrame.Received frame, String sender) {
-        return frame.timestamp()
-                .flatMap(time -> frame.trailer()
-                        .filter(claimed ->
-                                claimed.equals(frame.content().trailer(sender, time.millis(), claimed.reach(), key)))
-                        .map(ProofFrame.Trailer::reach));
-    }
-
-    /** Speakers up to 0.4.0 take over from a node that is cut off only when its proofs end. */
-    private boolean mayRespond(Channel channel) {
-        return channel.mayRespond
-                && (apiAccess != ApiAccess.CUT_OFF_ALONE
-                        || lost.values().stream()
-                                .noneMatch(other -> other.isProvenAnywhere() && other.reach.isEmpty()));
-    }
-
-    /** A frame without a timestamp counts if an older speaker may have sent it, as during an upgrade or a rollback. */
-    private boolean isRecent(ProofFrame.Received frame, String sender, long now) {
-        Optional<ProofFrame.Timestamp> timestamp = frame.timestamp()
-                .filter(claimed -> claimed.equals(frame.content().timestamp(sender, claimed.millis(), key)));
-        if (timestamp.isPresent()) {
-            return clock.receive(timestamp.get().millis(), now);
+        if (isDead && content.responds() && !speaker.isProvenOnAny(Set.of(gossipInterface))) {
+            speaker.respondedElsewhere(now);
         }
-        return !frame.content().announcesTimestamp()
-                || segments.group()
-                        .meta(sender)
-                        .filter(meta -> meta.newestRules() >= ProofFrame.FIRST_RULE_SET_WITH_TIMESTAMP)
-                        .isEmpty();
+        reconnected |= isDead && (isProven || endsSilence && segments.group().hasLive());
     }
 
     /** Returns when any speaker last responded. */
@@ -380,35 +360,27 @@ public final class ProofTracker {
         lost.values().forEach(speaker -> speaker.renew(now));
     }
 
-    /** Returns whether this speaker's side is cut off from the API server, as the frames of lost speakers show. */
-    public ApiAccess apiAccess() {
-        return apiAccess;
+    /** Returns whether the cluster network is split, as the frames of lost speakers show. */
+    public Side side() {
+        return side;
     }
 
-    /** Returns what a lost speaker has last reported about its side; empty if it reports nothing. */
-    public Optional<Reach> reach(String node) {
-        return Optional.ofNullable(lost.get(node)).flatMap(speaker -> speaker.reach);
+    /** Returns what a {@link #proven} speaker has last reported about its side. */
+    public Reach reach(String node) {
+        return Objects.requireNonNull(lost.get(node)).reach;
     }
 
     /** Returns whether gossip has lost the node's speaker, and nothing shows that only gossip is blocked. */
     public boolean isOutOfReach(String node) {
         LostSpeaker speaker = lost.get(node);
-        if (speaker == null || !isLost(node)) {
+        if (speaker == null || segments.group().isLive(node)) {
             return false;
         }
-        return apiAccess != ApiAccess.CONNECTED
-                || !speaker.isProvenAnywhere()
-                || speaker.reach
-                        .filter(reach -> reach.apiAccess() == ApiAccess.CONNECTED)
-                        .isEmpty();
-    }
-
-    private boolean isLost(String node) {
-        return lost.containsKey(node) && !segments.group().isLive(node);
+        return side != Side.CONNECTED || !speaker.isProvenAnywhere() || speaker.reach.side() != Side.CONNECTED;
     }
 
     /**
-     * Processes timeouts. Returns whether {@link #proven}, {@link #hasSameView}, {@link #reach} or {@link #apiAccess} has
+     * Processes timeouts. Returns whether {@link #proven}, {@link #hasSameView}, {@link #reach} or {@link #side} has
      * changed since the last call, or a speaker is no longer {@link #audible}.
      */
     public boolean conclude(long now) {
@@ -418,18 +390,10 @@ public final class ProofTracker {
         for (Map.Entry<String, LostSpeaker> entry : lost.entrySet()) {
             result |= entry.getValue().expire(now) && !segments.group().isLive(entry.getKey());
         }
-        ApiAccess before = apiAccess;
-        apiAccess = findApiAccess(now);
-        return result || apiAccess != before;
-    }
-
-    /** If a member reads the API, only this speaker's connection has failed, and not the cluster network. */
-    private ApiAccess findApiAccess(long now) {
-        if (lost.entrySet().stream().noneMatch(entry -> entry.getValue().showsApiLoss(now) && isLost(entry.getKey()))
-                || overheard.values().stream().anyMatch(LostSpeaker::isAhead)) {
-            return ApiAccess.CONNECTED;
-        }
-        return segments.group().hasLive() ? ApiAccess.CUT_OFF_TOGETHER : ApiAccess.CUT_OFF_ALONE;
+        Side before = side;
+        boolean isSplit = lost.values().stream().anyMatch(speaker -> speaker.isBeyondSplit(now));
+        side = !isSplit ? Side.CONNECTED : segments.group().hasLive() ? Side.CUT_OFF_TOGETHER : Side.CUT_OFF_ALONE;
+        return result || side != before;
     }
 
     /** Returns whether a speaker that may have announced this node's IPs has reappeared since the last call. */
@@ -447,7 +411,7 @@ public final class ProofTracker {
     public void collect(
             FrameBudget budget, long revision, long readUpTo, Set<Integer> unserved, long now, Consumer<Outgoing> out) {
         channels.forEach((name, channel) -> {
-            boolean isResponse = mayRespond(channel) && now - channel.requestedAt < REQUEST_VALIDITY;
+            boolean isResponse = channel.mayRespond && now - channel.requestedAt < REQUEST_VALIDITY;
             if (nextFrame(channel, now) <= now
                     && (isResponse && now - channel.respondedAt >= RESERVE_INTERVAL
                             ? budget.takeForResponse(name, now)
@@ -462,13 +426,7 @@ public final class ProofTracker {
                 channel.sentAt = now;
                 channel.respondedAt = isResponse ? now : channel.respondedAt;
                 channel.owesResponse = false;
-                long millis = clock.millis(now);
-                out.accept(new Outgoing(
-                        name,
-                        content,
-                        content.tag(self, key),
-                        content.timestamp(self, millis, key),
-                        content.trailer(self, millis, new Reach(apiAccess, unserved), key)));
+                out.accept(new Outgoing(name, content.sign(self, clock.millis(now), new Reach(side, unserved), key)));
             }
         });
     }

@@ -7,7 +7,6 @@ import dev.metallbj.speaker.layer2.packet.ArpWriter;
 import dev.metallbj.speaker.layer2.packet.EthernetFrame;
 import dev.metallbj.speaker.layer2.packet.LivenessProbe;
 import dev.metallbj.speaker.layer2.packet.NdpWriter;
-import dev.metallbj.speaker.layer2.packet.ProofFrame;
 import dev.metallbj.speaker.layer2.probe.ProbeRequest;
 import dev.metallbj.speaker.layer2.probe.ProofTracker;
 import dev.metallbj.speaker.layer2.probe.Target;
@@ -69,18 +68,13 @@ public final class FrameSender {
 
     /** Broadcasts a proof frame from the interface's IPv4 address, or from 0.0.0.0 if it has none. */
     void sendProof(ProofTracker.Outgoing proof, Optional<IpAddress> ownAddress) {
-        link(new Target(LivenessProbe.TARGET, proof.interfaceName())).ifPresent(link -> {
-            byte[] frame = new byte[ProofFrame.LENGTH];
-            proof.content()
-                    .write(
-                            frame,
-                            link.mac().bits(),
-                            ownAddress.map(IpAddress::v4Bits).orElse(0),
-                            proof.tag(),
-                            proof.timestamp(),
-                            proof.trailer());
-            send(link, frame);
-        });
+        link(new Target(LivenessProbe.TARGET, proof.interfaceName()))
+                .ifPresent(link -> send(
+                        link,
+                        proof.signed()
+                                .toBytes(
+                                        link.mac(),
+                                        ownAddress.map(IpAddress::v4Bits).orElse(0))));
     }
 
     /** Sends a claim on behalf of another node to one speaker only. */

@@ -33,7 +33,7 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
                 log.atWarn()
                         .addKeyValue("node", node)
                         .log(
-                                "this node reaches neither the API server nor the speakers that still reach it, so IPs move to a side of the split that has their Pods; check the node's connection to the cluster network");
+                                "the cluster network is split: another speaker runs, but neither gossip nor ARP reaches it on the gossip interface. IPs move to a side that has their Pods; check the nodes' connections to that network");
             case Notice.FailoverTimeRaised raised -> write(raised);
             case Unannounced(String service, IpAddress ip, String message) -> announceFailed(service, ip, message);
             case SplitBrainAvoided avoided -> write(avoided);

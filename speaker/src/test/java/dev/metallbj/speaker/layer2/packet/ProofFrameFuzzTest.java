@@ -1,12 +1,11 @@
 package dev.metallbj.speaker.layer2.packet;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.speaker.ethernet.MacAddress;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -23,21 +22,15 @@ final class ProofFrameFuzzTest {
 
     private final Random random = new Random(SEED);
     private final Mac key = ProofKeys.of(new byte[] {1, 2, 3});
-    private final Reach reach = new Reach(
-            Reach.ApiAccess.CONNECTED, random.ints(100, 0, 256).boxed().collect(Collectors.toSet()));
+    private final Reach reach =
+            new Reach(Reach.Side.CONNECTED, random.ints(100, 0, 256).boxed().collect(Collectors.toSet()));
 
     @Test
     void proofsRoundTrip() {
         for (int i = 0; i < INPUTS; i++) {
             ProofFrame proof = proof();
             assertEquals(
-                    Optional.of(new ProofFrame.Received(
-                            proof,
-                            proof.tag(NODE, key),
-                            Optional.of(proof.timestamp(NODE, TIME, key)),
-                            Optional.of(proof.trailer(NODE, TIME, reach, key)),
-                            MAC,
-                            "eth0")),
+                    Optional.of(new ProofFrame.Received(proof.sign(NODE, TIME, reach, key), MAC, "eth0")),
                     read(frame(proof)));
         }
     }
@@ -49,15 +42,7 @@ final class ProofFrameFuzzTest {
             frame[random.nextInt(ArpView.END, frame.length)] ^= (byte) random.nextInt(1, 256);
 
             ProofFrame.Received received = read(frame).orElseThrow();
-            ProofFrame.Timestamp timestamp = received.timestamp().orElseThrow();
-            ProofFrame.Trailer trailer = received.trailer().orElseThrow();
-            assertNotEquals(
-                    List.of(
-                            received.content().tag(NODE, key),
-                            received.content().timestamp(NODE, timestamp.millis(), key),
-                            received.content().trailer(NODE, timestamp.millis(), trailer.reach(), key)),
-                    List.of(received.tag(), timestamp, trailer),
-                    received::toString);
+            assertFalse(received.signed().isFrom(NODE, key), received::toString);
         }
     }
 
@@ -72,8 +57,9 @@ final class ProofFrameFuzzTest {
                 frame[random.nextInt(frame.length)] = (byte) random.nextInt(256);
             }
             Optional<ProofFrame> valid = ProofFrame.read(Arrays.copyOf(frame, length()), length(), "eth0")
-                    .filter(received -> received.tag() == received.content().tag(NODE, key))
-                    .map(ProofFrame.Received::content);
+                    .map(ProofFrame.Received::signed)
+                    .filter(signed -> signed.isFrom(NODE, key))
+                    .map(ProofFrame.Signed::content);
             if (valid.isPresent()) {
                 accepted++;
                 assertEquals(proof, valid.get());
@@ -88,7 +74,7 @@ final class ProofFrameFuzzTest {
 
     private ProofFrame proof() {
         return new ProofFrame(
-                (short) random.nextInt(),
+                ProofFrame.sender(NODE),
                 random.nextInt(256),
                 random.nextBoolean(),
                 random.nextInt(ProofFrame.ALL + 1),
@@ -97,15 +83,7 @@ final class ProofFrameFuzzTest {
     }
 
     private byte[] frame(ProofFrame proof) {
-        byte[] frame = new byte[ProofFrame.LENGTH];
-        proof.write(
-                frame,
-                MAC.bits(),
-                random.nextBoolean() ? 0 : 0xc000020b,
-                proof.tag(NODE, key),
-                proof.timestamp(NODE, TIME, key),
-                proof.trailer(NODE, TIME, reach, key));
-        return frame;
+        return proof.sign(NODE, TIME, reach, key).toBytes(MAC, random.nextBoolean() ? 0 : 0xc000020b);
     }
 
     private static Optional<ProofFrame.Received> read(byte[] frame) {

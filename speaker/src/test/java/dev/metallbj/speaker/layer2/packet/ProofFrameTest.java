@@ -2,6 +2,7 @@ package dev.metallbj.speaker.layer2.packet;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -21,44 +22,25 @@ final class ProofFrameTest {
             new ProofFrame(ProofFrame.sender("n1"), 200, true, ProofFrame.LOST, 0x01020304, -2);
 
     /** Computed with Python's hmac module. */
-    private static final long TAG = 0x1a7b197814c8L;
+    private static final ProofFrame.Signed SIGNED = new ProofFrame.Signed(
+            PROOF,
+            0x019b76daa800L,
+            new Reach(Reach.Side.CUT_OFF_ALONE, Set.of(0, 9, 255)),
+            0x1a7b197814c8L,
+            0x50c2349df102L,
+            0xb56314345656L);
 
-    private static final ProofFrame.Timestamp TIMESTAMP = new ProofFrame.Timestamp(0x019b76daa800L, 0x50c2349df102L);
-
-    private static final ProofFrame.Trailer TRAILER =
-            new ProofFrame.Trailer(new Reach(Reach.ApiAccess.CUT_OFF_ALONE, Set.of(0, 9, 255)), 0xb56314345656L);
-
-    /** A frame of rule set 5. */
     private static final String FRAME = "ffffffffffff 02005e100201 0806"
             + " 0001 0800 06 04 0001 02005e100201 c000020b 000000000000 cb0071ff"
-            + " 0d83 c8 81 01020304 fffffffe 1a7b197814c8";
+            + " 0d83 c8 81 01020304 fffffffe 1a7b197814c8" + " 019b76daa800 50c2349df102 02 0102" + "00".repeat(29)
+            + "80 b56314345656";
 
     @Test
     void usesTheDocumentedFormat() {
-        byte[] written = new byte[ProofFrame.LENGTH];
-        PROOF.write(
-                written,
-                MAC.bits(),
-                IpAddress.parse("192.0.2.11").v4Bits(),
-                PROOF.tag("n1", key("secret")),
-                PROOF.timestamp("n1", TIMESTAMP.millis(), key("secret")),
-                PROOF.trailer("n1", TIMESTAMP.millis(), TRAILER.reach(), key("secret")));
-
+        assertEquals(SIGNED, PROOF.sign("n1", SIGNED.millis(), SIGNED.reach(), key("secret")));
         assertArrayEquals(
-                hex(FRAME + " 019b76daa800 50c2349df102 02 0102" + "00".repeat(29) + "80 b56314345656"), written);
-        assertEquals(
-                Optional.of(
-                        new ProofFrame.Received(PROOF, TAG, Optional.of(TIMESTAMP), Optional.of(TRAILER), MAC, "eth0")),
-                ProofFrame.read(written, written.length, "eth0"));
-    }
-
-    @Test
-    void readsAFrameWithoutATrailer() {
-        byte[] frame = hex(FRAME + " 019b76daa800 50c2349df102");
-
-        assertEquals(
-                Optional.of(new ProofFrame.Received(PROOF, TAG, Optional.of(TIMESTAMP), Optional.empty(), MAC, "eth0")),
-                ProofFrame.read(frame, frame.length, "eth0"));
+                hex(FRAME), SIGNED.toBytes(MAC, IpAddress.parse("192.0.2.11").v4Bits()));
+        assertEquals(Optional.of(new ProofFrame.Received(SIGNED, MAC, "eth0")), read(FRAME));
     }
 
     @Test
@@ -69,19 +51,12 @@ final class ProofFrameTest {
         assertEquals(197, Reach.slot(IpAddress.parse("2001:db8::1c8")));
     }
 
-    @Test
-    void readsAFrameWithoutATimestamp() {
-        assertEquals(
-                Optional.of(new ProofFrame.Received(PROOF, TAG, Optional.empty(), Optional.empty(), MAC, "eth0")),
-                read(FRAME));
-    }
-
-    /** Speakers of rule set 5 ignore a frame whose counter equals the previous one. */
+    /** Speakers ignore a frame whose counter equals the previous one. */
     @Test
     void consecutiveCountersDifferAndAnnounceTheTimestamp() {
         for (int i = 0; i < 300; i++) {
             assertNotEquals(ProofFrame.counter(i), ProofFrame.counter(i + 1));
-            assertTrue(new ProofFrame((short) 0, ProofFrame.counter(i), true, 0, 0, 0).announcesTimestamp());
+            assertEquals(0x0f, ProofFrame.counter(i) & 0x0f);
         }
     }
 
@@ -89,8 +64,8 @@ final class ProofFrameTest {
     void theTagDependsOnTheKeyAndTheWholeNodeName() {
         assertEquals(ProofFrame.sender("n1"), ProofFrame.sender("mP"));
 
-        assertNotEquals(TAG, PROOF.tag("mP", key("secret")));
-        assertNotEquals(TAG, PROOF.tag("n1", key("other")));
+        assertFalse(SIGNED.isFrom("mP", key("secret")));
+        assertFalse(SIGNED.isFrom("n1", key("other")));
     }
 
     @Test
@@ -102,7 +77,7 @@ final class ProofFrameTest {
 
     @Test
     void ignoresAFrameWhosePaddingWasCut() {
-        for (int length = 0; length < EthernetFrame.MIN_LENGTH; length++) {
+        for (int length = 0; length < ProofFrame.LENGTH; length++) {
             assertEquals(Optional.empty(), ProofFrame.read(hex(FRAME), length, "eth0"), length + " bytes");
         }
     }
@@ -116,7 +91,7 @@ final class ProofFrameTest {
     }
 
     private static Optional<ProofFrame.Received> read(String frame) {
-        return ProofFrame.read(hex(frame), EthernetFrame.MIN_LENGTH, "eth0");
+        return ProofFrame.read(hex(frame), ProofFrame.LENGTH, "eth0");
     }
 
     private static Mac key(String secret) {
