@@ -91,12 +91,13 @@ class CheckerTest {
         assertFalse(summary.failures().isEmpty());
     }
 
-    /** Neither speaker reaches the API server, so no invariant demands a move. */
+    /** The third node relays the gossip of the other two, so no invariant demands a move. */
     @Test
     void anOutageThatNoSpeakerCanNoticeCountsAsDowntime() {
-        Outcome outcome =
-                History.runRandom(Plan.parse("nodes=2 services=8 TWO_NETWORKS FEW_PODS; 15..45 SWITCH_STALL eth0"));
-        assertEquals(List.of(Invariant.DOWNTIME, Invariant.LONG_OUTAGE), outcome.invariants());
+        Outcome outcome = History.runRandom(
+                Plan.parse("nodes=3 services=12 TWO_NETWORKS FEW_PODS; 15..45 PAIR_BLOCKED n1 eth0 2"));
+        assertEquals(List.of(), outcome.invariants());
+        assertTrue(outcome.comparison().ours().downtime() >= 30 * Scheduler.SECOND);
     }
 
     @Test
@@ -107,13 +108,17 @@ class CheckerTest {
     }
 
     @Test
-    void anAcceptedFailureExcusesOnlyItsOwnInvariants() {
+    void anAcceptedFailureExcusesOnlyItsOwnInvariantsAndExcess() {
         Plan plan = AcceptedFailures.plans().getFirst();
-        Outcome known = History.runStrict(plan);
+        Outcome known = History.replay(plan);
         assertTrue(known.violation().isPresent());
         assertFalse(AcceptedFailures.hasNewViolation(known));
         List<Violation> other = List.of(new Violation(Invariant.SETTLED, "a new fault"));
         assertTrue(AcceptedFailures.hasNewViolation(new Outcome(plan, 0, other, known.timeline(), known.comparison())));
+
+        Comparison longer = compare("nodes=2; 15..115 SWITCH_OFF eth0", "nodes=2");
+        assertTrue(
+                AcceptedFailures.hasNewViolation(new Outcome(plan, 0, known.violations(), known.timeline(), longer)));
     }
 
     private static Comparison compare(String actual, String expected) {

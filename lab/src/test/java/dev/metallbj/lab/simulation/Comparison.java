@@ -78,6 +78,15 @@ final class Comparison {
         return violations;
     }
 
+    /** By how much the worst IP exceeds MetalLB's time with the same first placement, rounded up. */
+    long excessSeconds(Measure measure) {
+        long excess = records.stream()
+                .mapToLong(ours -> ours.time(measure)
+                        - reference(0, 0).monitor().record(ours.ip()).time(measure))
+                .reduce(0, Math::max);
+        return Math.ceilDiv(excess, Scheduler.SECOND);
+    }
+
     /** The sums over all IPs, for our speakers. */
     Totals ours() {
         return Totals.of(records);

@@ -79,6 +79,11 @@ final class History {
         return isOutdated ? outcome.checkedOnlyFor(Set.of(Invariant.SETTLED, Invariant.NO_ERRORS)) : outcome;
     }
 
+    /** Runs any plan as the whole property does. */
+    static Outcome replay(Plan plan) {
+        return Catalog.all().contains(plan) ? runStrict(plan) : runRandom(plan);
+    }
+
     private static Outcome run(
             Plan plan, Limits limits, Consumer<History> expectations, Function<Comparison, List<Violation>> compare) {
         History history = new History(plan, limits, Optional.empty());

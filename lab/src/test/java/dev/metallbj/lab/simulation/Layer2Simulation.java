@@ -41,10 +41,7 @@ public final class Layer2Simulation {
     }
 
     private static long replay(Stream<Plan> plans) {
-        List<Plan> catalog = Catalog.all();
-        List<Outcome> outcomes = plans.map(
-                        plan -> catalog.contains(plan) ? History.runStrict(plan) : History.runRandom(plan))
-                .toList();
+        List<Outcome> outcomes = plans.map(History::replay).toList();
         outcomes.forEach(outcome -> System.out.println(outcome + "\n"));
         return outcomes.stream()
                 .filter(outcome -> outcome.violation().isPresent())
@@ -128,9 +125,9 @@ public final class Layer2Simulation {
 
     private static void printIfUnexpected(Outcome outcome) {
         if (AcceptedFailures.hasNewViolation(outcome)) {
-            System.out.println("  " + outcome.headline());
+            System.out.println("  " + outcome.violation().orElseThrow() + "\n    " + AcceptedFailures.format(outcome));
         } else if (AcceptedFailures.isOutdated(outcome)) {
-            System.out.println("  Better than in accepted-failures.txt: " + outcome.headline());
+            System.out.println("  Better than in accepted-failures.txt: " + AcceptedFailures.format(outcome));
         }
     }
 

@@ -51,6 +51,13 @@ class Layer2SimulationTest {
         return Catalog.sample();
     }
 
+    @ParameterizedTest
+    @MethodSource("dev.metallbj.lab.simulation.AcceptedFailures#plans")
+    void acceptedFailureIsNoWorseThanRecorded(Plan plan) {
+        Outcome outcome = History.replay(plan);
+        assertFalse(AcceptedFailures.hasNewViolation(outcome), () -> AcceptedFailures.format(outcome) + "\n" + outcome);
+    }
+
     @Test
     void randomHistoriesSettleWithoutErrorsOrLongOutages() {
         Summary summary = new Summary();
