@@ -10,6 +10,7 @@
 #   POD_RANGE, POD_GATEWAY  this node's Pod range and gateway
 #   POD_RANGES              the range that covers the Pods of all nodes
 #   POD_DESTINATIONS        the destination of the Pods' default route
+#   KUBELET_TIMERS          lines of the kubelet's configuration that shorten its intervals; may be empty
 #   KUBERNETES_PROGRAMS     the directory with kubelet and kube-proxy
 set -euo pipefail
 cd "$NODE_FOLDER"
@@ -152,9 +153,7 @@ imageGCHighThresholdPercent: 100
 evictionHard: {memory.available: "0%", nodefs.available: "0%", nodefs.inodesFree: "0%", imagefs.available: "0%", imagefs.inodesFree: "0%"}
 failSwapOn: false
 makeIPTablesUtilChains: false
-nodeLeaseDurationSeconds: 4
-nodeStatusUpdateFrequency: 2s
-nodeStatusReportFrequency: 30s
+$KUBELET_TIMERS
 oomScoreAdj: 0
 volumePluginDir: $NODE_FOLDER/kubelet/volumeplugins
 END

@@ -52,7 +52,13 @@ public final class ClusterNode {
      * @param images OCI archives, which are imported on each start
      */
     static ClusterNode start(
-            Host host, int index, PodNetwork pods, Processes processes, Path binaries, List<Path> images) {
+            Host host,
+            int index,
+            PodNetwork pods,
+            Processes processes,
+            Path binaries,
+            List<Path> images,
+            NodeTimers timers) {
         try {
             Path directory = Files.createDirectory(processes.run().directory().resolve(host.name()));
             Map<String, String> environment = new HashMap<>();
@@ -67,6 +73,7 @@ public final class ClusterNode {
             environment.put("POD_GATEWAY", pods.gateway(index));
             environment.put("POD_RANGES", pods.ranges());
             environment.put("POD_DESTINATIONS", pods.defaultRoute());
+            environment.put("KUBELET_TIMERS", timers.kubeletConfiguration);
             environment.put("KUBERNETES_PROGRAMS", binaries.toString());
             return new ClusterNode(host, processes, directory, environment);
         } catch (IOException e) {

@@ -37,7 +37,8 @@ public final class LocalCluster implements AutoCloseable {
     private final ClientHost client;
     private final Path binaries;
 
-    private LocalCluster(int count, boolean hasV4, List<Path> images, Consumer<String> progress, Run run) {
+    private LocalCluster(
+            int count, boolean hasV4, NodeTimers timers, List<Path> images, Consumer<String> progress, Run run) {
         this.run = run;
         this.binaries = Binaries.cluster();
         Processes processes = new Processes(run);
@@ -52,11 +53,11 @@ public final class LocalCluster implements AutoCloseable {
         pods.connect(segment, hosts);
         progress.accept("powering on " + count + " nodes: containerd, images");
         for (Host host : hosts) {
-            nodes.add(ClusterNode.start(host, nodes.size(), pods, processes, binaries, images));
+            nodes.add(ClusterNode.start(host, nodes.size(), pods, processes, binaries, images, timers));
         }
         progress.accept("starting etcd, kube-apiserver, kube-controller-manager and kube-scheduler");
         this.controlPlane = LocalControlPlane.start(
-                segment, processes, binaries, hosts.stream().map(Host::name).toList());
+                segment, processes, binaries, hosts.stream().map(Host::name).toList(), timers);
         progress.accept("waiting until the nodes are ready");
         nodes.forEach(node -> node.join(controlPlane.apiServer()));
         nodes.forEach(this::awaitReady);
@@ -73,15 +74,21 @@ public final class LocalCluster implements AutoCloseable {
      * @throws IllegalStateException if a prerequisite is missing or a part fails to start; everything is removed
      */
     public static LocalCluster start(int nodes, List<Path> images, Consumer<String> progress) {
-        return start(nodes, true, images, progress);
+        return start(nodes, true, NodeTimers.SHORT, images, progress);
     }
 
     /** Like {@link #start(int, List, Consumer)}, but hosts, Pods and Services have only IPv6 addresses. */
     public static LocalCluster startWithoutV4(int nodes, List<Path> images, Consumer<String> progress) {
-        return start(nodes, false, images, progress);
+        return start(nodes, false, NodeTimers.SHORT, images, progress);
     }
 
-    private static LocalCluster start(int nodes, boolean hasV4, List<Path> images, Consumer<String> progress) {
+    /** Like {@link #start(int, List, Consumer)}, but with Kubernetes' default intervals for the status of Nodes. */
+    public static LocalCluster startWithDefaultTimers(int nodes, List<Path> images, Consumer<String> progress) {
+        return start(nodes, true, NodeTimers.DEFAULT, images, progress);
+    }
+
+    private static LocalCluster start(
+            int nodes, boolean hasV4, NodeTimers timers, List<Path> images, Consumer<String> progress) {
         ClusterRequirements.check().ifPresent(reason -> {
             throw new IllegalStateException("cannot run a cluster on this machine: " + reason);
         });
@@ -90,7 +97,7 @@ public final class LocalCluster implements AutoCloseable {
         images.forEach(image -> all.add(image.toAbsolutePath()));
         Run run = Run.begin();
         try {
-            return new LocalCluster(nodes, hasV4, all, progress, run);
+            return new LocalCluster(nodes, hasV4, timers, all, progress, run);
         } catch (RuntimeException | Error e) {
             run.close();
             throw e;

@@ -32,7 +32,8 @@ final class LocalControlPlane {
      * @param binaries the directory of the Kubernetes binaries
      * @param nodes the names of the nodes that may join
      */
-    static LocalControlPlane start(NetworkSegment segment, Processes processes, Path binaries, List<String> nodes) {
+    static LocalControlPlane start(
+            NetworkSegment segment, Processes processes, Path binaries, List<String> nodes, NodeTimers timers) {
         LocalApiServer.Builder builder = LocalApiServer.builder()
                 .forKubelets()
                 .clusterIps(PodNetwork.on(segment).clusterIps())
@@ -50,9 +51,8 @@ final class LocalControlPlane {
                                 "--service-account-private-key-file=" + apiServer.serviceAccountKey(),
                                 "--root-ca-file=" + apiServer.certificateFile(),
                                 "--leader-elect=false",
-                                // A node that is powered off becomes NotReady after 7 s instead of 54 s.
-                                "--node-monitor-period=1s",
-                                "--node-monitor-grace-period=6s"))
+                                "--node-monitor-period=" + timers.monitorPeriod,
+                                "--node-monitor-grace-period=" + timers.gracePeriod))
                 .in(segment.namespace()));
         Child scheduler = processes.start(Command.of(
                         "kube-scheduler",

@@ -7,10 +7,13 @@ import dev.metallbj.lab.Alone;
 import dev.metallbj.lab.GossipSetup;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.bench.fixture.Build;
 import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.node.ServiceEndpoint;
 import dev.metallbj.lab.product.TwoNetworkCluster.Observation;
 import dev.metallbj.lab.product.TwoNetworkCluster.ServiceIp;
+import dev.metallbj.lab.project.Release;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -20,6 +23,9 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Splits the cluster network between the first node and the others, while the clients' network keeps working. Checks
@@ -33,7 +39,7 @@ import org.junit.jupiter.api.Test;
 class SplitClusterNetworkIT {
     private static final String NAMESPACE = "default";
 
-    /** Speakers react to a change in the API that only some of them have read within this time. */
+    /** Speakers react to a split within this time. */
     private static final Duration REACTION_TIME = Duration.ofSeconds(10);
 
     /** Long enough for the speakers to read a change, and for a wrong withdrawal to show. */
@@ -60,19 +66,43 @@ class SplitClusterNetworkIT {
         ips = cluster.ips(ip -> ip.network() == PUBLIC);
         placePods(cluster.ips(), lab.nodes());
         cluster.reset();
+        // As in the gateway guide, no Service is announced on the cluster network.
+        cluster.ips(ip -> ip.network() == INTERNAL).forEach(ip -> {
+            cluster.deleteService(ip.service());
+            pods.remove(ip.service());
+        });
     }
 
     @Test
-    void aNodeThatLosesTheClusterNetworkAnnouncesTheServicesWhoseOnlyPodItHas() {
-        List<ServiceIp> arriving = ipsOf(others.getFirst());
-        placePods(ipsOf(first), List.of(first));
-        placePods(arriving, List.of(first));
-        assertStayHome(ips, Duration.ofSeconds(1));
+    void eachIpGoesToTheSideOfItsPodsWithoutAChangeInTheApi() {
+        assertIpsFollowTheirPodsWhenTheCableIsPulled();
+    }
+
+    @ParameterizedTest(name = "the older speaker is cut off: {0}")
+    @ValueSource(booleans = {true, false})
+    @Tag("release")
+    void speakersOf060FollowTheSplitThatANewerOneDetects(boolean isOlderCutOff, @TempDir Path directory) {
+        Path release = Build.unpack("0.6.0", Release.named("0.6.0").build().resolve("image.tar"), directory)
+                .dist();
+        for (LabNode node : isOlderCutOff ? List.of(first) : others) {
+            cluster.product().speaker(node).stop();
+            cluster.product().startSpeakerOf(release, node);
+        }
+        cluster.product().awaitReady();
+        cluster.product().awaitAllMembers();
+        cluster.moveHome(ips);
+        cluster.await("every IP is at its home", ips, REACTION_TIME, Observation::isAtHome);
+        assertIpsFollowTheirPodsWhenTheCableIsPulled();
+    }
+
+    private void assertIpsFollowTheirPodsWhenTheCableIsPulled() {
+        placePods(ipsOf(first), others);
+        placePods(ipsOf(others.getFirst()), List.of(first));
+        assertStayHome(ips, WATCH_PERIOD);
 
         first.host().port(INTERNAL.interfaceName).unplug();
-        assertStayHome(ipsOf(first), WATCH_PERIOD);
-        makeUnrelatedChange();
-        assertStayHome(ips.stream().filter(ip -> !arriving.contains(ip)).toList(), REACTION_TIME);
+        cluster.await("the client reaches a Pod", ips, REACTION_TIME, this::reachesPod);
+        assertStayHome(ipsOf(others.getLast()), WATCH_PERIOD);
         assertReachPods();
 
         markNotReady(List.of(first));
@@ -89,9 +119,8 @@ class SplitClusterNetworkIT {
         lab.segment().cutFromNodes(first.host());
         others.forEach(node -> lab.segment().cutFromControlPlane(node.host()));
         assertStayHome(ipsOf(others.getFirst()), WATCH_PERIOD);
-        // The cluster is idle, so this is the first change after the cut.
-        markNotReady(others);
         cluster.await("the client reaches a Pod", ips, REACTION_TIME, this::reachesPod);
+        markNotReady(others);
         assertReachPods();
     }
 
