@@ -74,6 +74,16 @@ public final class Observation {
         return cluster.servicesOf(ip).stream().anyMatch(each -> view.isEligible(node.name(), each));
     }
 
+    /** Whether the node's speaker has read the endpoints that the API server has. */
+    boolean hasCurrentEndpoints(Node node) {
+        ApiState view = node.speaker().orElseThrow().view();
+        return cluster.servicesOf(ip).stream()
+                .allMatch(each -> view.services().containsKey(each)
+                        && view.service(each)
+                                .endpoints()
+                                .equals(cluster.api().state().service(each).endpoints()));
+    }
+
     IpAddress ip() {
         return ip;
     }
