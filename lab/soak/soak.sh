@@ -1,14 +1,12 @@
 #!/bin/bash
-# Runs the soak tests in list.txt and writes their results to target/soak/results.md. Each test's output goes to
+# Runs the soak tests in list.txt and appends their results to target/soak/results.txt. Each test's output goes to
 # target/soak/NAME.log.
 #
 # Usage: lab/soak/soak.sh [PREFIX...]
 #   PREFIX  selects the tests whose names start with it; default: all tests
 set -u
 cd "$(dirname "$0")/../.." || exit 2
-page=target/soak/results.md
 mkdir -p target/soak
-[ -e "$page" ] || echo '# Soak test results' >"$page"
 failed=0
 version=$(sed -n 's/^  <version>\(.*\)<.version>$/\1/p' pom.xml)
 
@@ -24,13 +22,6 @@ is_selected() { # is_selected NAME [PREFIX...]
 
 trim() { sed -E 's/^ +| +$//g' <<<"$1"; }
 
-# Removes the test's previous section from the page and appends the new one.
-publish() { # publish NAME TEXT
-  local rest
-  rest=$(awk -v start="## $1" '$0 == start {skip = 1; next} /^## / {skip = 0} !skip' "$page")
-  printf '%s\n\n## %s\n\n%s\n' "$rest" "$1" "$2" >"$page"
-}
-
 while IFS='|' read -r name description command; do
   name=$(trim "$name")
   [[ -z $name || $name == \#* ]] && continue
@@ -42,16 +33,13 @@ while IFS='|' read -r name description command; do
   if (eval "${command//\$MVN/$MVN}") >"target/soak/$name.log" 2>&1 </dev/null; then
     outcome=passed
   else
-    outcome="**failed**"
+    outcome=failed
     failed=1
   fi
   took=$((SECONDS - start))
-  results=$(sed -n 's/^.*soak: /- /p' "target/soak/$name.log")
-  echo "$name: $outcome in $((took / 60)) min $((took % 60)) s, see target/soak/$name.log"
-  publish "$name" "${description^}. With version $version, the test $outcome in $((took / 60)) min $((took % 60)) s.
-
-\`${command#\$MVN }\`
-
-${results:-The test printed no results.}"
+  {
+    echo "$name: $outcome with version $version in $((took / 60)) min $((took % 60)) s, see target/soak/$name.log"
+    sed -n 's/^.*soak: /  /p' "target/soak/$name.log"
+  } | tee -a target/soak/results.txt
 done <lab/soak/list.txt
 exit $failed
