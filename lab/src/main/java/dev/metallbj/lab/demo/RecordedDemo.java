@@ -26,6 +26,9 @@ public final class RecordedDemo {
     /** The number of final steps that the terminal picture shows. */
     private static final int STEPS = 2;
 
+    /** The lab's client reaches the pool through an on-link route, but a typical client is in the pool's subnet. */
+    private static final String CLIENT_IP = "192.0.2.101";
+
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
     private final Screen screen = new Screen(new PrintStream(new Tee(), true, StandardCharsets.UTF_8), false);
     private final StepRunner runner = new StepRunner(screen);
@@ -73,10 +76,16 @@ public final class RecordedDemo {
     private Recording play() {
         FailoverAct act = new FailoverAct(runner);
         runner.printHeading(act.title());
-        try (DemoCluster demo = DemoCluster.open(runner, act.cluster());
-                ServiceProbe probe = DnsServer.start(runner, demo)) {
-            FailoverTimeline failover = new MeasuredFailover(runner, demo, probe).play();
-            return new Recording(path(demo, probe.visit(), failover), failover, lastSteps());
+        try (DemoCluster demo = DemoCluster.open(runner, act.cluster())) {
+            demo.lab()
+                    .client()
+                    .host()
+                    .namespace()
+                    .ipBatch(List.of("route del 192.0.2.0/24", "addr add " + CLIENT_IP + "/24 dev eth0"));
+            try (ServiceProbe probe = DnsServer.start(runner, demo)) {
+                FailoverTimeline failover = new MeasuredFailover(runner, demo, probe).play();
+                return new Recording(path(demo, probe.visit(), failover), failover, lastSteps());
+            }
         }
     }
 
@@ -94,7 +103,7 @@ public final class RecordedDemo {
                 order.stream()
                         .map(node -> new Speaker(node.name(), node.addresses().mac()))
                         .toList(),
-                demo.lab().client().host().addresses().v4(),
+                CLIENT_IP,
                 visit.arpLatency().toNanos() / 1e6);
     }
 
