@@ -1,5 +1,7 @@
 package dev.metallbj.lab.page;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.browser.Browser;
 import dev.metallbj.lab.component.ComponentProcess;
@@ -12,6 +14,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** A lab with three nodes, the controller and speakers, and a browser in the controller's namespace. One thread. */
 public final class PageCluster extends ProductFixture {
@@ -24,12 +28,12 @@ public final class PageCluster extends ProductFixture {
             apiVersion: metallb.io/v1beta1
             kind: IPAddressPool
             metadata: {name: home}
-            spec: {addresses: [192.0.2.10-192.0.2.40, "2001:db8:100::/120"]}
+            spec: {addresses: [198.51.100.210-198.51.100.240, "2001:db8:51::1:0/120"]}
             ---
             apiVersion: metallb.io/v1beta1
             kind: IPAddressPool
             metadata: {name: office}
-            spec: {addresses: [203.0.113.8/32], autoAssign: false}
+            spec: {addresses: [198.51.100.250/32], autoAssign: false}
             ---
             apiVersion: metallb.io/v1beta1
             kind: L2Advertisement
@@ -86,7 +90,13 @@ public final class PageCluster extends ProductFixture {
         String[] name = service.split("/");
         lab().apiServer().manifests().createNamespace(name[0]);
         lab().apiServer().manifests().applyText(SERVICE, name[0], Map.of("NAME", name[1], "POOL", pool));
-        lab().endpoints().setReady(name[0], name[1], lab().nodes());
+        runPodsOn(service, lab().nodes());
+    }
+
+    /** Gives a Service ready endpoints on exactly these nodes. */
+    public void runPodsOn(String service, List<LabNode> nodes) {
+        String[] name = service.split("/");
+        lab().endpoints().setReady(name[0], name[1], nodes);
     }
 
     /** Waits until a Service has an IP, and returns it. */
@@ -103,12 +113,13 @@ public final class PageCluster extends ProductFixture {
 
     /** Waits until exactly one node replies to ARP requests for an IP, and returns it. */
     public LabNode awaitAnnouncer(String ip) {
+        var replying = new AtomicReference<Set<LabNode>>(Set.of());
         Await.require(
                 POLL_INTERVAL,
                 STARTUP_TIMEOUT,
-                () -> replyingNodes(ip).size() == 1,
-                () -> ip + " has ARP replies from " + replyingNodes(ip));
-        return replyingNodes(ip).iterator().next();
+                () -> replying.updateAndGet(_ -> replyingNodes(ip)).size() == 1,
+                () -> ip + " has ARP replies from " + replying);
+        return requireNonNull(replying.get()).iterator().next();
     }
 
     /** Starts a router as the BGPPeer {@code bird}, and adds the pool {@code routed}, which uses only BGP. */

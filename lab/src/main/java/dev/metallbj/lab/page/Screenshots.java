@@ -19,7 +19,7 @@ import java.util.Optional;
 
 /**
  * Takes the screenshots of the status page for the documentation, from real clusters with real faults. Exits with 2 if
- * this machine lacks a requirement.
+ * this machine lacks a requirement, and fails if it is too busy to show a typical failover.
  */
 public final class Screenshots {
     private static final int DESKTOP_WIDTH = 1280;
@@ -27,6 +27,7 @@ public final class Screenshots {
     private static final int SCREEN_HEIGHT = 900;
     private static final int MANY_SERVICES = 300;
     private static final Duration HIGHLIGHT_TIME = Duration.ofSeconds(5);
+    private static final int MAX_FAILOVER_MILLIS = 450;
 
     private static final List<String> SERVICES =
             List.of("shop/web", "shop/api", "mail/smtp", "git/ssh", "ingress/envoy");
@@ -49,9 +50,6 @@ public final class Screenshots {
             System.err.println("screenshots: " + missing.get());
             System.exit(2);
         }
-        try (PageCluster cluster = PageCluster.start(SERVICES)) {
-            new Screenshots(cluster).takeWithFewServices();
-        }
         try (PageCluster cluster = PageCluster.start(List.of())) {
             new Screenshots(cluster).takeWithTwoNetworks();
         }
@@ -61,6 +59,9 @@ public final class Screenshots {
         try (PageCluster cluster = PageCluster.start(List.of())) {
             new Screenshots(cluster).takeWithManyServices();
         }
+        try (PageCluster cluster = PageCluster.start(SERVICES)) {
+            new Screenshots(cluster).takeWithFewServices();
+        }
         System.out.println("The screenshots are in " + Pictures.DIRECTORY);
         System.exit(0);
     }
@@ -69,14 +70,27 @@ public final class Screenshots {
         page.awaitText("#health", "5 of 5 IPs announced");
         takeWholePage("status-page-healthy", DESKTOP_WIDTH, false);
 
-        LabNode failed = cluster.awaitAnnouncer(cluster.awaitAddress("shop/web"));
-        failed.host().unplug();
         cluster.create("office/printer", "office");
         cluster.awaitAddress("office/printer");
         cluster.create("office/scanner", "office");
+        LabNode failed = cluster.awaitAnnouncer(cluster.awaitAddress("shop/web"));
+        List<LabNode> survivors = cluster.lab().nodes().stream()
+                .filter(node -> !node.equals(failed))
+                .toList();
+        SERVICES.forEach(service -> cluster.runPodsOn(service, survivors));
+        cluster.runPodsOn("office/printer", survivors);
+        // The browser and the API server share the CPUs with the speakers, so their work must end first.
+        Await.pause(HIGHLIGHT_TIME);
+        double allowed = cluster.speaker(failed)
+                .metrics()
+                .value("metallb_speaker_failover_time_seconds")
+                .orElseThrow();
+        failed.host().unplug();
+        Await.pause(HIGHLIGHT_TIME);
         page.awaitText("#problems", "office/scanner", failed.name());
         page.awaitText("#health", "6 of 6 IPs announced");
         page.awaitText("#history", "failover");
+        requireTypicalFailovers(allowed);
         Await.pause(HIGHLIGHT_TIME);
         takeWholePage("status-page", DESKTOP_WIDTH, false);
         takeWholePage("status-page-dark", DESKTOP_WIDTH, true);
@@ -86,6 +100,17 @@ public final class Screenshots {
         page.click("#services a[href='#service=shop%2Fweb']");
         page.awaitText("#details", "shop/web is announced");
         write("status-page-details");
+    }
+
+    /** A speaker that has waited for a CPU raises its failover time, which the page would show as the product's. */
+    private void requireTypicalFailovers(double allowedSeconds) {
+        int longest = browser.evaluate(
+                        "import('./model.js').then(({cluster}) => Math.max(...cluster.moves.map(move => move.silentMillis)))")
+                .asInt();
+        if (longest > MAX_FAILOVER_MILLIS) {
+            throw new IllegalStateException("a failover took " + longest + " ms, and the node's failover time was "
+                    + allowedSeconds + " s; take the screenshots on an idle machine");
+        }
     }
 
     private void takeWithTwoNetworks() throws IOException {
@@ -119,7 +144,12 @@ public final class Screenshots {
 
     private void takeWithManyServices() throws IOException {
         BgpManifests manifests = new BgpManifests(cluster.lab());
-        manifests.apply("IPAddressPool", "teams", "addresses: [192.0.2.64-192.0.2.254, 203.0.113.100-203.0.113.254]");
+        // One subnet is too small, so the nodes get a second one.
+        for (LabNode node : cluster.lab().nodes()) {
+            String address = node.addresses().v4().replace("198.51.100.", "192.0.2.");
+            node.host().namespace().ip("addr", "add", address + "/24", "dev", "eth0");
+        }
+        manifests.apply("IPAddressPool", "teams", "addresses: [192.0.2.20-192.0.2.254, 198.51.100.110-198.51.100.199]");
         for (int i = 0; i < MANY_SERVICES; i++) {
             cluster.create("team-" + (i % 12 + 1) + "/service-" + (i + 1), "teams");
         }

@@ -164,9 +164,9 @@ class StatusPageBrowserIT {
         browser.evaluate(
                 "document.querySelector('#search').dispatchEvent(new KeyboardEvent('keydown', {key: 'Enter'}))");
         page.awaitText("#details", "mail/smtp is announced by");
-        page.filter("search", "192.0.2.40");
+        page.filter("search", "198.51.100.240");
         page.click("#matches a");
-        page.awaitText("#details > div", "192.0.2.40", "home");
+        page.awaitText("#details > div", "198.51.100.240", "home");
         page.click("#clear-filters");
     }
 
@@ -196,7 +196,7 @@ class StatusPageBrowserIT {
         page.click("#summary a");
         page.awaitText("#details", "Checks", "passed", "failed");
         page.click("#pools a[href='#pool=office']");
-        page.awaitText("#details", "Pool office", "203.0.113.8", "L2Advertisement/all", "1 used, 0 free");
+        page.awaitText("#details", "Pool office", "198.51.100.250", "L2Advertisement/all", "1 used, 0 free");
         page.click("#details > div > button");
         page.awaitRows(List.of("office/first"));
         page.click("#clear-filters");
