@@ -95,7 +95,7 @@ final class AllocationCauses {
                 "create the pool, or set the annotation metallb.io/address-pool to an existing pool. A Service whose IP is not in that pool gets another one";
             case REQUEST_NOT_ALLOWED -> "request an IP from a pool that this Service may use";
             case WRITE_REJECTED ->
-                "change the admission policy or RBAC so that the controller can patch services/status";
+                "check that the admission webhooks respond, and that admission policies and RBAC let the controller patch services/status";
             case CONFIGURATION -> "correct or delete the invalid IPAddressPool";
             case NO_POOLS -> "create an IPAddressPool";
             case INVALID_REQUEST -> "correct the Service";

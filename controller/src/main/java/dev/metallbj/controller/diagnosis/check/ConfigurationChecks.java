@@ -56,7 +56,7 @@ final class ConfigurationChecks {
 
     private static void checkValidity(CheckContext context, String poolError) {
         if (!poolError.isEmpty()) {
-            String text = "The pools are invalid, so no pool change applies to IP assignment: " + poolError;
+            String text = "Invalid or overlapping pools assign no IPs: " + poolError;
             context.add(Cause.error(ProblemCode.CONFIGURATION, text)
                     .fix("correct the named object: " + context.kubectl("get ipaddresspools")));
         }

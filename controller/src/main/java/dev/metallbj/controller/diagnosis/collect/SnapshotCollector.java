@@ -102,7 +102,7 @@ public final class SnapshotCollector {
                 onDemand.apply(config.pools()));
     }
 
-    /** Returns the pools as the speakers see them. While one is invalid, the allocator has older pools or none. */
+    /** Returns the pools as the speakers see them. While one is invalid, the allocator has only the valid ones. */
     private Config announcedPools() {
         return caches.pools().error().isEmpty()
                 ? caches.pools().effectiveConfig().orElse(Config.EMPTY)
@@ -294,7 +294,7 @@ public final class SnapshotCollector {
                         caches.pools().labelsOf(key.namespace())));
         Optional<AllocationFailure> rejection = Optional.ofNullable(rejections.get(key))
                 .map(error -> new AllocationFailure(
-                        AllocationFailure.WRITE_REJECTED, "the status update was rejected: " + error, "", Map.of()));
+                        AllocationFailure.WRITE_REJECTED, "the status update failed: " + error, "", Map.of()));
         return new ServiceInfo(
                 key,
                 service.created(),
