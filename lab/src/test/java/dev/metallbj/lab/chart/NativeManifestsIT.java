@@ -92,7 +92,7 @@ class NativeManifestsIT {
         assertTrue(ours.get("Role/controller")
                 .findValues("resourceNames")
                 .toString()
-                .contains("[\"controller\"]"));
+                .contains("[\"memberlist\"]"));
         assertTrue(ours.get("Role/pod-lister")
                 .findValues("resourceNames")
                 .toString()
