@@ -126,7 +126,7 @@ public final class Controller implements AutoCloseable {
         PoolReports reports = new PoolReports(client, thread, namespace);
         ConfigurationVerdicts verdicts = new ConfigurationVerdicts(reports);
         ConfigSource<Service> configuration = new ConfigSource<>(namespace, thread, clientMetrics, verdicts);
-        valuesReconciler = newValuesReconciler(arguments, client, namespace, verdicts);
+        valuesReconciler = newValuesReconciler(arguments, client, namespace, verdicts, configuration);
         rights = new WatchPermissions(client);
         speakers = new SpeakerWatch(client, namespace);
         reconciler = new ServiceReconciler(
@@ -168,7 +168,8 @@ public final class Controller implements AutoCloseable {
                 mode == WebhookMode.ONLYWEBHOOK ? Optional.of(new WebhookServiceCache(client)) : Optional.empty();
         webhooks = mode == WebhookMode.DISABLED
                 ? Optional.empty()
-                : Optional.of(WebhookServer.open(arguments, client, namespace, health, this::services, nodes::all));
+                : Optional.of(WebhookServer.open(
+                        arguments, client, namespace, health, this::services, nodes::all, this::valuesObjects));
         SnapshotCollector collector = new SnapshotCollector(new ControllerCaches(
                 namespace,
                 version(),
@@ -179,6 +180,7 @@ public final class Controller implements AutoCloseable {
                 speakers,
                 configuration,
                 () -> valuesReconciler.map(ValuesReconciler::error).orElse(""),
+                this::valuesObjects,
                 health,
                 () -> Clients.unreachableSince(client)));
         endpoints = new EndpointWatch(client);
@@ -206,7 +208,11 @@ public final class Controller implements AutoCloseable {
     }
 
     private Optional<ValuesReconciler> newValuesReconciler(
-            Arguments arguments, KubernetesClient client, String namespace, ConfigurationVerdicts verdicts) {
+            Arguments arguments,
+            KubernetesClient client,
+            String namespace,
+            ConfigurationVerdicts verdicts,
+            ConfigSource<Service> configuration) {
         // A webhook-only controller never leads, so it would never become ready.
         boolean applies = arguments.get(ControllerFlags.WEBHOOK_MODE) != WebhookMode.ONLYWEBHOOK;
         return Optional.of(arguments.get(ControllerFlags.OBJECTS_CONFIGMAP))
@@ -217,7 +223,12 @@ public final class Controller implements AutoCloseable {
                         thread::after,
                         events,
                         health.condition("values", "not applied yet"),
-                        problems -> thread.execute(() -> verdicts.valuesValidated(problems))));
+                        problems -> thread.execute(() -> verdicts.valuesValidated(problems)),
+                        pools -> thread.execute(() -> configuration.expect(pools))));
+    }
+
+    private List<String> valuesObjects() {
+        return valuesReconciler.map(ValuesReconciler::objects).orElse(List.of());
     }
 
     /**

@@ -42,6 +42,7 @@ final class WebhookServer implements AutoCloseable {
      * @param namespace the controller's namespace
      * @param services the cached Services; called on the server's threads
      * @param nodes maps each node address to a node's name; called on the server's threads
+     * @param valuesObjects the objects that are kept in sync with the chart values, such as {@code IPAddressPool lan}
      * @throws UsageException if a {@code --tls-*} flag has an unknown value
      * @throws StartupException if the port cannot be opened or the certificate in {@code --cert-dir} cannot be read
      */
@@ -51,12 +52,13 @@ final class WebhookServer implements AutoCloseable {
             String namespace,
             Health health,
             Supplier<List<Service>> services,
-            Supplier<Map<IpAddress, String>> nodes)
+            Supplier<Map<IpAddress, String>> nodes,
+            Supplier<List<String>> valuesObjects)
             throws UsageException, StartupException {
         TlsSettings settings = TlsSettings.from(arguments);
-        Map<String, HttpHandler> handlers = new HashMap<>(
-                new AdmissionWebhooks(client, namespace, arguments.get(CommonFlags.LB_CLASS), services, nodes)
-                        .handlers());
+        Map<String, HttpHandler> handlers = new HashMap<>(new AdmissionWebhooks(
+                        client, namespace, arguments.get(CommonFlags.LB_CLASS), services, nodes, valuesObjects)
+                .handlers());
         handlers.put(ConversionWebhook.PATH, ConversionWebhook.handler());
         if (arguments.get(ControllerFlags.DISABLE_CERT_ROTATION)) {
             // The tool that provides the certificate must also maintain the CA bundles.

@@ -32,6 +32,19 @@ class AddressFaultsTest {
     }
 
     @Test
+    void aFixPointsToTheChartValuesOnlyIfTheyDefineThePool() {
+        web.addresses = List.of("198.18.0.254");
+        web.announcements = List.of();
+        cluster.reportProblem("b", false, "GatewayAddress", "198.18.0.254", "this IP is a gateway");
+        cluster.valuesObjects = List.of("L2Advertisement home");
+        assertFalse(cluster.run("/doctor").text().contains("values"));
+        cluster.valuesObjects = List.of("IPAddressPool home", "L2Advertisement home");
+        for (String path : List.of("/doctor", WHY)) {
+            cluster.run(path).assertHas(1, "To change IPAddressPool home, edit the chart values");
+        }
+    }
+
+    @Test
     void theOtherIpOfADualStackServiceStaysAnnounced() {
         web.addresses = List.of("198.18.0.1", "2001:db8::1");
         cluster.reportProblem("a", false, "GatewayAddress", "2001:db8::1", "this IP is a gateway");

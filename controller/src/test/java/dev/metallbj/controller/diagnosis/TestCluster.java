@@ -79,6 +79,7 @@ final class TestCluster implements StatusSource {
     OnDemandState.Polled polled = OnDemandState.Polled.NOTHING;
     Map<String, String> namespaceLabels = Map.of();
     IgnoredRequests ignored = IgnoredRequests.NONE;
+    List<String> valuesObjects = List.of();
     String poolError = "";
     Optional<Instant> apiUnreachableSince = Optional.empty();
     boolean isWatched = true;
@@ -353,6 +354,7 @@ final class TestCluster implements StatusSource {
                         new ImageArchitectures(List.of("amd64")),
                         readinessProblems,
                         "",
+                        valuesObjects,
                         poolError,
                         apiUnreachableSince),
                 nodes,

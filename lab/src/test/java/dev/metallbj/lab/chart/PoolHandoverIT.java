@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Moves a pool from the chart values to a manifest and back, as the installation guide describes. */
+/** Moves a pool from the chart values to a manifest and back, as the GitOps guide describes. */
 @Tag("chart")
 class PoolHandoverIT {
     private static final String IP = "192.0.2.15";
@@ -83,6 +83,7 @@ class PoolHandoverIT {
         assertEquals(uid, cluster.uids().get(POOL));
         applyManifest(tool, "192.0.2.10-192.0.2.30");
 
+        applyManifest(tool, "192.0.2.10-192.0.2.20");
         cluster.upgrade(Charts.CHART, WITH_POOL);
         await(() -> "the values have adopted the pool", PoolHandoverIT::isFromValues);
         if (tool.name().startsWith("HELM")) {

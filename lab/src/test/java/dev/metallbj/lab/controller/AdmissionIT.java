@@ -35,7 +35,7 @@ class AdmissionIT {
         cluster = ControllerCluster.start();
         client = HttpClient.newHttpClient();
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 10);
-        new AdmissionWebhooks(cluster.client(), SYSTEM, "", List::of, Map::of)
+        new AdmissionWebhooks(cluster.client(), SYSTEM, "", List::of, Map::of, List::of)
                 .handlers()
                 .forEach(server::createContext);
         server.start();

@@ -259,7 +259,7 @@ class CertificateRotationIT {
                     clock,
                     health.condition("webhooks", "no certificate yet"));
             Map<String, HttpHandler> handlers =
-                    new HashMap<>(new AdmissionWebhooks(client, SYSTEM, "", List::of, Map::of).handlers());
+                    new HashMap<>(new AdmissionWebhooks(client, SYSTEM, "", List::of, Map::of, List::of).handlers());
             handlers.put(ConversionWebhook.PATH, ConversionWebhook.handler());
             port = HttpPort.openForPosts(
                     Flag.of("webhook-port", ValueType.port(), 0, ""),

@@ -4,6 +4,7 @@ import static dev.metallbj.lab.controller.ControllerCluster.SYSTEM;
 import static dev.metallbj.lab.controller.ControllerCluster.annotated;
 import static dev.metallbj.lab.controller.ControllerCluster.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -16,6 +17,8 @@ import dev.metallbj.runtime.http.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,7 +26,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -32,6 +37,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes the chart values and their objects under a Service, with the real webhook. Its IP must never change. */
 @Tag("api")
@@ -60,6 +67,10 @@ class ValuesChangesIT {
                     "{name: third, addresses: [198.51.100.48/29]}, {name: c, addresses: [198.51.100.56/99]}",
                     ADVERTISEMENT),
             new Mistake("IPAddressPool d", RENAMED + ", {name: d, addresses: [198.51.100.56/29]}", ADVERTISEMENT),
+            new Mistake(
+                    "IPAddressPool g",
+                    "{name: g, addresses: [198.51.100.48/28], serviceAllocation: {priority: high}}",
+                    ADVERTISEMENT),
             new Mistake("L2Advertisement e", POOL, "{name: e, ipaddresspools: [third]}"),
             new Mistake("L2Advertisement f", POOL, "{name: f, " + BAD_SELECTOR + "}"),
             new Mistake(
@@ -106,9 +117,64 @@ class ValuesChangesIT {
                 "patch ipaddresspool third --type=merge -p '{\"spec\": {\"addresses\": [\"198.51.100.32/27\"]}}'",
                 "patch l2advertisement lan --type=merge -p '{\"spec\": {\"interfaces\": [\"eth9\"]}}'",
                 "delete l2advertisement lan")) {
-            runner.run("kubectl -n metallb-system " + command);
+            String output = runner.run("kubectl -n metallb-system " + command + " 2>&1");
+            // No webhook is registered for the deletion of an advertisement.
+            assertEquals(!command.startsWith("delete l2"), output.contains("comes from the chart values"), output);
             await("undone: " + command, () -> specs().equals(working));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCopyStaysAndIsAdoptedOnlyByAnIdenticalEntry(boolean withManagedFields) {
+        runner.run("kubectl -n metallb-system get ipaddresspool third -o yaml --show-managed-fields="
+                + withManagedFields + " | sed 's/third/copy/; s/198.51.100/203.0.113/' | kubectl create -f -");
+        Map<String, String> before = versions();
+        assertTrue(before.containsKey("IPAddressPool copy"));
+        String copy = ", {name: copy, addresses: [203.0.113.48/28]}";
+        applyValues(POOL + copy.replace("/28", "/29"), ADVERTISEMENT);
+        awaitError(error -> error.contains("IPAddressPool copy") && error.contains("not created from the values"));
+        applyValues(POOL, ADVERTISEMENT);
+        awaitError(String::isEmpty);
+        assertEquals(before, versions());
+
+        applyValues(POOL + copy, ADVERTISEMENT);
+        await("the copy is adopted", () -> managers("copy").contains("metallb-values Apply"));
+    }
+
+    /** MetalLB's chart ignores these values, so they can differ from the objects that a migration finds. */
+    @Test
+    void leftoverValuesChangeNoExistingObject() {
+        cluster.stopController();
+        runner.run("kubectl delete validatingwebhookconfigurations --all");
+        runner.run("kubectl -n metallb-system delete ipaddresspools,l2advertisements --all");
+        cluster.server().manifests().applyText("""
+                {apiVersion: metallb.io/v1beta1, kind: IPAddressPool, metadata: {name: third, labels: {zone: a}},
+                 spec: {addresses: [198.51.100.48/28]}}
+                ---
+                {apiVersion: metallb.io/v1beta1, kind: L2Advertisement, metadata: {name: lan}, spec: {ipAddressPools: [third]}}
+                """, SYSTEM, Map.of());
+        registration.create(webhookPort);
+        Map<String, String> before = versions();
+        for (Mistake leftover : List.of(
+                new Mistake(
+                        "IPAddressPool third", "{name: third, addresses: [192.0.2.240-192.0.2.250]}", ADVERTISEMENT),
+                new Mistake("IPAddressPool renamed", RENAMED, ADVERTISEMENT),
+                new Mistake("IPAddressPool third", POOL.replace("}", ", protocol: layer2}"), ADVERTISEMENT),
+                new Mistake("L2Advertisement lan", POOL, "{name: lan, interfaces: [eth9]}"),
+                new Mistake("IPAddressPool third", POOL.replace("}", ", labels: {zone: b}}"), ADVERTISEMENT))) {
+            cluster.stopController();
+            applyValues(leftover.pools(), leftover.advertisements());
+            startController();
+            awaitError(error -> error.startsWith(leftover.object()) && !error.contains("failed calling webhook"));
+            awaitDoctor(leftover.object() + ":");
+            assertEquals(before, versions(), leftover::toString);
+            assertFalse(managers("third").contains("metallb-values"));
+        }
+        // The other tests expect objects without a manifest.
+        applyValues(POOL, ADVERTISEMENT);
+        awaitError(String::isEmpty);
+        runner.run("kubectl -n metallb-system delete ipaddresspools,l2advertisements --all --wait=false");
     }
 
     @Test
@@ -133,7 +199,6 @@ class ValuesChangesIT {
     }
 
     @Test
-    @Tag("slow")
     void noMistakeChangesAWorkingObject() {
         assertMistakesChangeNothing();
     }
@@ -198,9 +263,101 @@ class ValuesChangesIT {
                 ADVERTISEMENT);
         awaitError(error -> error.contains("IPAddressPool reserved") && error.contains("the name is reserved"));
         assertEquals(working, specs());
+        assertTrue(managers("third").contains("metallb-values Apply"));
         Map<String, String> restored = versions();
         Await.pause(GRACE_PERIOD.plusSeconds(1));
         assertEquals(restored, versions());
+    }
+
+    /** A policy webhook passes dry runs, and times out for every new pool, including the one that the undo creates. */
+    @Test
+    void aRenameThatCanBeNeitherFinishedNorUndoneLosesNoIp() throws IOException {
+        assumeTrue(
+                cluster.client().supports("admissionregistration.k8s.io/v1", "ValidatingAdmissionPolicy"),
+                "matchConditions are stable since Kubernetes 1.30");
+        try (ServerSocket silent = listenSilently()) {
+            registerPolicies(
+                    silent, 1, "timeoutSeconds: 1, matchConditions: [{name: real, expression: '!request.dryRun'}]");
+            await(
+                    "the policy is in effect",
+                    () -> createInvalidPool("probe", "none").contains("policy0.example.com"));
+            applyValues(RENAMED, ADVERTISEMENT);
+            awaitError(error -> error.contains("IPAddressPool renamed") && error.contains("policy0.example.com"));
+            cluster.stopController();
+            startController();
+            Await.pause(GRACE_PERIOD.plusSeconds(1));
+            assertEquals(Set.of("L2Advertisement lan"), specs().keySet());
+            assertEquals(List.of(IP), cluster.ips("default", "web"));
+        } finally {
+            runner.run("kubectl delete mutatingwebhookconfiguration policy");
+        }
+        awaitSlowly(() -> cluster.poolOf("default", "web").equals("renamed"));
+    }
+
+    /** Mutating webhooks run one after another, so these four outlast the API server's own timeout. */
+    @Test
+    @Tag("slow")
+    void aTimeoutIsReportedWithItsLikelyCause() throws IOException {
+        try (ServerSocket silent = listenSilently()) {
+            registerPolicies(silent, 4, "failurePolicy: Ignore");
+            applyValues(RENAMED, ADVERTISEMENT);
+            awaitSlowly(() -> cluster.errorSummary().contains("IPAddressPool renamed"));
+            awaitDoctor("admission webhook is a likely cause");
+            assertEquals(working, specs());
+        } finally {
+            runner.run("kubectl delete mutatingwebhookconfiguration policy");
+        }
+    }
+
+    /** Each request takes the webhook's 10 s, as behind a firewall that drops packets. */
+    @Test
+    void aPoolIsCreatedWhileTheWebhookPortIsBlocked() throws IOException {
+        try (ServerSocket silent = listenSilently()) {
+            var configuration = registration.get();
+            var webhook = configuration.getWebhooks().getFirst();
+            webhook.setFailurePolicy("Ignore");
+            webhook.getClientConfig().getService().setPort(silent.getLocalPort());
+            webhook.getRules().getFirst().setOperations(List.of("CREATE"));
+            cluster.client().resource(configuration).unlock().update();
+            applyValues(POOL + ", {name: more, addresses: [203.0.113.0/28]}", ADVERTISEMENT);
+            awaitSlowly(() -> specs().containsKey("IPAddressPool more"));
+            silent.setSoTimeout(1);
+            silent.accept().close(); // Fails unless the API server has tried this port.
+        } finally {
+            registration.create(webhookPort);
+            registration.awaitValidation();
+        }
+    }
+
+    private static ServerSocket listenSilently() throws IOException {
+        return new ServerSocket(0, 100, InetAddress.getLoopbackAddress());
+    }
+
+    /** Registers webhooks for the creation of pools. */
+    private void registerPolicies(ServerSocket server, int count, String settings) {
+        StringBuilder manifest = new StringBuilder("""
+                apiVersion: admissionregistration.k8s.io/v1
+                kind: MutatingWebhookConfiguration
+                metadata: {name: policy}
+                webhooks:
+                """);
+        for (int i = 0; i < count; i++) {
+            manifest.append("""
+                    - {name: policy%d.example.com, clientConfig: {url: 'https://127.0.0.1:%d'}, %s,
+                       admissionReviewVersions: [v1], sideEffects: None,
+                       rules: [{apiGroups: [metallb.io], apiVersions: ['*'], operations: [CREATE], resources: [ipaddresspools]}]}
+                    """.formatted(i, server.getLocalPort(), settings));
+        }
+        cluster.server().manifests().applyText(manifest.toString(), SYSTEM, Map.of());
+    }
+
+    private void awaitSlowly(BooleanSupplier condition) {
+        assertTrue(Await.until(Duration.ofSeconds(60), condition), cluster::errorSummary);
+    }
+
+    private String managers(String pool) {
+        return runner.run("kubectl -n metallb-system get ipaddresspool " + pool
+                + " -o jsonpath='{range .metadata.managedFields[*]}{.manager} {.operation},{end}'");
     }
 
     private void assertMistakesChangeNothing() {

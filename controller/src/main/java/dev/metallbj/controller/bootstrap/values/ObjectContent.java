@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.metallbj.config.ConfigProblem;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpRange;
+import dev.metallbj.config.Pool;
 import dev.metallbj.crd.ConfigParser;
 import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.crd.L2Advertisement;
@@ -111,7 +112,7 @@ record ObjectContent(
 
     /** Returns whether replacing the previous version with this one can neither take an IP nor stop an announcement. */
     boolean onlyExtends(ObjectContent previous) {
-        if (!userLabels().equals(previous.userLabels())) {
+        if (!labels.equals(previous.labels)) {
             return false;
         }
         if (spec instanceof IPAddressPool.Spec now && previous.spec instanceof IPAddressPool.Spec before) {
@@ -122,9 +123,15 @@ record ObjectContent(
         return spec.equals(previous.spec);
     }
 
-    private Map<String, String> userLabels() {
-        Map<String, String> own = new HashMap<>(labels);
-        own.remove(ValuesDocument.LABEL);
-        return own;
+    /** Returns whether this has the spec and all labels of an existing object. Advertisements select pools by label. */
+    boolean matches(ObjectContent existing) {
+        return spec.equals(existing.spec) && labels.entrySet().containsAll(existing.labels.entrySet());
+    }
+
+    /** Returns the parsed form if this is a valid pool. */
+    Optional<Pool> toPool() {
+        return spec instanceof IPAddressPool.Spec pool && parse(name, pool) instanceof ParsedConfig.Valid valid
+                ? valid.config().pool(name.name())
+                : Optional.empty();
     }
 }

@@ -21,8 +21,8 @@ import java.util.Map;
  * Reads and writes the objects from the chart values. Each method sends one request on the calling thread, and throws
  * {@link KubernetesClientException} if it is rejected or fails.
  *
- * <p>Objects are written with a forced server-side apply, so the values take over an object that a user created
- * manually. Field validation is strict, because a misspelt field would otherwise be dropped silently.
+ * <p>Objects are written with server-side apply. Field validation is strict, because a misspelt field would otherwise
+ * be dropped silently.
  */
 final class ObjectsApi {
 
@@ -65,7 +65,7 @@ final class ObjectsApi {
 
     /** Applies an object in a dry run. Returns the object with the resulting metadata and exactly the desired spec. */
     ObjectContent dryRun(KubernetesClient client, DesiredObject desired) {
-        PatchContext dryRun = applyOptions().withDryRun(List.of("All")).build();
+        PatchContext dryRun = applyOptions(true).withDryRun(List.of("All")).build();
         JsonNode result = toJson(client, resource(client, desired.name()).patch(dryRun, desired.json()));
         return ObjectContent.of(
                 desired.name(), result.path("metadata"), parse(desired.json()).path("spec"));
@@ -76,9 +76,13 @@ final class ObjectsApi {
         return contentOf(desired.name(), parse(desired.json()));
     }
 
-    /** Applies an object and returns the result, which still has the fields that other managers have added. */
-    ObjectContent apply(KubernetesClient client, DesiredObject desired) {
-        var result = resource(client, desired.name()).patch(applyOptions().build(), desired.json());
+    /**
+     * Applies an object and returns the result, which still has the fields that other managers have added.
+     *
+     * @param force whether to overwrite the values of other managers, instead of failing with a conflict
+     */
+    ObjectContent apply(KubernetesClient client, DesiredObject desired, boolean force) {
+        var result = resource(client, desired.name()).patch(applyOptions(force).build(), desired.json());
         return contentOf(desired.name(), toJson(client, result));
     }
 
@@ -96,7 +100,7 @@ final class ObjectsApi {
         JsonNode source = parse(json);
         ArrayNode patch = MAPPER.createArrayNode();
         for (String field : fields) {
-            JsonNode value = source.at(field).isObject() ? source.at(field) : MAPPER.createObjectNode();
+            JsonNode value = source.at(field).isContainerNode() ? source.at(field) : MAPPER.createObjectNode();
             patch.addObject().put("op", "add").put("path", field).set("value", value);
         }
         resource(client, name).patch(options(PatchType.JSON).build(), patch.toString());
@@ -130,21 +134,26 @@ final class ObjectsApi {
         resource(client, name).delete();
     }
 
-    /** Creates a deleted object again, with its previous field managers. */
+    /** Creates a deleted object again. The values then own all its fields. */
     void recreate(KubernetesClient client, StoredObject deleted) {
         JsonNode object = parse(deleted.json());
         object.withObjectProperty("metadata").remove(List.of("uid", "resourceVersion"));
-        client.raw(path(deleted.name().kind()), "POST", object.toString());
+        client.raw(path(deleted.name().kind()) + "?fieldManager=" + FIELD_MANAGER, "POST", object.toString());
+    }
+
+    /** Gives a recreated object its previous field managers, which show whether a manifest defines it. */
+    void restoreManagers(KubernetesClient client, StoredObject deleted) {
+        replace(client, deleted.name(), deleted.json(), List.of("/metadata/managedFields"));
     }
 
     private static PatchContext.Builder options(PatchType type) {
         return new PatchContext.Builder().withPatchType(type).withFieldManager(FIELD_MANAGER);
     }
 
-    private static PatchContext.Builder applyOptions() {
+    private static PatchContext.Builder applyOptions(boolean force) {
         return options(PatchType.SERVER_SIDE_APPLY)
                 .withFieldValidation("Strict")
-                .withForce(true);
+                .withForce(force);
     }
 
     /** Addresses an object through a stub. With only a name, the client would send a get, which the role denies. */

@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
 /**
  * The changes that make the cluster match the chart values, in the order in which they are made. Pure.
  *
+ * <p>The plan changes or deletes only managed objects. It adopts another object only if that matches its entry.
+ *
  * <p>The objects of the values depend on each other: one can replace another, take over its addresses or refer to it.
  * So while any object is rejected, the plan has only additions. The plan validates the objects itself, because the API
  * server accepts invalid ones while the webhook is unreachable.
@@ -20,7 +22,7 @@ import java.util.stream.Collectors;
  * @param additions the writes that can neither take an IP nor stop an announcement
  * @param displaced the pools to delete because other pools take over some of their addresses. That includes a pool that
  *     stays in the values, because Services keep the IPs of a deleted pool for a while, but not those of a shrunk one.
- * @param changes the other writes
+ * @param changes the other writes, including adoptions
  * @param obsolete the objects to delete because they are no longer in the values
  * @param released the objects that are no longer in the values, but stay because a manifest defines them too
  */
@@ -31,6 +33,9 @@ record ObjectsPlan(
         List<Candidate> changes,
         List<StoredObject> obsolete,
         List<StoredObject> released) {
+
+    private static final String NOT_MANAGED = "an object of this name exists with another spec or other labels, and was"
+            + " not created from the values; remove the entry, or make it identical to that object";
 
     /**
      * An object from the values that has passed its dry run.
@@ -51,10 +56,9 @@ record ObjectsPlan(
      * @param stored all pools and advertisements in the namespace
      */
     static ObjectsPlan of(List<Candidate> candidates, List<Rejection> rejected, List<StoredObject> stored) {
-        Map<ValuesObjectName, ObjectContent> current = new HashMap<>();
-        stored.forEach(object -> current.put(object.name(), object.content()));
-        Map<ValuesObjectName, StoredObject> notInValues = new HashMap<>();
-        stored.forEach(object -> notInValues.put(object.name(), object));
+        Map<ValuesObjectName, StoredObject> current = new HashMap<>();
+        stored.forEach(object -> current.put(object.name(), object));
+        Map<ValuesObjectName, StoredObject> notInValues = new HashMap<>(current);
         candidates.forEach(candidate -> notInValues.remove(candidate.name()));
         rejected.forEach(rejection -> notInValues.remove(rejection.name()));
 
@@ -65,14 +69,14 @@ record ObjectsPlan(
         List<StoredObject> released = new ArrayList<>();
         List<ObjectContent> staying = new ArrayList<>();
         for (StoredObject object : sortForDeletion(List.copyOf(notInValues.values()))) {
-            boolean wasInValues = object.isLabelled() && (object.isAppliedFromValues() || !object.isInManifest());
             // A manifest does not keep a pool that the values rename or split, because both cannot exist.
-            if (wasInValues && (!object.isInManifest() || object.content().isCoveredBy(newRanges))) {
+            if (object.isManaged()
+                    && (!object.isInManifest() || object.content().isCoveredBy(newRanges))) {
                 obsolete.add(object);
                 continue;
             }
             staying.add(object.content());
-            if (wasInValues) {
+            if (object.isManaged()) {
                 released.add(object);
             }
         }
@@ -81,9 +85,10 @@ record ObjectsPlan(
         List<DesiredObject> additions = new ArrayList<>();
         List<Candidate> changes = new ArrayList<>();
         for (Candidate candidate : validate(candidates, current, staying, rejections)) {
-            ObjectContent previous = current.get(candidate.name());
-            if ((previous == null || candidate.content().onlyExtends(previous))
-                    && current.values().stream().noneMatch(candidate.content()::overlaps)) {
+            StoredObject previous = current.get(candidate.name());
+            if ((previous == null
+                            || (previous.isManaged() && candidate.content().onlyExtends(previous.content())))
+                    && stored.stream().map(StoredObject::content).noneMatch(candidate.content()::overlaps)) {
                 additions.add(candidate.object());
             } else {
                 changes.add(candidate);
@@ -120,22 +125,29 @@ record ObjectsPlan(
     }
 
     /**
-     * Returns the valid candidates that differ from the stored objects, and adds the invalid ones to the rejections. An
+     * Returns the valid candidates that need a write, and adds the invalid ones to the rejections. An
      * overlap is attributed to a pool that changes, and not to one that already works.
      */
     private static List<Candidate> validate(
             List<Candidate> candidates,
-            Map<ValuesObjectName, ObjectContent> current,
+            Map<ValuesObjectName, StoredObject> current,
             List<ObjectContent> staying,
             List<Rejection> rejections) {
         List<ObjectContent> accepted = new ArrayList<>(staying);
         List<Candidate> changed = new ArrayList<>();
         for (Candidate candidate : candidates) {
             ObjectContent content = candidate.content();
+            StoredObject existing = current.get(content.name());
             if (!content.problems().isEmpty()) {
                 String problem = content.problems().getFirst().toString();
                 rejections.add(new Rejection(content.name(), problem.replace(content.name() + ": ", "")));
-            } else if (content.equals(current.get(content.name()))) {
+            } else if (existing != null && !existing.isManaged()) {
+                if (content.matches(existing.content())) {
+                    changed.addFirst(candidate);
+                } else {
+                    rejections.add(new Rejection(content.name(), NOT_MANAGED));
+                }
+            } else if (existing != null && content.equals(existing.content())) {
                 accepted.add(content);
             } else {
                 changed.add(candidate);

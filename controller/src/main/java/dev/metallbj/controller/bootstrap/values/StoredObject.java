@@ -7,10 +7,11 @@ import java.util.List;
  * A pool or advertisement in the cluster, and the tools that manage it. Pure.
  *
  * @param json the complete object, including its managed fields
- * @param isAppliedFromValues whether the values own some of its fields
+ * @param isManaged whether the controller has created or adopted it. The label alone proves nothing, because a copy has
+ *     it too, but the API server gives all fields of a new object to its creator.
  * @param isInManifest whether another tool has applied a manifest of it
  */
-record StoredObject(ObjectContent content, String json, boolean isAppliedFromValues, boolean isInManifest) {
+record StoredObject(ObjectContent content, String json, boolean isManaged, boolean isInManifest) {
 
     /** The fields that mark an object of a tool that does not use server-side apply: kubectl, Helm 3 and Argo CD. */
     private static final List<String> MANIFEST_FIELDS = List.of(
@@ -36,15 +37,11 @@ record StoredObject(ObjectContent content, String json, boolean isAppliedFromVal
         }
         ValuesObjectName name = new ValuesObjectName(kind, metadata.path("name").asText());
         ObjectContent content = ObjectContent.of(name, metadata, object.path("spec"));
-        return new StoredObject(content, object.toString(), isAppliedFromValues, isInManifest);
+        boolean isLabelled = "true".equals(content.labels().get(ValuesDocument.LABEL));
+        return new StoredObject(content, object.toString(), isLabelled && isAppliedFromValues, isInManifest);
     }
 
     ValuesObjectName name() {
         return content.name();
-    }
-
-    /** Returns whether the object has the label {@link ValuesDocument#LABEL}. */
-    boolean isLabelled() {
-        return "true".equals(content.labels().get(ValuesDocument.LABEL));
     }
 }

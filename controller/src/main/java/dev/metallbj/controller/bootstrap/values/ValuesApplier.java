@@ -27,10 +27,13 @@ final class ValuesApplier {
 
     private final ObjectsApi api;
     private final WritePermission permit;
+    private final List<StoredObject> stored;
 
-    ValuesApplier(ObjectsApi api, WritePermission permit) {
+    /** @param stored the objects from which the plan was computed */
+    ValuesApplier(ObjectsApi api, WritePermission permit, List<StoredObject> stored) {
         this.api = api;
         this.permit = permit;
+        this.stored = stored;
     }
 
     /** Applies objects that do not depend on each other. It continues after a rejection. */
@@ -43,33 +46,35 @@ final class ValuesApplier {
     }
 
     /**
-     * Deletes the displaced pools and applies the changes. If a write is rejected, the earlier ones are undone. The dry
-     * run cannot rule that out, because the denial of an overlap hides the verdicts of other admission plugins.
-     *
-     * @param stored the objects from which the plan was computed
+     * Deletes the displaced pools and applies the changes. If a write fails, the earlier ones are undone. The dry run
+     * cannot rule out a rejection, because the denial of an overlap hides the verdicts of other admission plugins.
      */
-    List<Rejection> change(ObjectsPlan plan, List<StoredObject> stored) throws RetryException {
+    List<Rejection> change(ObjectsPlan plan) throws RetryException {
         Deque<Consumer<KubernetesClient>> undo = new ArrayDeque<>();
-        for (StoredObject pool : plan.displaced()) {
-            Optional<Rejection> rejection = delete(pool, "deleted a pool whose addresses move to other pools");
-            if (rejection.isPresent()) {
-                return undo(undo, rejection.get());
+        try {
+            for (StoredObject pool : plan.displaced()) {
+                Optional<Rejection> rejection = delete(pool, "deleted a pool whose addresses move to other pools");
+                if (rejection.isPresent()) {
+                    return List.of(rejection.get());
+                }
+                undo.push(client -> api.restoreManagers(client, pool));
+                undo.push(client -> api.recreate(client, pool));
             }
-            undo.push(client -> api.recreate(client, pool));
-        }
-        for (Candidate change : plan.changes()) {
-            Optional<Rejection> rejection = apply(change.object());
-            if (rejection.isPresent()) {
-                return undo(undo, rejection.get());
+            for (Candidate change : plan.changes()) {
+                Optional<Rejection> rejection = apply(change.object());
+                if (rejection.isPresent()) {
+                    return List.of(rejection.get());
+                }
+                Optional<StoredObject> previous =
+                        find(change.name()).filter(object -> !plan.displaced().contains(object));
+                undo.push(client -> previous.ifPresentOrElse(
+                        object -> api.revert(client, object), () -> api.delete(client, change.name())));
             }
-            Optional<StoredObject> previous = stored.stream()
-                    .filter(object -> object.name().equals(change.name()))
-                    .filter(object -> !plan.displaced().contains(object))
-                    .findFirst();
-            undo.push(client -> previous.ifPresentOrElse(
-                    object -> api.revert(client, object), () -> api.delete(client, change.name())));
+            undo.clear();
+            return List.of();
+        } finally {
+            undo(undo);
         }
-        return List.of();
     }
 
     /** Deletes or releases the objects that are no longer in the values. */
@@ -91,10 +96,16 @@ final class ValuesApplier {
         return rejections;
     }
 
+    private Optional<StoredObject> find(ValuesObjectName name) {
+        return stored.stream().filter(object -> object.name().equals(name)).findFirst();
+    }
+
     private Optional<Rejection> apply(DesiredObject object) throws RetryException {
+        // A new object must not overwrite one that a user has created since the list.
+        boolean force = find(object.name()).isPresent();
         try {
             ObjectContent result =
-                    permit.write(client -> api.apply(client, object)).orElseThrow(ValuesApplier::notPermitted);
+                    permit.write(client -> api.apply(client, object, force)).orElseThrow(ValuesApplier::notPermitted);
             if (!result.spec().equals(ObjectsApi.contentOf(object).spec())) {
                 send(client -> api.replaceSpec(client, object));
             }
@@ -116,18 +127,16 @@ final class ValuesApplier {
         return rejection;
     }
 
-    private List<Rejection> undo(Deque<Consumer<KubernetesClient>> requests, Rejection cause) throws RetryException {
+    private void undo(Deque<Consumer<KubernetesClient>> requests) throws RetryException {
         for (Consumer<KubernetesClient> request : requests) {
             try {
                 send(request);
             } catch (KubernetesClientException e) {
                 LOG.atError()
-                        .addKeyValue("object", cause.name().toString())
-                        .addKeyValue("cause", Causes.line(e))
-                        .log("cannot restore what a rejected object of the chart values was to replace");
+                        .addKeyValue("cause", Causes.ofWrite(e))
+                        .log("cannot undo a failed change of the chart values");
             }
         }
-        return List.of(cause);
     }
 
     private Optional<Rejection> write(ValuesObjectName name, Consumer<KubernetesClient> request) throws RetryException {

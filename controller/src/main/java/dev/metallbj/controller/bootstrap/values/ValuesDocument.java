@@ -16,7 +16,7 @@ final class ValuesDocument {
 
     static final String KEY = "objects.json";
 
-    /** Marks the objects that were applied from the values. Only these are ever pruned. */
+    /** Marks the objects that were applied from the values. */
     static final String LABEL = "metallb.io/from-values";
 
     private static final ObjectMapper MAPPER = new ObjectMapper();

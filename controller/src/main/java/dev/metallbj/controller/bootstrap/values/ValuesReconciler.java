@@ -3,6 +3,7 @@ package dev.metallbj.controller.bootstrap.values;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.metallbj.config.ConfigProblem;
+import dev.metallbj.config.Pool;
 import dev.metallbj.controller.leader.Leadership;
 import dev.metallbj.controller.leader.Term;
 import dev.metallbj.controller.operator.NamedObjectReconciler;
@@ -41,15 +42,14 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The controller becomes ready when all objects exist, so a user who waits for the installation finds them. Until
  * then, a standby creates the missing objects itself: in a rolling update, the leader is the old Pod, which may not
- * watch the ConfigMap and is terminated only after the new Pod is ready. A rejected object blocks readiness only if no
- * earlier values are in effect, so a restart does not change it.
+ * watch the ConfigMap and is terminated only after the new Pod is ready. A rejected object blocks readiness only in a
+ * new installation, so that neither a restart nor a migration depends on it.
  */
 public final class ValuesReconciler extends NamedObjectReconciler<ConfigMap> implements Leadership.Listener {
 
     private static final Logger LOG = LoggerFactory.getLogger(ValuesReconciler.class);
 
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(20));
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
     /** How long to wait before pools are deleted again for a change that had to be undone. */
     private static final Duration UNDONE_CHANGE_RETRY_INTERVAL = Duration.ofMinutes(5);
@@ -63,19 +63,21 @@ public final class ValuesReconciler extends NamedObjectReconciler<ConfigMap> imp
     private final EventRecorder events;
     private final Health.Condition ready;
     private final Consumer<List<ConfigProblem>> problemListener;
+    private final Consumer<List<Pool>> poolListener;
     private final RetryLog retryLog;
     private volatile Optional<Term> term = Optional.empty();
     private volatile String error = "";
+    private volatile List<String> objects = List.of();
     private Readiness readiness = Readiness.STARTING;
     private Optional<UndoneChange> undone = Optional.empty();
 
     private enum Readiness {
         /** The objects have not been listed yet. */
         STARTING,
-        /** No object from the values existed at startup, so all must be accepted. */
-        FIRST_VALUES,
-        /** Objects from earlier values existed at startup, so one reconciliation is enough. */
-        EARLIER_VALUES,
+        /** No pool or advertisement existed at startup, so all entries must be accepted. */
+        UNCONFIGURED,
+        /** Pools or advertisements existed at startup, so one reconciliation is enough. */
+        CONFIGURED,
         READY
     }
 
@@ -93,6 +95,7 @@ public final class ValuesReconciler extends NamedObjectReconciler<ConfigMap> imp
      * @param timer runs a task after a delay
      * @param ready the readiness condition, which is met once the objects exist
      * @param problemListener receives the rejected objects whenever they change, and must not block
+     * @param poolListener receives the pools that the values define before any is written, and must not block
      */
     public ValuesReconciler(
             KubernetesClient client,
@@ -100,17 +103,19 @@ public final class ValuesReconciler extends NamedObjectReconciler<ConfigMap> imp
             BiConsumer<Duration, Runnable> timer,
             EventRecorder events,
             Health.Condition ready,
-            Consumer<List<ConfigProblem>> problemListener) {
+            Consumer<List<ConfigProblem>> problemListener,
+            Consumer<List<Pool>> poolListener) {
         super("values-objects", client, new ConfigMap(), configMap, BACKOFF);
         this.namespace = configMap.getNamespace().orElseThrow();
         this.name = configMap.getName();
-        this.requests = new BoundedRequests(client, REQUEST_TIMEOUT);
+        this.requests = new BoundedRequests(client, Term.WRITE_TIMEOUT);
         this.api = new ObjectsApi(namespace);
         this.planner = new ValuesPlanner(requests, api);
         this.drift = new DriftWatch(client, namespace, timer, this::trigger);
         this.events = events;
         this.ready = ready;
         this.problemListener = problemListener;
+        this.poolListener = poolListener;
         this.retryLog = new RetryLog(
                 LOG,
                 "configMap",
@@ -121,6 +126,11 @@ public final class ValuesReconciler extends NamedObjectReconciler<ConfigMap> imp
     /** Returns the rejected objects with their causes, or an empty string if there are none. Any thread. */
     public String error() {
         return error;
+    }
+
+    /** Returns the objects that are kept in sync with the values, such as {@code IPAddressPool lan}. Any thread. */
+    public List<String> objects() {
+        return objects;
     }
 
     @Override
@@ -148,6 +158,7 @@ public final class ValuesReconciler extends NamedObjectReconciler<ConfigMap> imp
             apply(desired, map);
         } catch (ValuesDocument.InvalidDocumentException e) {
             // No retry is needed. Only a change to the ConfigMap can help, and that triggers a reconciliation.
+            publishScope(ValuesScope.EMPTY);
             publish(List.of());
             warn("ConfigMap " + name + ": " + e.getMessage());
         }
@@ -173,10 +184,10 @@ public final class ValuesReconciler extends NamedObjectReconciler<ConfigMap> imp
     private void apply(List<DesiredObject> desired, ConfigMap map) throws RetryException {
         List<StoredObject> stored = planner.list();
         if (readiness == Readiness.STARTING) {
-            boolean hasEarlierValues = stored.stream().anyMatch(StoredObject::isLabelled);
-            readiness = hasEarlierValues ? Readiness.EARLIER_VALUES : Readiness.FIRST_VALUES;
+            readiness = stored.isEmpty() ? Readiness.UNCONFIGURED : Readiness.CONFIGURED;
             drift.start(); // The list has shown that the CRDs are served.
         }
+        publishScope(ValuesScope.of(desired, stored));
         ObjectsPlan plan = planner.plan(desired, stored);
         Optional<Term> leading = term;
         List<Rejection> rejections = new ArrayList<>(plan.rejections());
@@ -184,10 +195,10 @@ public final class ValuesReconciler extends NamedObjectReconciler<ConfigMap> imp
             if (plan.hasWrites()) {
                 drift.recordWrite(map.getMetadata().getResourceVersion());
             }
-            ValuesApplier applier = new ValuesApplier(api, leading.get());
+            ValuesApplier applier = new ValuesApplier(api, leading.get(), stored);
             rejections.addAll(applier.add(plan.additions()));
             if (rejections.isEmpty()) {
-                rejections.addAll(change(applier, plan, desired, stored));
+                rejections.addAll(change(applier, plan, desired));
             }
             if (rejections.isEmpty()) {
                 rejections.addAll(applier.prune(plan));
@@ -196,11 +207,12 @@ public final class ValuesReconciler extends NamedObjectReconciler<ConfigMap> imp
             rejections.addAll(createMissing(plan, stored));
         }
         publish(rejections);
-        if (rejections.isEmpty() || readiness == Readiness.EARLIER_VALUES) {
+        if (rejections.isEmpty() || readiness == Readiness.CONFIGURED) {
             readiness = Readiness.READY;
             ready.holds();
         }
         if (rejections.isEmpty()) {
+            publishScope(ValuesScope.of(desired, List.of())); // The leader adopts every other object of these names.
             retryLog.reset();
             return;
         }
@@ -214,13 +226,12 @@ public final class ValuesReconciler extends NamedObjectReconciler<ConfigMap> imp
         throw new RetryException(error);
     }
 
-    private List<Rejection> change(
-            ValuesApplier applier, ObjectsPlan plan, List<DesiredObject> desired, List<StoredObject> stored)
+    private List<Rejection> change(ValuesApplier applier, ObjectsPlan plan, List<DesiredObject> desired)
             throws RetryException {
         if (!plan.displaced().isEmpty() && undone.isPresent() && undone.get().blocks(desired)) {
             return undone.get().rejections();
         }
-        List<Rejection> rejections = applier.change(plan, stored);
+        List<Rejection> rejections = applier.change(plan);
         undone = rejections.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new UndoneChange(desired, rejections, System.nanoTime()));
@@ -239,7 +250,12 @@ public final class ValuesReconciler extends NamedObjectReconciler<ConfigMap> imp
                 return Optional.of(requests.send(request));
             }
         };
-        return new ValuesApplier(api, always).add(missing);
+        return new ValuesApplier(api, always, stored).add(missing);
+    }
+
+    private void publishScope(ValuesScope scope) {
+        objects = scope.objects();
+        poolListener.accept(scope.pools());
     }
 
     private void publish(List<Rejection> rejections) {

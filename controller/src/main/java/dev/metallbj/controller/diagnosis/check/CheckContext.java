@@ -66,7 +66,7 @@ final class CheckContext {
     }
 
     void add(Cause cause) {
-        builder(cause);
+        builder(ValuesAdvice.addTo(cause, snapshot));
     }
 
     /** Adds a cause that concerns several nodes, so that each of them shows it. */

@@ -89,7 +89,9 @@ final class InstallationChecks {
             String text = "The chart values are not fully applied, and the existing objects stay in effect: " + error;
             context.add(Cause.error(ProblemCode.CONFIGURATION, text)
                     .groupedBy("values")
-                    .fix("correct the named entry of ipAddressPools or l2Advertisements, and upgrade the release"));
+                    .fix(
+                            "correct or remove the named entry of ipAddressPools or l2Advertisements, and upgrade the release."
+                                    + " After a timeout, check the cluster's admission webhooks instead"));
         }
     }
 

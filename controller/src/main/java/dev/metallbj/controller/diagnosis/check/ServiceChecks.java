@@ -122,7 +122,7 @@ final class ServiceChecks {
             causes.removeIf(other -> other.id().equals(cause.id()));
             causes.addFirst(cause);
         });
-        causes.replaceAll(cause -> interned.computeIfAbsent(cause, same -> same));
+        causes.replaceAll(cause -> interned.computeIfAbsent(cause, same -> ValuesAdvice.addTo(same, context.snapshot)));
         return new ServiceStatus(
                 service, state, announcement, routes, unannounced, List.copyOf(causes), reason.isPresent());
     }

@@ -8,6 +8,7 @@ import dev.metallbj.controller.service.watch.NodeAddresses;
 import dev.metallbj.runtime.http.Health;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -22,5 +23,6 @@ public record ControllerCaches(
         SpeakerWatch speakers,
         ConfigSource<Service> pools,
         Supplier<String> valuesError,
+        Supplier<List<String>> valuesObjects,
         Health health,
         Supplier<Optional<Instant>> apiUnreachableSince) {}

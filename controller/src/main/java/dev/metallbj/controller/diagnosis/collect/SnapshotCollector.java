@@ -60,6 +60,7 @@ public final class SnapshotCollector {
                 + caches.services().rejectedWrites().size()
                 + caches.pools().changes()
                 + caches.valuesError().get().hashCode()
+                + caches.valuesObjects().get().hashCode()
                 + caches.nodes().changes()
                 + caches.speakers().changes()
                 + caches.speakers().states().changes()
@@ -86,6 +87,7 @@ public final class SnapshotCollector {
                 caches.architectures(),
                 caches.health().readinessFailures(),
                 caches.valuesError().get(),
+                caches.valuesObjects().get(),
                 caches.pools().error(),
                 caches.apiUnreachableSince().get());
         return new ClusterSnapshot(

@@ -47,6 +47,7 @@ public record ClusterSnapshot(
      *
      * @param readinessProblems why the controller is not ready
      * @param valuesError the objects in the chart values that were rejected, and why; empty if there are none
+     * @param valuesObjects the objects that are kept in sync with the chart values, such as {@code IPAddressPool lan}
      * @param poolError why the latest pools were rejected; empty if they are valid
      * @param apiUnreachableSince present while the controller cannot reach the API server
      */
@@ -58,6 +59,7 @@ public record ClusterSnapshot(
             ImageArchitectures architectures,
             List<String> readinessProblems,
             String valuesError,
+            List<String> valuesObjects,
             String poolError,
             Optional<Instant> apiUnreachableSince) {}
 

@@ -16,7 +16,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +35,7 @@ public final class AdmissionWebhooks {
     private final Map<String, HttpHandler> handlers = new HashMap<>();
     private final StoredObjects stored;
     private final String namespace;
+    private final Supplier<List<String>> valuesObjects;
 
     /**
      * Creates the handlers without sending a request. The suppliers are used for warnings and are called on the webhook
@@ -42,14 +45,22 @@ public final class AdmissionWebhooks {
      * @param lbClass the value of {@code --lb-class}
      * @param services the cached Services, or none before the cache is synced
      * @param nodes maps each node address to the name of a node that has it
+     * @param valuesObjects the objects that are kept in sync with the chart values, such as {@code IPAddressPool lan}
      */
     public AdmissionWebhooks(
             KubernetesClient client,
             String operatorNamespace,
             String lbClass,
             Supplier<? extends Collection<Service>> services,
-            Supplier<Map<IpAddress, String>> nodes) {
-        this(new ApiStoredObjects(client, operatorNamespace), operatorNamespace, lbClass, services, nodes);
+            Supplier<Map<IpAddress, String>> nodes,
+            Supplier<List<String>> valuesObjects) {
+        this(
+                new ApiStoredObjects(client, operatorNamespace),
+                operatorNamespace,
+                lbClass,
+                services,
+                nodes,
+                valuesObjects);
     }
 
     AdmissionWebhooks(
@@ -57,9 +68,11 @@ public final class AdmissionWebhooks {
             String operatorNamespace,
             String lbClass,
             Supplier<? extends Collection<Service>> services,
-            Supplier<Map<IpAddress, String>> nodes) {
+            Supplier<Map<IpAddress, String>> nodes,
+            Supplier<List<String>> valuesObjects) {
         this.stored = stored;
         this.namespace = operatorNamespace;
+        this.valuesObjects = valuesObjects;
         put(
                 "v1beta1-ipaddresspool",
                 ReviewedKind.POOL,
@@ -104,7 +117,20 @@ public final class AdmissionWebhooks {
         Decision decision = ofAnotherInstallation ? new Decision.Allowed(List.of()) : validator.validate(request);
         if (decision instanceof Decision.Denied(String message)) {
             LOG.atInfo().addKeyValue("event", LogEvent.ADMISSION_REFUSED).log(message);
+        } else if (decision instanceof Decision.Allowed(List<String> warnings)) {
+            decision = new Decision.Allowed(Stream.concat(valuesWarning(kind, request).stream(), warnings.stream())
+                    .toList());
         }
         return ReviewResponse.of(request.uid(), decision);
+    }
+
+    /** The controller's own writes get this warning too, and ignore it. */
+    private Optional<String> valuesWarning(ReviewedKind<?> kind, AdmissionRequest<?> request) {
+        return request.before()
+                .filter(_ -> request.namespace().equals(namespace) && !request.isSpecUnchanged())
+                .map(before -> kind.name() + " " + before.name())
+                .filter(valuesObjects.get()::contains)
+                .map(object -> object + " comes from the chart values, and the controller restores it from them;"
+                        + " change the values instead, and upgrade the release");
     }
 }

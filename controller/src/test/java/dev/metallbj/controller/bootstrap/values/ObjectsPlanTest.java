@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * An object is written as {@code name=content}. A number range is a pool in 192.0.2.0/24, and anything else is an
  * advertisement for the pools that it lists. A stored object can end in {@code @manifest} if only a manifest defines
- * it, or in {@code @both}.
+ * it, in {@code @both}, or in {@code @copy} if it has only the label, like a copy or a restored backup.
  */
 class ObjectsPlanTest {
     private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -26,7 +26,9 @@ class ObjectsPlanTest {
             # Stored             | Values                  | Plan
             a=0-9 ad=a           | a=0-9 ad=a              | ''
             ''                   | a=0-9 ad=a              | add a, add ad
-            a=0-9@manifest       | a=0-9                   | add a
+            a=0-9@manifest       | a=0-9                   | change a
+            a=0-9@copy           | a=0-9                   | change a
+            a=0-9 b=10-19@copy   | a=0-9                   | ''
             a=0-9 b=10-19 ad=b   | a=0-9                   | prune ad, prune b
             a=0-9                | a=a                     | add a, prune a
             a=0-9 ad=a           | b=0-9 ad=b              | displace a, change b, change ad
@@ -53,6 +55,12 @@ class ObjectsPlanTest {
             a=0-9                | b=0-4 c=4-9             | reject c
             z=0-9                | a=5-19 z=0-9            | reject a
             a=0-9@manifest       | b=0-9                   | reject b
+            a=0-9@copy           | b=0-9                   | reject b
+            a=0-9@copy           | a=0-19                  | reject a
+            a=0-9@manifest       | a=20-29                 | reject a
+            a=0-9@manifest       | a=0-4 b=5-9             | reject a
+            z=0-9@manifest       | a=5-19 z=0-9            | reject a
+            a=0-9@copy ad=a@copy | a=0-9 ad=b              | reject ad
             a=0-9@both           | b=5-19                  | reject b
             a=0-9 ad=a           | a=0-19 b=9-0 c=20-29    | reject b, add a, add c
             """)
@@ -85,9 +93,11 @@ class ObjectsPlanTest {
         ObjectNode metadata = object.putObject("metadata").put("name", parts[0]);
         if (!text.endsWith("@manifest")) {
             metadata.putObject("labels").put(ValuesDocument.LABEL, "true");
+        }
+        if (!text.contains("@") || text.endsWith("@both")) {
             metadata.withArrayProperty("managedFields").add(appliedBy(ObjectsApi.FIELD_MANAGER));
         }
-        if (text.contains("@")) {
+        if (text.endsWith("@manifest") || text.endsWith("@both")) {
             metadata.withArrayProperty("managedFields").add(appliedBy("kubectl"));
         }
         if (Character.isDigit(parts[1].charAt(0))) {

@@ -153,9 +153,10 @@ class AdvertisementValidatorTest {
                 .valueToTree(new KubernetesSerialization().unmarshal(manifest(), Map.class))
                 .get("webhooks")
                 .forEach(hook -> paths.add(hook.at("/clientConfig/service/path").asText()));
-        TreeSet<String> handled = new TreeSet<>(new AdmissionWebhooks(webhook.stored(), "ns", "", List::of, Map::of)
-                .handlers()
-                .keySet());
+        TreeSet<String> handled =
+                new TreeSet<>(new AdmissionWebhooks(webhook.stored(), "ns", "", List::of, Map::of, List::of)
+                        .handlers()
+                        .keySet());
         assertTrue(handled.containsAll(paths), paths + " and " + handled);
         paths.add("/validate-metallb-io-v1beta1-bgppeer"); // Used by MetalLB 0.13.
         assertEquals(paths, handled);

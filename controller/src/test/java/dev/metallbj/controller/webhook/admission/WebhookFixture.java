@@ -65,7 +65,8 @@ final class WebhookFixture implements AutoCloseable {
     }
 
     WebhookFixture(String lbClass) {
-        AdmissionWebhooks admission = new AdmissionWebhooks(new Stored(), SYSTEM, lbClass, () -> services, () -> nodes);
+        AdmissionWebhooks admission =
+                new AdmissionWebhooks(new Stored(), SYSTEM, lbClass, () -> services, () -> nodes, List::of);
         try {
             server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 10);
         } catch (IOException e) {
