@@ -8,6 +8,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.Endpoints;
 import dev.metallbj.election.NodeOrder;
 import dev.metallbj.election.NodeView;
+import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.packet.LivenessProbe;
@@ -19,6 +20,7 @@ import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import dev.metallbj.speaker.membership.SpeakerPod;
+import dev.metallbj.speaker.membership.meta.MemberMeta;
 import dev.metallbj.speaker.netlink.Carrier;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.speaker.netlink.Links;
@@ -457,6 +459,18 @@ class LostSpeakerTest {
                         .filter(e -> e.contains("SplitBrainAvoided"))
                         .count(),
                 "once for each outage");
+    }
+
+    @Test
+    void takesAWithdrawnIpOnlyIfItsLiveOwnerListsNoInterface() {
+        second.withdraw(THEIRS);
+        bench.advance(Duration.ofSeconds(10));
+        assertFalse(bench.announces(THEIRS));
+
+        var truncated = new MemberMeta(RuleNegotiation.NEWEST, RuleNegotiation.NEWEST, false, List.of(), true);
+        bench.gossip.peer("node-2", new Peer(Status.ALIVE, Optional.of(truncated), bench.now, bench.now));
+        bench.advance(Duration.ofSeconds(3));
+        assertTrue(bench.announces(THEIRS));
     }
 
     @Test

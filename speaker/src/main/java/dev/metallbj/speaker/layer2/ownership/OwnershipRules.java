@@ -116,6 +116,7 @@ final class OwnershipRules {
         return stopped.presumedAt() == 0
                 && situation.isMember(stopped.node())
                 && situation.knowledge(stopped.node()) == Knowledge.CURRENT
+                && situation.reportsInterface(stopped.node())
                 && situation.keeps(stopped.node(), stopped.tenure());
     }
 

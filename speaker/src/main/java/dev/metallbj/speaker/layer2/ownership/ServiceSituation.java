@@ -2,6 +2,7 @@ package dev.metallbj.speaker.layer2.ownership;
 
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.election.Decision;
+import dev.metallbj.election.Interfaces;
 import dev.metallbj.election.RuleSet;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.speaker.layer2.standin.StandIns;
@@ -146,6 +147,14 @@ final class ServiceSituation implements Situation {
     @Override
     public boolean canAnnounce() {
         return service.decidedIps.stream().anyMatch(ip -> context.open.hasAny(ip.family(), service.allowed));
+    }
+
+    @Override
+    public boolean reportsInterface(String node) {
+        Interfaces allowed = context.elections.interfaces(service, view, node);
+        return context.group.meta(node).stream()
+                .flatMap(meta -> meta.interfaces().stream())
+                .anyMatch(listed -> allowed.contains(listed.name()));
     }
 
     @Override

@@ -40,6 +40,9 @@ interface Situation {
     /** Returns whether this node has an open interface for the Service. */
     boolean canAnnounce();
 
+    /** Returns whether the node's metadata lists an interface for the Service. The election assumes one if it is truncated. */
+    boolean reportsInterface(String node);
+
     /** Returns whether traffic that reaches this node finds an endpoint. */
     boolean canServe();
 

@@ -87,6 +87,11 @@ final class FakeSituation implements Situation {
     }
 
     @Override
+    public boolean reportsInterface(String node) {
+        return true;
+    }
+
+    @Override
     public boolean canServe() {
         return canServe;
     }
