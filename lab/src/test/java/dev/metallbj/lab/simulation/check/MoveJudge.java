@@ -60,6 +60,7 @@ final class MoveJudge {
     /** Whether the node had any fault that allows its IPs to stay elsewhere. */
     boolean mayHaveLost(String service, Node node) {
         return cluster.controlPlane().wasEverNotReady(node.name())
+                || faults.any(this::splitsVpn)
                 || faults.any(fault -> fault.kind() == FaultKind.MOVE_HOME
                         ? faults.service(fault).equals(service)
                         : faults.hits(fault, node)
@@ -77,10 +78,15 @@ final class MoveJudge {
                                 || (!disables(fault) && cluster.nodes().size() == 2)));
     }
 
-    /** Such a node may give its IPs away. On a VPN, any failure of gossip looks like that. */
+    /** Such a node may give its IPs away. */
     boolean hasLostClusterNetwork(Node node) {
         return recently(node, fault -> isLocal(fault) && fault.impairs(Network.ETH0) && fault.kind() != FaultKind.SLOW)
-                || (cluster.layout().has(Layout.Option.VPN) && faults.anyWithin(AFTEREFFECT, Fault::impairsGossip));
+                || faults.anyWithin(AFTEREFFECT, this::splitsVpn);
+    }
+
+    /** Without ARP, blocked gossip cannot be distinguished from a split. */
+    private boolean splitsVpn(Fault fault) {
+        return cluster.layout().has(Layout.Option.VPN) && fault.impairsGossip();
     }
 
     /** A speaker with an outdated view acts on API changes late. */
