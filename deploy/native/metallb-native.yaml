@@ -1625,7 +1625,7 @@ rules:
 # Used to check whether another installation runs in the namespace of an object under review.
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
-  resourceNames: [controller]
+  resourceNames: [metallb-controller]
   verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

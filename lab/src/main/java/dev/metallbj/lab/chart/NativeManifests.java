@@ -48,6 +48,8 @@ final class NativeManifests {
 
     private static String convert(String document) {
         String renamed = document.replaceAll("(?m)\\bmetallb-(controller|speaker)(?=]?$)", "$1")
+                // The Lease has the same name in every installation.
+                .replace("[leases]\n  resourceNames: [controller]", "[leases]\n  resourceNames: [metallb-controller]")
                 .replaceAll("(?m)\\bmetallb:(controller|speaker)$", "metallb-system:$1");
         Matcher kind = KIND.matcher(document);
         return switch (kind.find() ? kind.group(1) : "") {

@@ -93,6 +93,9 @@ class NativeManifestsIT {
                 .findValues("resourceNames")
                 .toString()
                 .contains("[\"memberlist\"]"));
+        assertTrue(
+                ours.get("ClusterRole/metallb-system:controller").toString().contains("[\"metallb-controller\"]"),
+                "the Lease");
         assertTrue(ours.get("Role/pod-lister")
                 .findValues("resourceNames")
                 .toString()
