@@ -40,8 +40,7 @@ class CitationsTest {
     private static final Pattern HEADING = Pattern.compile("([\\w/-]+\\.md), \"([^\"\\\\]+)\"");
 
     /** The pages that the build and the tests generate. */
-    private static final Set<String> GENERATED_PAGES =
-            Set.of("results.md", "contents.md", "page.md", "problems.md", "ADVISORIES.md");
+    private static final Set<String> GENERATED_PAGES = Set.of("contents.md", "page.md", "problems.md", "ADVISORIES.md");
 
     private static final Map<String, String> TEXTS = new TreeMap<>();
     private static final Map<String, String> JOINED_TEXTS = new HashMap<>();
