@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 /**
  * Turns the history of the Nodes' Ready conditions into the inputs of {@link Forwarding} (behaviour 5.12).
  *
- * <p>A Node that stays NotReady loses its traffic only to one that has been Ready for a while. After an outage of the
- * control plane, the Nodes return one by one, although none forwards better than another. The first conditions count as
- * old, so that a restarted speaker agrees with the others.
+ * <p>Each Node is timed separately. After an outage of the control plane, the Nodes return one by one, although none
+ * forwards better than another. A Node therefore outranks those that shared its outage only when it has been Ready for a
+ * while. The first conditions count as old, so that a restarted speaker agrees with the others.
  *
  * <p>Pure and not thread-safe. Times are monotonic nanoseconds.
  */
@@ -33,14 +33,26 @@ public final class ReadinessTracker {
     /** A kubelet reports Ready at its first update after its Node watch is back, whose backoff reaches 60 s. */
     private static final long RETURN_PERIOD = Duration.ofSeconds(75).toNanos();
 
+    /** A Node has become Ready at a time. Its outage had the given value of {@link #lastsFrom}. */
+    private record Return(long at, long lastedFrom) {
+        /** A Node that failed well before this one, or only as this one returned, has a fault of its own. */
+        boolean sharedOutageWith(long otherLastsFrom) {
+            return otherLastsFrom >= lastedFrom - NOT_READY_PERIOD
+                    && otherLastsFrom <= Math.max(lastedFrom + NOT_READY_PERIOD, at);
+        }
+
+        long expiresAt() {
+            return at + RETURN_PERIOD;
+        }
+    }
+
     private final long bootDelay;
 
     /** For each NotReady Node, from when that justifies a move. */
     private final Map<String, Long> lastsFrom = new HashMap<>();
 
-    /** For each Node that has just become Ready, until when it ties with those that have not. */
-    private final Map<String, Long> tiesUntil = new HashMap<>();
-
+    private final Map<String, Return> returns = new HashMap<>();
+    private final Set<String> outranked = new HashSet<>();
     private Map<String, String> ready = Map.of();
     private long bootEndsAt = NEVER;
 
@@ -67,21 +79,26 @@ public final class ReadinessTracker {
             bootEndsAt = Math.min(bootEndsAt, now + bootDelay);
         }
         boolean isFirst = ready.isEmpty() && lastsFrom.isEmpty();
-        lastsFrom.keySet().retainAll(notReady);
         notReady.forEach(node -> lastsFrom.putIfAbsent(node, isFirst ? now : now + NOT_READY_PERIOD));
         readySince.forEach((node, since) -> {
             if (!isFirst && !since.equals(ready.get(node))) {
-                tiesUntil.put(node, now + RETURN_PERIOD);
+                returns.put(node, new Return(now, lastsFrom.getOrDefault(node, now + NOT_READY_PERIOD)));
             }
         });
-        tiesUntil.values().removeIf(until -> now >= until || notReady.isEmpty());
+        returns.values().removeIf(each -> now >= each.expiresAt());
+        lastsFrom.keySet().retainAll(notReady);
+        outranked.retainAll(notReady);
         ready = readySince;
     }
 
     /** Returns the Nodes that are NotReady, and those that have not been Ready for long enough to outrank them. */
     public Set<String> recentlyNotReady() {
         Set<String> nodes = new HashSet<>(lastsFrom.keySet());
-        nodes.addAll(tiesUntil.keySet());
+        returns.forEach((node, returned) -> {
+            if (lastsFrom.values().stream().anyMatch(returned::sharedOutageWith)) {
+                nodes.add(node);
+            }
+        });
         return nodes;
     }
 
@@ -93,10 +110,18 @@ public final class ReadinessTracker {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns whether the Node stays NotReady, while one of the speakers' Nodes has been Ready for a while. */
+    /**
+     * Returns whether the Node stays NotReady, and another speaker's Node outranks it. Once true, that holds until the Node
+     * is Ready, also while the other speaker is replaced.
+     */
     public boolean isOutranked(String node, Members speakers, long now) {
-        return now >= lastsFrom.getOrDefault(node, NEVER)
-                && ready.keySet().stream().anyMatch(other -> speakers.isLive(other) && !tiesUntil.containsKey(other));
+        if (now >= lastsFrom.getOrDefault(node, NEVER)
+                && !recentlyNotReady()
+                        .containsAll(
+                                ready.keySet().stream().filter(speakers::isLive).toList())) {
+            outranked.add(node);
+        }
+        return outranked.contains(node);
     }
 
     /** Returns whether this node's network plugin may still be starting after a boot. */
@@ -106,7 +131,8 @@ public final class ReadinessTracker {
 
     /** Returns when a result changes next without a change of a Node, as of the last {@link #follow} at this time. */
     public long nextDue(long now) {
-        return Stream.concat(lastsFrom.values().stream(), tiesUntil.values().stream())
+        return Stream.concat(
+                        lastsFrom.values().stream(), returns.values().stream().map(Return::expiresAt))
                 .filter(time -> time > now)
                 .reduce(isBooting(now) ? bootEndsAt : NEVER, Math::min);
     }

@@ -51,8 +51,27 @@ class ReadinessTrackerTest {
     }
 
     @Test
+    void aNodeThatReturnsOutranksOneThatFailedLongBefore() {
+        follow(0, "a");
+        follow(100, "a", "b");
+        follow(105, "a");
+        assertEquals(Set.of("a"), tracker.recentlyNotReady());
+    }
+
+    @Test
+    void aNodeStaysOutrankedWhileTheOtherSpeakerIsReplaced() {
+        follow(0, "a");
+        assertTrue(isOutranked("a", 0));
+        assertTrue(tracker.isOutranked("a", Members.of(Set.of("a")), 0));
+        follow(1);
+        assertFalse(isOutranked("a", 1));
+    }
+
+    @Test
     void aNewTransitionTimeShowsAReturnThatWasMissed() {
         follow(0);
+        // A list delivers the Nodes one by one.
+        tracker.follow(Set.of(), Map.of("a", "2027-01-01T00:00:00Z", "b", "", "c", ""), true, SECOND);
         tracker.follow(Set.of("b"), Map.of("a", "2027-01-01T00:00:00Z", "c", ""), true, SECOND);
         assertEquals(Set.of("a", "b"), tracker.recentlyNotReady());
     }
