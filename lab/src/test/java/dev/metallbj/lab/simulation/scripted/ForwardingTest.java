@@ -54,8 +54,7 @@ class ForwardingTest {
 
         script.begin("NOT_READY n3");
         script.end("AGENTS_DOWN n1");
-        // While another Node is NotReady, one that returns has to be Ready for 75 s.
-        script.runIdle(77_000);
+        script.runIdle(30_000);
         assertEquals(SERVICES, script.countOwnedBy("n1"));
         script.assertMovesPerIpAtMost(2);
     }
@@ -128,6 +127,21 @@ class ForwardingTest {
         script.services().forEach(service -> script.api().setPods(service, List.of(), List.of()));
         script.runIdle(30_000);
         script.assertNoMoves();
+    }
+
+    /** n1 ranks first again after its return, and misses the time without endpoints. */
+    @Test
+    void anOwnerThatDoesNotRankFirstResumesWhenTheEndpointsReturn() {
+        Script script = start("IDLE");
+        script.begin("CONTROLLER_DOWN");
+        script.during(5_000, "CABLE n1 eth0");
+        script.settle(10_000);
+        script.begin("API_BLOCKED n1");
+        script.services().forEach(service -> script.api().setPods(service, List.of(), List.of()));
+        script.runIdle(1_000);
+        script.services().forEach(service -> script.api().setPods(service, script.nodeNames(), script.nodeNames()));
+        script.runIdle(10_000);
+        script.ips().forEach(ip -> assertEquals(1, script.recorder().replies(ip).size()));
     }
 
     @Test

@@ -82,8 +82,12 @@ final class OwnershipRules {
         if (unheard.isPresent()) {
             return Step.to(new Idle(unheard.get()), "the owner has not reported a change");
         }
-        if (unowned.previous().filter(this::hasReadMore).isPresent()) {
-            return Step.to(unowned, "the owner has withdrawn the IPs for a reason that this speaker has not read");
+        Optional<Owner> informed = unowned.previous().filter(this::hasReadMore);
+        if (informed.isPresent()) {
+            // A waiting speaker would not confirm that it is idle, which the owner may need in order to resume.
+            return Step.to(
+                    new Idle(informed.get()),
+                    "the owner has withdrawn the IPs for a reason that this speaker has not read");
         }
         if (first.equals(self)) {
             return takeUnowned(unowned);
