@@ -130,16 +130,21 @@ class ForwardingTest {
     }
 
     /** n1 ranks first again after its return, and misses the time without endpoints. */
-    @Test
-    void anOwnerThatDoesNotRankFirstResumesWhenTheEndpointsReturn() {
+    @ParameterizedTest(name = "gossip is blocked on a third node: {0}")
+    @ValueSource(booleans = {false, true})
+    void anIpWhoseOwnerDidNotRankFirstReturnsWithItsEndpoints(boolean isGossipBlocked) {
         Script script = start("IDLE");
         script.begin("CONTROLLER_DOWN");
         script.during(5_000, "CABLE n1 eth0");
+        if (isGossipBlocked) {
+            script.begin("GOSSIP_BLOCKED n3");
+        }
         script.settle(10_000);
         script.begin("API_BLOCKED n1");
         script.services().forEach(service -> script.api().setPods(service, List.of(), List.of()));
         script.runIdle(1_000);
         script.services().forEach(service -> script.api().setPods(service, script.nodeNames(), script.nodeNames()));
+        script.end("API_BLOCKED n1");
         script.runIdle(10_000);
         script.ips().forEach(ip -> assertEquals(1, script.recorder().replies(ip).size()));
     }

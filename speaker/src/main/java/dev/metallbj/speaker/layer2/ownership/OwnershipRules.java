@@ -121,7 +121,9 @@ final class OwnershipRules {
                 && situation.isMember(stopped.node())
                 && situation.knowledge(stopped.node()) == Knowledge.CURRENT
                 && situation.reportsInterface(stopped.node())
-                && situation.keeps(stopped.node(), stopped.tenure());
+                && situation.keeps(stopped.node(), stopped.tenure())
+                // Beside a speaker that never confirms, an owner that does not rank first could not resume.
+                && situation.isConfirmedByAll(Long.MIN_VALUE);
     }
 
     private boolean keepsByProof(Owner owner) {
