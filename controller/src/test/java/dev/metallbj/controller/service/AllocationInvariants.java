@@ -107,8 +107,11 @@ final class AllocationInvariants {
                         : Stream.empty())
                 .filter(pool -> announced.pools().stream().noneMatch(other -> overlap(pool, other)))
                 .toList();
-        validPools.stream()
-                .filter(pool -> !exists(pool.name(), assignable))
+        // While a pool is invalid, Services can still have IPs from earlier versions of the deleted one.
+        configurations.stream()
+                .flatMap(stored -> stored.assignable().stream())
+                .distinct()
+                .filter(pool -> exists(pool.name(), validPools) && !exists(pool.name(), assignable))
                 .forEach(pool -> deletions.add(new Deletion(pool, cluster.nanoTime())));
         validPools = assignable;
         deletions.removeIf(deletion -> exists(deletion.pool().name(), assignable));

@@ -213,6 +213,15 @@ class AllocationScenariosTest {
     }
 
     @Test
+    void aPoolThatShrinksAndIsDeletedKeepsItsIpsUntilThirtySecondsAfterTheCorrection() {
+        run(TWO_IPS, createService("a"), createService("b"), MALFORMED_POOL, ONE_IP, deletePool("p"), pass(100));
+        run(deletePool("typo"), pass(29));
+        assertIps("a=1 b=2");
+        run(pass(1));
+        assertIps("a= b=");
+    }
+
+    @Test
     void namespaceLabelsApplyWhileAPoolIsInvalid() {
         var team = new Selector(Map.of("team", "a"), List.of());
         cluster.applyPool(TestPools.pinned(

@@ -322,7 +322,7 @@ class KeptAddressesTest {
 
         cluster.apply(udp.local("app=other"));
         cluster.pass(WITHIN_GRACE_PERIOD.multipliedBy(2));
-        assertEquals(List.of("192.0.2.10"), cluster.ips(udp), "the others do not follow");
+        assertEquals(List.of("192.0.2.10"), cluster.ips(udp), "only the edited Service moves");
         assertEquals(List.of("192.0.2.11"), cluster.ips(tcp));
     }
 
