@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Watches every IP from its creation: it samples the announcements, follows the clients' caches, keeps an
@@ -166,9 +167,10 @@ public final class Monitor {
                 watched.owner.ifPresent(owner -> watched.record.placeOn(owner.name(), sample));
             }
             Observation seen = new Observation(cluster, watched.record.service(), ip, Observation.Standard.NOTICEABLE);
-            watched.owner
+            Stream.concat(watched.owner.stream(), seen.replies().stream().map(Reply::receiver))
+                    .distinct()
                     .filter(owner -> isCutOff(owner, seen))
-                    .ifPresent(owner ->
+                    .forEach(owner ->
                             watched.cutOffAt.put(owner, cluster.scheduler().now()));
             boolean repliesChanged = !seen.replies().equals(watched.replies);
             if (repliesChanged || faultsChanged) {
