@@ -81,16 +81,12 @@ public final class Screenshots {
         cluster.runPodsOn("office/printer", survivors);
         // The browser and the API server share the CPUs with the speakers, so their work must end first.
         Await.pause(HIGHLIGHT_TIME);
-        double allowed = cluster.speaker(failed)
-                .metrics()
-                .value("metallb_speaker_failover_time_seconds")
-                .orElseThrow();
         failed.host().unplug();
         Await.pause(HIGHLIGHT_TIME);
         page.awaitText("#problems", "office/scanner", failed.name());
         page.awaitText("#health", "6 of 6 IPs announced");
         page.awaitText("#history", "failover");
-        requireTypicalFailovers(allowed);
+        requireTypicalFailovers();
         Await.pause(HIGHLIGHT_TIME);
         takeWholePage("status-page", DESKTOP_WIDTH, false);
         takeWholePage("status-page-dark", DESKTOP_WIDTH, true);
@@ -102,14 +98,14 @@ public final class Screenshots {
         write("status-page-details");
     }
 
-    /** A speaker that has waited for a CPU raises its failover time, which the page would show as the product's. */
-    private void requireTypicalFailovers(double allowedSeconds) {
+    /** A JVM's first failover also loads its code, which takes about a second on saturated CPUs. */
+    private void requireTypicalFailovers() {
         int longest = browser.evaluate(
                         "import('./model.js').then(({cluster}) => Math.max(...cluster.moves.map(move => move.silentMillis)))")
                 .asInt();
         if (longest > MAX_FAILOVER_MILLIS) {
-            throw new IllegalStateException("a failover took " + longest + " ms, and the node's failover time was "
-                    + allowedSeconds + " s; take the screenshots on an idle machine");
+            throw new IllegalStateException(
+                    "a failover took " + longest + " ms; take the screenshots on an idle machine");
         }
     }
 
