@@ -20,6 +20,7 @@ final class Catalog {
             "nodes=3 services=3 TWO_NETWORKS; 15..17 CABLE n1 eth1; 20..22 CABLE n1 eth1; 25..27 CABLE n1 eth1;"
                     + " 30..32 CABLE n1 eth1",
             "nodes=3; 15..70 KILL_ALL n1",
+            "nodes=4 local=4 TWO_NETWORKS FEW_PODS IDLE; 15..27 SWITCH_STALL eth0; 23..35 SWITCH_OFF eth1",
             "nodes=3 services=12 FEW_PODS IDLE; 15..110 API_BLOCKED n1; 20..21 ROLLOUT",
             "nodes=3 services=12 FEW_PODS; 15..110 AGENTS_DOWN n1; 20..21 ROLLOUT",
             "nodes=3 services=12 local=4 TWO_NETWORKS FEW_PODS API_ON_NODE; 15..110 PAIR_BLOCKED n1 eth0 2",

@@ -122,8 +122,8 @@ final class OwnershipRules {
                 && situation.knowledge(stopped.node()) == Knowledge.CURRENT
                 && situation.reportsInterface(stopped.node())
                 && situation.keeps(stopped.node(), stopped.tenure())
-                // Beside a speaker that never confirms, an owner that does not rank first could not resume.
-                && situation.isConfirmedByAll(Long.MIN_VALUE);
+                // Two speakers may each have yielded to the other, and only one of them may wait.
+                && situation.isOutrankedBy(stopped.node());
     }
 
     private boolean keepsByProof(Owner owner) {

@@ -284,6 +284,12 @@ final class ServiceSituation implements Situation {
     }
 
     @Override
+    public boolean isOutrankedBy(String node) {
+        return !node.equals(self())
+                && !wins(context.elections.decideWithoutDoubtsAmong(service, view, Set.of(node, self())));
+    }
+
+    @Override
     public boolean mayShareFailure(Ownership.Owner owner) {
         return hasFailedInterface(owner.node())
                 && isMember(owner.node())

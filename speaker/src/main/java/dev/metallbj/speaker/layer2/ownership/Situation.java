@@ -86,6 +86,9 @@ interface Situation {
     /** Returns whether the IPs should stay on the node if it is able to serve, whether or not its speaker runs. */
     boolean keeps(String node, Tenure tenure);
 
+    /** Returns whether the node ranks above this one, if doubts do not count. */
+    boolean isOutrankedBy(String node);
+
     /** Returns whether only a failed interface disqualifies the owner, and this node's may be affected as well. */
     boolean mayShareFailure(Ownership.Owner owner);
 

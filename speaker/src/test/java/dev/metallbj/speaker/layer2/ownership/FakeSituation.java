@@ -167,6 +167,11 @@ final class FakeSituation implements Situation {
     }
 
     @Override
+    public boolean isOutrankedBy(String node) {
+        return ranking.indexOf(node) < ranking.indexOf(SELF);
+    }
+
+    @Override
     public boolean mayShareFailure(Ownership.Owner owner) {
         return mayShareFailure;
     }
