@@ -66,8 +66,18 @@ class Layer2BehaviorTest {
     }
 
     @Test
-    void aSpeakerWithAFrozenViewTakesTheIpsThatAnotherWithdrawsForLackOfCandidates() {
-        run("nodes=2 services=20; 15..30 API_BLOCKED n2; 15..30 LABEL n2; 20..30 LABEL n1", _ -> {});
+    void aSpeakerWithAFrozenViewLeavesTheIpsThatAnotherWithdrawsForLackOfCandidates() {
+        run("nodes=2 services=20; 15..30 API_BLOCKED n2; 15..30 LABEL n2; 20..30 LABEL n1", history -> {
+            history.runUntil(29);
+            var frozen = history.cluster().node("n2");
+            history.expect(
+                    history.monitor().originalIps(history.cluster().node("n1")).stream()
+                            .allMatch(ip -> frozen.speaker()
+                                    .orElseThrow()
+                                    .replyFor(ip, frozen.managementPort())
+                                    .isEmpty()),
+                    "n2 took none of the IPs for which n1 ranks first");
+        });
     }
 
     @Test

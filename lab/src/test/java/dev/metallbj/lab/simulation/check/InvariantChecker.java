@@ -129,18 +129,18 @@ final class InvariantChecker {
                         && node.hasActiveSpeaker()
                         && Connectivity.reaches(node, client)
                         && seen.isEligible(node)
-                        && !mayDeferToNewerEndpoints(node, seen)
+                        && !mayDeferToNewerView(node, seen)
                         && seen.replies().stream().noneMatch(reply -> mustTrust(node, reply, client)))
                 .max(Comparator.comparing(connectivity::hasGossipWitness));
     }
 
-    /** Whether a member has read newer endpoints than the node, and may have withdrawn the IP because of them. */
-    private boolean mayDeferToNewerEndpoints(Node node, Observation seen) {
+    /** Whether a member has read newer objects than the node, and may have withdrawn the IP because of them. */
+    private boolean mayDeferToNewerView(Node node, Observation seen) {
         return seen.replies().isEmpty()
-                && !seen.hasCurrentEndpoints(node)
+                && !seen.hasCurrentView(node)
                 && cluster.nodes().stream()
                         .anyMatch(other -> other.hasActiveSpeaker()
-                                && seen.hasCurrentEndpoints(other)
+                                && seen.hasCurrentView(other)
                                 && !seen.isEligible(other)
                                 && connectivity.canGossip(node, other));
     }

@@ -74,14 +74,18 @@ public final class Observation {
         return cluster.servicesOf(ip).stream().anyMatch(each -> view.isEligible(node.name(), each));
     }
 
-    /** Whether the node's speaker has read the endpoints that the API server has. */
-    boolean hasCurrentEndpoints(Node node) {
+    /** Whether the node's speaker has read the Nodes and endpoints that the API server has. */
+    boolean hasCurrentView(Node node) {
         ApiState view = node.speaker().orElseThrow().view();
-        return cluster.servicesOf(ip).stream()
-                .allMatch(each -> view.services().containsKey(each)
-                        && view.service(each)
-                                .endpoints()
-                                .equals(cluster.api().state().service(each).endpoints()));
+        return view.nodes().equals(cluster.api().state().nodes())
+                && cluster.servicesOf(ip).stream()
+                        .allMatch(each -> view.services().containsKey(each)
+                                && view.service(each)
+                                        .endpoints()
+                                        .equals(cluster.api()
+                                                .state()
+                                                .service(each)
+                                                .endpoints()));
     }
 
     IpAddress ip() {
