@@ -106,7 +106,7 @@ public record ProofFrame(short sender, int counter, boolean responds, int addres
 
     private static long hash(String node, ByteBuffer written, Mac key) {
         key.update(node.getBytes(StandardCharsets.UTF_8));
-        key.update(written.array(), 0, written.position());
+        key.update(written.slice(0, written.position()));
         return NetworkOrder.readU48(key.doFinal(), 0);
     }
 
