@@ -14,5 +14,7 @@ find_conda() {
 # Runs go build, and writes the list of downloaded modules to DIR/downloads.log instead of the terminal.
 go_build() ( # go_build DIR ARGUMENT...
   set -o pipefail
-  go build "${@:2}" 2>&1 | awk -v file="$1/downloads.log" '/^go: downloading/ { print >>file; next } 1' >&2
+  # The linker strips the debug information anyway. Omitting it, and collecting the compiler's garbage less often, saves
+  # a third of the CPU time. Disabling optimizations would distort the benchmarks.
+  GOGC=300 go build -gcflags=all=-dwarf=false "${@:2}" 2>&1 | awk -v file="$1/downloads.log" '/^go: downloading/ { print >>file; next } 1' >&2
 )
