@@ -52,13 +52,26 @@ final class SpeakerDaemons implements NodeDaemons {
         Await.require(
                 Duration.ofMillis(250),
                 TIMEOUT,
-                () -> speakers.values().stream().allMatch(speaker -> speaker.members("alive") == speakers.size()),
+                () -> speakers.values().stream().allMatch(speaker -> members(speaker) == speakers.size()),
                 () -> "the speakers have not all joined the gossip group");
         Await.require(
                 Duration.ZERO,
                 TIMEOUT,
                 () -> loads(LOAD_PERIOD).stream().allMatch(load -> load < IDLE_LOAD),
                 () -> "the speakers stay busy");
+    }
+
+    /** MetalLB, which can be the baseline, has no metric for its gossip members, but logs each change. */
+    private static long members(ComponentProcess speaker) {
+        Map<String, String> lastEvents = new HashMap<>();
+        speaker.log().stream()
+                .filter(line -> !line.field("node event").isEmpty())
+                .forEach(line -> lastEvents.put(line.field("node name"), line.field("node event")));
+        return lastEvents.isEmpty()
+                ? speaker.members("alive")
+                : lastEvents.values().stream()
+                        .filter(event -> !event.equals("NodeLeave"))
+                        .count();
     }
 
     List<ComponentProcess> speakers() {
