@@ -13,9 +13,9 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 export CGO_ENABLED=0 GOFLAGS=-mod=readonly
 mkdir -p "$dir"
+go_build "$work" -trimpath -ldflags '-s -w' -o "$work/" ./archive ./echo ./pause
 for name in pause echo; do # echo is last, because its archive marks the cache as complete
-  go build -trimpath -ldflags '-s -w' -o "$work/$name" "./$name"
-  go run ./archive "localhost/metallb-java-lab/$name:1" "$work/$name" "$work/$name.tar"
+  "$work/archive" "localhost/metallb-java-lab/$name:1" "$work/$name" "$work/$name.tar"
   mv "$work/$name.tar" "$dir/$name.tar"
 done
 echo "$dir"
