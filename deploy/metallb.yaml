@@ -8,7 +8,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/component: controller
 ---
 apiVersion: v1
@@ -19,7 +19,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/component: speaker
 ---
 # The controller writes the webhook's certificate and keys to this Secret. As in MetalLB, the release only owns it.
@@ -31,7 +31,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/component: controller
 ---
 # Regular expressions for interfaces on which IPs are not announced: container, tunnel and other virtual interfaces.
@@ -43,7 +43,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/component: speaker
 data:
   excludel2.yaml: |
@@ -71,7 +71,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
   name: bfdprofiles.metallb.io
 spec:
   group: metallb.io
@@ -163,7 +163,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
   name: bgpadvertisements.metallb.io
 spec:
   group: metallb.io
@@ -375,7 +375,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
   name: bgppeers.metallb.io
 spec:
   group: metallb.io
@@ -744,7 +744,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
   name: bgpsessionstates.frrk8s.metallb.io
 spec:
   group: frrk8s.metallb.io
@@ -821,7 +821,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
   name: communities.metallb.io
 spec:
   group: metallb.io
@@ -876,7 +876,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
   name: configurationstates.metallb.io
 spec:
   group: metallb.io
@@ -985,7 +985,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
   name: ipaddresspools.metallb.io
 spec:
   group: metallb.io
@@ -1194,7 +1194,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
   name: l2advertisements.metallb.io
 spec:
   group: metallb.io
@@ -1430,7 +1430,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
   name: servicebgpstatuses.metallb.io
 spec:
   group: metallb.io
@@ -1506,7 +1506,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
   name: servicel2statuses.metallb.io
 spec:
   group: metallb.io
@@ -1587,7 +1587,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 rules:
 - apiGroups: [""]
   resources: [services, namespaces, nodes]
@@ -1623,7 +1623,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 rules:
 - apiGroups: [""]
   resources: [services, nodes]
@@ -1647,7 +1647,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
 - apiGroups: [metallb.io]
@@ -1672,7 +1672,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -1689,7 +1689,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -1707,7 +1707,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 rules:
 - apiGroups: [metallb.io]
   resources: [ipaddresspools, l2advertisements]
@@ -1775,7 +1775,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 rules:
 - apiGroups: [""]
   resources: [pods]
@@ -1834,7 +1834,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 rules:
 - apiGroups: [""]
   resources: [pods]
@@ -1867,7 +1867,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -1885,7 +1885,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -1904,7 +1904,7 @@ metadata:
     name: metallb-controller-monitor-service
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/component: controller
 spec:
   type: ClusterIP
@@ -1928,7 +1928,7 @@ metadata:
     name: metallb-speaker-monitor-service
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/component: speaker
 spec:
   type: ClusterIP
@@ -1951,7 +1951,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/component: controller
 spec:
   type: ClusterIP
@@ -1975,7 +1975,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/component: speaker
 spec:
   revisionHistoryLimit: 3
@@ -2010,7 +2010,7 @@ spec:
       hostNetwork: true
       containers:
       - name: speaker
-        image: "localhost/metallb-java:0.7.0"
+        image: "localhost/metallb-java:0.8.0"
         imagePullPolicy: IfNotPresent
         command: ["/speaker"]
         args:
@@ -2131,7 +2131,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/component: controller
 spec:
   replicas: 1
@@ -2164,7 +2164,7 @@ spec:
         runAsUser: 65534
       containers:
       - name: controller
-        image: "localhost/metallb-java:0.7.0"
+        image: "localhost/metallb-java:0.8.0"
         imagePullPolicy: IfNotPresent
         command: ["/controller"]
         args:
@@ -2248,7 +2248,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 webhooks:
 - name: ipaddresspoolvalidationwebhook.metallb.io
   admissionReviewVersions: [v1]

@@ -18,7 +18,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/component: controller
 ---
 apiVersion: v1
@@ -30,7 +30,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/component: speaker
 ---
 # The controller writes the webhook's certificate and keys to this Secret. As in MetalLB, the release only owns it.
@@ -42,7 +42,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/component: controller
 ---
 # Regular expressions for interfaces on which IPs are not announced: container, tunnel and other virtual interfaces.
@@ -54,7 +54,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/component: speaker
 data:
   excludel2.yaml: |
@@ -82,7 +82,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
   name: bfdprofiles.metallb.io
 spec:
   group: metallb.io
@@ -174,7 +174,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
   name: bgpadvertisements.metallb.io
 spec:
   group: metallb.io
@@ -386,7 +386,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
   name: bgppeers.metallb.io
 spec:
   group: metallb.io
@@ -755,7 +755,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
   name: bgpsessionstates.frrk8s.metallb.io
 spec:
   group: frrk8s.metallb.io
@@ -832,7 +832,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
   name: communities.metallb.io
 spec:
   group: metallb.io
@@ -887,7 +887,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
   name: configurationstates.metallb.io
 spec:
   group: metallb.io
@@ -996,7 +996,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
   name: ipaddresspools.metallb.io
 spec:
   group: metallb.io
@@ -1205,7 +1205,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
   name: l2advertisements.metallb.io
 spec:
   group: metallb.io
@@ -1441,7 +1441,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
   name: servicebgpstatuses.metallb.io
 spec:
   group: metallb.io
@@ -1517,7 +1517,7 @@ kind: CustomResourceDefinition
 metadata:
   labels:
     app.kubernetes.io/name: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
   name: servicel2statuses.metallb.io
 spec:
   group: metallb.io
@@ -1599,7 +1599,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 rules:
 - apiGroups: [""]
   resources: [services, namespaces, nodes]
@@ -1636,7 +1636,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 rules:
 - apiGroups: [""]
   resources: [services, nodes]
@@ -1661,7 +1661,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
 - apiGroups: [metallb.io]
@@ -1687,7 +1687,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -1705,7 +1705,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -1724,7 +1724,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 rules:
 - apiGroups: [metallb.io]
   resources: [ipaddresspools, l2advertisements]
@@ -1793,7 +1793,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 rules:
 - apiGroups: [""]
   resources: [pods]
@@ -1853,7 +1853,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 rules:
 - apiGroups: [""]
   resources: [pods]
@@ -1887,7 +1887,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -1906,7 +1906,7 @@ metadata:
     app: metallb
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -1924,7 +1924,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/component: controller
 spec:
   type: ClusterIP
@@ -1948,7 +1948,7 @@ metadata:
     component: speaker
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/component: speaker
 spec:
   revisionHistoryLimit: 3
@@ -1985,7 +1985,7 @@ spec:
       hostNetwork: true
       containers:
       - name: speaker
-        image: "localhost/metallb-java:0.7.0"
+        image: "localhost/metallb-java:0.8.0"
         imagePullPolicy: IfNotPresent
         command: ["/speaker"]
         args:
@@ -2106,7 +2106,7 @@ metadata:
     component: controller
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/component: controller
 spec:
   replicas: 1
@@ -2141,7 +2141,7 @@ spec:
         runAsUser: 65534
       containers:
       - name: controller
-        image: "localhost/metallb-java:0.7.0"
+        image: "localhost/metallb-java:0.8.0"
         imagePullPolicy: IfNotPresent
         command: ["/controller"]
         args:
@@ -2225,7 +2225,7 @@ metadata:
   labels:
     app.kubernetes.io/name: metallb
     app.kubernetes.io/instance: metallb
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
 webhooks:
 - name: ipaddresspoolvalidationwebhook.metallb.io
   admissionReviewVersions: [v1]
