@@ -173,6 +173,10 @@ public final class Port {
                 .anyMatch(ip -> ip.equals(frame.target()) || frame.senderIp().equals(Optional.of(ip)))) {
             throw new IllegalStateException(this + " used a floating IP: " + frame.describe(segment::hostOf));
         }
+        if (frame.isClaim() && !frame.senderMac().equals(mac)) {
+            // Some routing switches would send the IP's traffic to this port, where the node discards it.
+            throw new IllegalStateException(this + " claimed for another host: " + frame.describe(segment::hostOf));
+        }
         if (frame.isClaim()) {
             claimedIps.add(frame.target());
         }

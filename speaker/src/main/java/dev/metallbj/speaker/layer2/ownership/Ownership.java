@@ -53,7 +53,7 @@ sealed interface Ownership {
         Optional<HomeNode> home();
     }
 
-    /** This speaker replies for the IPs and claims them, for its own node or as a stand-in. */
+    /** This speaker replies for the IPs, for its own node or as a stand-in. It claims them only for its own node. */
     record Announcing(Holding holding, Optional<HomeNode> home) implements Held {}
 
     /** Another node should take over. This speaker replies until the successor confirms that it has. */

@@ -91,8 +91,8 @@ public final class FrameSender {
      *
      * @param asRequest whether a gratuitous ARP has the form of a request
      */
-    boolean broadcastClaim(Link link, IpAddress ip, long mac, boolean asRequest) {
-        return send(link, writeClaim(link, ip, mac, asRequest));
+    boolean broadcastClaim(Link link, IpAddress ip, boolean asRequest) {
+        return send(link, writeClaim(link, ip, link.mac().bits(), asRequest));
     }
 
     private byte[] writeClaim(Link link, IpAddress ip, long mac, boolean asRequest) {

@@ -180,8 +180,7 @@ public final class GratuitousSender {
         if (link == null || current.presence(ip, link.name()) != Presence.HERE || isReplaced(link, ip, current)) {
             return;
         }
-        long mac = current.mac(ip, link.name(), link.mac().bits());
-        if (frames.broadcastClaim(link, ip, mac, due.form() == GratuitousSchedule.Form.REQUEST)) {
+        if (frames.broadcastClaim(link, ip, due.form() == GratuitousSchedule.Form.REQUEST)) {
             current.counters(ip).gratuitous().increment();
         }
     }

@@ -47,10 +47,9 @@ public final class AddressTable {
     /**
      * A change in how an IP is replied for or claimed.
      *
-     * @param before the interfaces on which it was claimed on behalf of the same node
+     * @param before the interfaces on which it was claimed until now
      * @param after the interfaces on which it is claimed now
-     * @param isKnown whether clients already have the right MAC address, as during a stand-in. One claim is then
-     *     enough, to inform that node's speaker
+     * @param isKnown whether this node has replied for it with the same MAC address, so that one claim is enough
      */
     public record Change(IpAddress ip, Interfaces before, Interfaces after, boolean isKnown) {}
 
@@ -59,11 +58,6 @@ public final class AddressTable {
 
         static EntryState of(Entry entry) {
             return new EntryState(entry.announcement.interfaces(), entry.claimedOn(), entry.announcement.standIn());
-        }
-
-        /** Returns the interfaces on which the later state claims the IP with the same MAC address. */
-        Interfaces claimedLike(EntryState after) {
-            return standIn.equals(after.standIn) ? claimedOn : Interfaces.NONE;
         }
     }
 
@@ -126,9 +120,8 @@ public final class AddressTable {
             Entry entry = entries.get(ip);
             EntryState is = entry == null ? EntryState.NOTHING : EntryState.of(entry);
             if (!is.equals(was)) {
-                boolean isKnown =
-                        is.standIn.isPresent() || was.standIn.isEmpty() && was.answeredOn.equals(is.answeredOn);
-                changes.add(new Change(ip, was.claimedLike(is), is.claimedOn, isKnown));
+                boolean isKnown = was.standIn.isEmpty() && was.answeredOn.equals(is.answeredOn);
+                changes.add(new Change(ip, was.claimedOn, is.claimedOn, isKnown));
             }
         });
         before.clear();
@@ -190,7 +183,9 @@ public final class AddressTable {
             owned |= holder.owner;
             standIn = standIn.or(holder::standIn);
         }
-        entry.announcement = new Announcement(ip, union, owned, entry.counters, standIn);
+        // Some routing switches send an IP's traffic to the port of its last claim, whatever MAC address that
+        // contained.
+        entry.announcement = new Announcement(ip, union, owned && standIn.isEmpty(), entry.counters, standIn);
         byIp = byIp.with(ip, entry.announcement);
     }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
  * One IP that this node replies for.
  *
  * @param interfaces the interfaces on which it replies, if they are open and a stand-in may use them
- * @param owned false during a handover, when the node still replies but no longer claims the IP
+ * @param owned false during a handover or a stand-in, when the node replies but does not claim the IP
  * @param counters the IP's counters; the same object for as long as it is announced
  * @param standIn the node on whose behalf this one replies, if any
  */
