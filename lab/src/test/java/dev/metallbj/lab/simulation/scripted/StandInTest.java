@@ -163,6 +163,18 @@ class StandInTest {
         script.assertOutageAtMost(FAILOVER_MILLIS);
     }
 
+    /** A bridge that is local to each node has the same subnet everywhere, and fails every anti-spoofing check. */
+    @ParameterizedTest
+    @CsvSource({"LOCAL_BRIDGE, false", "LOCAL_BRIDGE ARP_INSPECTION, true", "TWO_NETWORKS ISOLATED_PORTS, true"})
+    void blockedStandInFramesAreReportedOnlyIfTheyMoveIps(String options, boolean isBlocked) {
+        script = start("nodes=3 " + options);
+        assertEquals(
+                isBlocked ? List.of("FramesBlocked") : List.of(),
+                script.api().problems(script.cluster().node(1)));
+        replace(3_000);
+        assertEquals(isBlocked, script.recorder().moveCount() > 0);
+    }
+
     @Test
     void standsInWithOnlyTwoNodes() {
         script = start("nodes=2");

@@ -114,13 +114,13 @@ public final class Segments {
     }
 
     /**
-     * Returns whether the interface is expected to lead to the node. An equal name alone is not enough,
-     * because network plugins create the same local devices on every node.
+     * Returns whether the interface is expected to lead to other nodes or to the IP's clients. An equal name or subnet on
+     * other nodes shows nothing, because local bridges and NAT interfaces are alike on every node.
      */
-    public boolean shouldLeadTo(String node, String interfaceName, Interfaces allowed) {
+    public boolean shouldLeadToHosts(IpAddress ip, String interfaceName, Interfaces allowed) {
         return allowed instanceof Interfaces.Named
                 || leadsToHosts(interfaceName)
-                || peerInSubnet(node, interfaceName).isPresent();
+                || networks(interfaceName).anyMatch(network -> network.range().contains(ip));
     }
 
     private Set<String> select(Interfaces allowed, Predicate<Link> rule) {

@@ -471,7 +471,7 @@ public final class StandIns {
      */
     public Optional<SpoofCheckFrame> sample(IpAddress ip, String owner, String interfaceName, Interfaces allowed) {
         Optional<MacAddress> mac = segments.mac(owner, interfaceName).filter(_ -> allowed.contains(interfaceName));
-        if (mac.isPresent() && segments.shouldLeadTo(owner, interfaceName, allowed)) {
+        if (mac.isPresent() && segments.shouldLeadToHosts(ip, interfaceName, allowed)) {
             spoofChecker.expectToPass(interfaceName);
         } else if (mac.isEmpty() || !segments.isOutsideSubnets(ip)) {
             return Optional.empty();
