@@ -66,8 +66,7 @@ final class Catalog {
     private static final Set<FaultKind> PARTIAL =
             Set.of(FaultKind.DEAF, FaultKind.MUTE, FaultKind.PAIR_BLOCKED, FaultKind.PARTITION);
 
-    private static final Set<FaultKind> STOP_HEARTBEATS =
-            Set.of(FaultKind.API_BLOCKED, FaultKind.KILL_ALL, FaultKind.AGENTS_DOWN, FaultKind.CONTROL_PLANE_OUTAGE);
+    private static final Set<FaultKind> STOP_AGENTS = Set.of(FaultKind.KILL_ALL, FaultKind.AGENTS_DOWN);
 
     private static final long START = 15 * Scheduler.SECOND;
 
@@ -76,6 +75,9 @@ final class Catalog {
 
     /** Between our failover time and MetalLB's. */
     private static final long MEDIUM = 1_500 * Scheduler.MILLISECOND;
+
+    /** Also shorter than MetalLB's failover time, as when a VPN daemon restarts. */
+    private static final long STALL = 3_500 * Scheduler.MILLISECOND;
 
     /** Longer than MetalLB's failover time. */
     private static final long LONG = 12 * Scheduler.SECOND;
@@ -93,6 +95,7 @@ final class Catalog {
                         REGRESSIONS,
                         halfIdle(singleFaults(SHORT)),
                         halfIdle(singleFaults(MEDIUM)),
+                        halfIdle(stalls()),
                         halfIdle(singleFaults(LONG)),
                         lastingFaults(),
                         lastingFaults().stream().map(Catalog::idle).toList(),
@@ -117,12 +120,18 @@ final class Catalog {
         return plans;
     }
 
+    /** Every fault of n1 that interrupts gossip, but leaves the clients' network alone. */
+    private static List<Plan> stalls() {
+        return singleFaults(STALL).stream().filter(MoveLimit::isStall).toList();
+    }
+
     /** Every fault of n1 that stops its kubelet's heartbeats, or those of the other nodes. */
     private static List<Plan> lastingFaults() {
         List<Plan> plans = new ArrayList<>();
         for (Plan base : SPLIT_LAYOUTS) {
             faults(base.layout(), 1, START, LASTING).stream()
-                    .filter(fault -> fault.impairs(Network.ETH0) || STOP_HEARTBEATS.contains(fault.kind()))
+                    .filter(fault ->
+                            fault.impairs(Network.ETH0) || fault.blocksApi() || STOP_AGENTS.contains(fault.kind()))
                     .forEach(fault -> plans.add(with(base, fault)));
         }
         return plans;
@@ -179,8 +188,15 @@ final class Catalog {
     /** The choice depends only on the plan itself, so that a new kind of fault changes no other plan. */
     private static List<Plan> halfIdle(List<Plan> plans) {
         return plans.stream()
-                .map(plan -> new SplittableRandom(plan.toString().hashCode()).nextBoolean() ? idle(plan) : plan)
+                .map(plan -> new SplittableRandom(plan.toString().hashCode()).nextBoolean() && !isPairWithFirewall(plan)
+                        ? idle(plan)
+                        : plan)
                 .toList();
+    }
+
+    /** A firewall alone is an accepted failure in an idle cluster, which would hide the effect of the other fault. */
+    private static boolean isPairWithFirewall(Plan plan) {
+        return plan.faults().size() > 1 && plan.faults().stream().anyMatch(fault -> fault.kind() == FaultKind.FIREWALL);
     }
 
     private static Plan idle(Plan plan) {

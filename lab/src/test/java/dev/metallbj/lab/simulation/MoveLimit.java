@@ -7,6 +7,7 @@ import dev.metallbj.lab.simulation.cluster.Layout;
 import dev.metallbj.lab.simulation.fault.Fault;
 import dev.metallbj.lab.simulation.fault.FaultKind;
 import dev.metallbj.lab.simulation.fault.Plan;
+import dev.metallbj.lab.simulation.time.Scheduler;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,11 +16,13 @@ import java.util.Set;
  * How often an IP may move in a history, whatever justifies each single move.
  *
  * @param extraMoves how many moves the faults may add to MetalLB's
- * @param isCoveredByStandIns whether nothing may move at all
+ * @param reasonToStay why nothing may move at all; empty if IPs may move
  */
-record MoveLimit(int extraMoves, boolean isCoveredByStandIns) {
+record MoveLimit(int extraMoves, Optional<String> reasonToStay) {
     /** A partial fault can leave two announcers, between which the clients alternate, as with MetalLB. */
-    private static final MoveLimit NONE = new MoveLimit(Integer.MAX_VALUE, false);
+    private static final MoveLimit NONE = new MoveLimit(Integer.MAX_VALUE, Optional.empty());
+
+    private static final long MAX_STALL = 4 * Scheduler.SECOND;
 
     /** Away and back. */
     private static final int MOVES_PER_FAULT = 2;
@@ -29,6 +32,12 @@ record MoveLimit(int extraMoves, boolean isCoveredByStandIns) {
     /** A fault that recurs, such as a flapping cable, counts once. A user's API changes count each time. */
     static MoveLimit of(Plan plan) {
         List<Fault> faults = plan.faults();
+        if (isStall(plan)) {
+            return new MoveLimit(0, Optional.of("the cluster network only stalled"));
+        }
+        if (faults.size() == 1 && SPEAKER_FAULTS.contains(faults.getFirst().kind()) && hasStandIns(plan.layout())) {
+            return new MoveLimit(0, Optional.of("a stand-in should have replied"));
+        }
         if (!faults.stream().allMatch(Catalog::isClean)) {
             return NONE;
         }
@@ -37,9 +46,19 @@ record MoveLimit(int extraMoves, boolean isCoveredByStandIns) {
                 .map(fault -> fault.kind().isApiChange() ? fault.toString() : fault.describe())
                 .distinct()
                 .count();
-        boolean isCovered =
-                faults.size() == 1 && SPEAKER_FAULTS.contains(faults.getFirst().kind()) && hasStandIns(plan.layout());
-        return new MoveLimit(MOVES_PER_FAULT * (int) count, isCovered);
+        return new MoveLimit(MOVES_PER_FAULT * (int) count, Optional.empty());
+    }
+
+    /** Whether the only fault interrupts gossip briefly, while clients and proof frames reach every node. */
+    static boolean isStall(Plan plan) {
+        Layout layout = plan.layout();
+        return plan.faults().size() == 1
+                && layout.olderSpeakers() == 0
+                && !layout.has(Layout.Option.ISOLATED_PORTS)
+                && plan.faults().stream()
+                        .allMatch(fault -> fault.impairsGossip()
+                                && !fault.impairs(layout.serviceNetwork())
+                                && fault.end() - fault.start() <= MAX_STALL);
     }
 
     private static boolean hasStandIns(Layout layout) {
@@ -50,10 +69,10 @@ record MoveLimit(int extraMoves, boolean isCoveredByStandIns) {
     }
 
     Optional<Violation> check(IpRecord ours, IpRecord theirs) {
-        if (isCoveredByStandIns ? ours.moves() == 0 : ours.moves() - theirs.moves() <= extraMoves) {
+        if (reasonToStay.isPresent() ? ours.moves() == 0 : ours.moves() - theirs.moves() <= extraMoves) {
             return Optional.empty();
         }
-        String expected = isCoveredByStandIns ? "a stand-in should have replied" : "with MetalLB, " + theirs.moves();
+        String expected = reasonToStay.orElse("with MetalLB, " + theirs.moves());
         return Optional.of(
                 new Violation(Invariant.MOVES, ours.ip() + " moved " + ours.moves() + " times; " + expected));
     }

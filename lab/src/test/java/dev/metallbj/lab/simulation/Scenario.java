@@ -99,7 +99,9 @@ enum Scenario {
             "nodes=3 TWO_NETWORKS; 14.818..32 DEAF n3 eth0", Limits.DEFAULT, losesTheClusterNetworkAt(15)),
     DEAD_GOSSIP_INTERFACE_BESIDE_SECOND_NIC("nodes=3 SECOND_NIC; 15..32 DEAD_PORT n3 eth0"),
     GOSSIP_CARRIER_RETURNS_BEFORE_ITS_PORT_FORWARDS(
-            "nodes=2 TWO_NETWORKS; 15..20 CABLE n2 eth0; 16..45 DEAD_PORT n2 eth0", Limits.DEFAULT, noMovesUntil(60)),
+            "nodes=2 TWO_NETWORKS; 15..20 CABLE n2 eth0; 16..45 DEAD_PORT n2 eth0",
+            Limits.DEFAULT,
+            losesTheClusterNetworkAt(15)),
     CABLE_RETURNS_TO_DEAD_PORT("nodes=2 TWO_NETWORKS NAMED_INTERFACE; 19..23 CABLE n2 eth1; 20..45 DEAD_PORT n2 eth1"),
     SUCCESSOR_FREEZES("nodes=3 TWO_NETWORKS; 15..26 DEAD_PORT n3 eth1; 28..44 FREEZE n1"),
     SPEAKER_STARTS_DURING_SWITCH_STALL(
@@ -172,15 +174,39 @@ enum Scenario {
             isAnnouncingAt(40)),
     NODE_LOSES_THE_CLUSTER_NETWORK(
             "nodes=3 TWO_NETWORKS NAMED_INTERFACE; 15..45 CABLE n1 eth0", Limits.DEFAULT, losesTheClusterNetworkAt(15)),
-    /** Both sides have a Pod of every Service, and neither can tell whose port has failed. */
     ONE_OF_TWO_NODES_LOSES_THE_CLUSTER_NETWORK(
-            "nodes=2 TWO_NETWORKS; 15..45 DEAD_PORT n1 eth0", Limits.DEFAULT, noMovesUntil(60)),
+            "nodes=2 TWO_NETWORKS; 15..45 DEAD_PORT n1 eth0", Limits.DEFAULT, losesTheClusterNetworkAt(15)),
+    /** Both sides have a Pod of every Service, and neither can tell whose port has failed. */
+    ONE_OF_TWO_IDLE_NODES_LOSES_THE_CLUSTER_NETWORK(
+            "nodes=2 TWO_NETWORKS IDLE; 15..45 DEAD_PORT n1 eth0", Limits.DEFAULT, noMovesUntil(60)),
     NODE_LOSES_THE_VPN(
             "nodes=3 TWO_NETWORKS VPN IDLE; 15..45 DEAD_PORT n1 eth0", Limits.DEFAULT, losesTheClusterNetworkAt(15)),
+    VPN_STALLS("nodes=3 local=3 TWO_NETWORKS VPN; 15..19 DEAD_PORT n1 eth0", Limits.DEFAULT, noMovesUntil(40)),
+    CLUSTER_NETWORK_STALLS(
+            "nodes=4 local=4 TWO_NETWORKS FEW_PODS API_ON_NODE; 15..19 SWITCH_STALL eth0",
+            Limits.DEFAULT,
+            noMovesUntil(40)),
+    FIREWALL_ON_THE_ONLY_CONTROL_PLANE_NODE(
+            "nodes=3 services=12 FEW_PODS API_ON_NODE; 15..110 FIREWALL n1", Limits.DEFAULT, isAnnouncingAt(100)),
+    FIREWALL_ON_A_WORKER("nodes=3 services=12 FEW_PODS; 15..110 FIREWALL n1", Limits.DEFAULT, isAnnouncingAt(100)),
+    ONLY_CONTROL_PLANE_NODE_LOSES_THE_VPN(
+            "nodes=3 TWO_NETWORKS API_ON_NODE VPN; 15..110 DEAD_PORT n1 eth0",
+            Limits.DEFAULT,
+            endsOnTheControlPlaneNode()),
+    ONLY_CONTROL_PLANE_NODE_OF_AN_IDLE_CLUSTER_LOSES_ITS_CABLE(
+            "nodes=3 TWO_NETWORKS API_ON_NODE IDLE; 15..110 CABLE n1 eth0",
+            Limits.DEFAULT,
+            endsOnTheControlPlaneNode()),
+    ONE_OF_TWO_SPEAKERS_LOSES_THE_NODE_WITH_THE_PODS(
+            "nodes=3 TWO_NETWORKS NODE_WITHOUT_SPEAKER; 15..45 CABLE n1 eth0",
+            Limits.DEFAULT,
+            losesTheClusterNetworkAt(15)),
     GOSSIP_BLOCKED_ON_AN_UNADVERTISED_INTERFACE(
             "nodes=3 TWO_NETWORKS NAMED_INTERFACE FEW_PODS; 15..45 GOSSIP_BLOCKED n1",
             Limits.DEFAULT,
             noMovesUntil(60)),
+    WATCH_RECONNECTS_WHILE_GOSSIP_IS_BLOCKED(
+            "nodes=3 FEW_PODS; 15..45 GOSSIP_BLOCKED n1; 25..29 API_BLOCKED n1", Limits.DEFAULT, noMovesUntil(60)),
     API_OUTAGE_WHILE_GOSSIP_IS_BLOCKED(
             "nodes=3; 15..55 GOSSIP_BLOCKED n1; 18..24 NOT_READY n2; 25..45 API_DOWN",
             Limits.DEFAULT,
@@ -239,12 +265,26 @@ enum Scenario {
         };
     }
 
-    /** The node keeps its IPs until its proofs have lasted for two seconds, and they then move once. */
+    /** The node keeps its IPs until its proofs have lasted for five seconds, and they then move once. */
     private static Consumer<History> losesTheClusterNetworkAt(int seconds) {
-        return noMovesUntil(seconds + 1)
-                .andThen(failsOverWithin(3, seconds + 1))
-                .andThen(isAnnouncingAt(seconds + 4))
-                .andThen(onlyFirstFaultMoves(seconds + 4, seconds + 16));
+        return noMovesUntil(seconds + 4)
+                .andThen(failsOverWithin(3, seconds + 4))
+                .andThen(isAnnouncingAt(seconds + 7))
+                .andThen(onlyFirstFaultMoves(seconds + 7, seconds + 16));
+    }
+
+    /**
+     * The other Nodes become NotReady at 65 s. From then on, only the forwarding rules of n1 omit the unreachable Pods, so
+     * it gets all IPs. Nothing moves while the Nodes are Ready, apart from the reaction to the split.
+     */
+    private static Consumer<History> endsOnTheControlPlaneNode() {
+        return onlyFirstFaultMoves(22, 64)
+                .andThen(history -> {
+                    history.runUntil(69);
+                    history.expect(
+                            history.monitor().isEveryIpOn(history.cluster().node(1)), "n1 announced every IP");
+                })
+                .andThen(onlyFirstFaultMoves(69, 109));
     }
 
     private static Consumer<History> isReplyingAt(double seconds) {

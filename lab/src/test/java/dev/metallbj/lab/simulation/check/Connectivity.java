@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -58,13 +59,41 @@ final class Connectivity {
         return false;
     }
 
-    /** Whether the node gossips with no other speaker, and cannot exchange ARP with one on the cluster network. */
+    /** Whether each node can reach the other's Pods. */
+    static boolean forwards(Node one, Node other) {
+        return one.managementPort().segment().connects(one.managementPort(), other.managementPort(), Traffic.POD);
+    }
+
+    /** Whether a firewall between the nodes would look like blocked gossip: ARP passes, and their views are equal. */
+    static boolean hidesFirewall(Node one, Node other) {
+        return connects(one.managementPort(), other.managementPort()) && haveSameView(one, other);
+    }
+
+    /** Whether both nodes have a speaker, and these have read the same objects. */
+    static boolean haveSameView(Node one, Node other) {
+        return revision(one).isPresent() && revision(one).equals(revision(other));
+    }
+
+    private static Optional<Long> revision(Node node) {
+        return node.speaker().map(speaker -> speaker.view().revision());
+    }
+
+    /** Whether the cluster network separates the node from a speaker that it hears on the clients' network. */
+    boolean isInSplit(Node node) {
+        return cluster.nodes().stream()
+                .anyMatch(other -> !other.equals(node)
+                        && other.hasActiveSpeaker()
+                        && canHear(node, other)
+                        && !forwards(node, other));
+    }
+
+    /** Whether the node gossips with no other speaker, and cannot reach the Pods on the node of one. */
     boolean isAloneInSplit(Node node) {
         List<Node> others = cluster.nodes().stream()
                 .filter(other -> !other.equals(node) && other.hasActiveSpeaker())
                 .toList();
         return others.stream().noneMatch(other -> canGossipDirectly(node, other))
-                && others.stream().anyMatch(other -> !connects(node.managementPort(), other.managementPort()));
+                && others.stream().anyMatch(other -> !forwards(node, other));
     }
 
     /** Whether frames pass between the nodes on the clients' segment. */

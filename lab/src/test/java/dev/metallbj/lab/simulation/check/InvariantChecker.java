@@ -62,7 +62,7 @@ final class InvariantChecker {
                 obligedNode(seen, client)
                         .ifPresent(candidate -> track(
                                 new Subject(Invariant.AVAILABLE, ip, Optional.of(client)),
-                                connectivity.hasGossipWitness(candidate) ? limits.available() : Limits.WITHOUT_WITNESS,
+                                availabilityLimit(candidate),
                                 () -> candidate + " could serve " + ip + " to " + host + ", but it is announced by "
                                         + seen));
             } else if (!hasCorrectCache(seen, client)) {
@@ -75,6 +75,13 @@ final class InvariantChecker {
                                         .orElse("no MAC address") + ", but it is announced by " + seen);
             }
         }
+    }
+
+    private long availabilityLimit(Node candidate) {
+        if (!connectivity.hasGossipWitness(candidate)) {
+            return Limits.WITHOUT_WITNESS;
+        }
+        return connectivity.isInSplit(candidate) ? Limits.SPLIT : limits.available();
     }
 
     /** Checks the state after the faults have ended and the cluster has had time to settle. */
@@ -100,20 +107,15 @@ final class InvariantChecker {
         }
         Subject subject = new Subject(Invariant.UNIQUE, seen.ip(), Optional.empty());
         List<Node> announcers = seen.replies().stream().map(Reply::node).toList();
+        // A proof does not list IPs, so it prevents two announcers only if both elect with the same objects.
         if (anyPair(
                 announcers,
                 (one, other) -> connectivity.canGossip(one, other)
-                        || (Connectivity.canProve(one, other) && haveSameView(one, other)))) {
+                        || (Connectivity.canProve(one, other) && Connectivity.haveSameView(one, other)))) {
             track(subject, limits.unique(), () -> seen.ip() + " is announced by " + seen);
         } else if (anyPair(seen.reporters(), connectivity::canGossip)) {
             track(subject, limits.unique(), () -> seen.reporters() + " have a ServiceL2Status for " + seen.ip());
         }
-    }
-
-    /** A proof does not list IPs, so it prevents two announcers only if both elect with the same objects. */
-    private static boolean haveSameView(Node one, Node other) {
-        return one.speaker().orElseThrow().view().revision()
-                == other.speaker().orElseThrow().view().revision();
     }
 
     private static boolean anyPair(List<Node> nodes, BiPredicate<Node, Node> condition) {

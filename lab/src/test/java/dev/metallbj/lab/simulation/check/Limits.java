@@ -10,6 +10,9 @@ public record Limits(long available, long unique, long correctCaches) {
     /** Replaces {@code available} for a node that cannot rule out its own isolation, and so waits as MetalLB does. */
     static final long WITHOUT_WITNESS = 30 * Scheduler.SECOND;
 
+    /** Replaces {@code available} while the cluster network is split, because speakers first wait for a stall to end. */
+    static final long SPLIT = 8 * Scheduler.SECOND;
+
     /** How long a Node may be NotReady before its stale forwarding rules count against {@code available}. */
     static final long NOT_READY = 25 * Scheduler.SECOND;
 

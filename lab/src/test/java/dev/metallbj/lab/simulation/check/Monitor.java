@@ -141,6 +141,11 @@ public final class Monitor {
         return ips.keySet().stream().allMatch(ip -> observe(ip).soleReceiver().isPresent());
     }
 
+    /** Whether the replies for each IP lead only to this node. */
+    public boolean isEveryIpOn(Node node) {
+        return ips.keySet().stream().allMatch(ip -> observe(ip).soleReceiver().equals(Optional.of(node)));
+    }
+
     /** The IPs that the node announced before the first fault. */
     public List<IpAddress> originalIps(Node node) {
         return ips.keySet().stream()
@@ -186,7 +191,7 @@ public final class Monitor {
                 watched.replies = seen.replies();
                 watched.owner
                         .filter(owner -> judge.isDisabled(owner)
-                                || judge.hasLostClusterNetwork(owner)
+                                || judge.hasLostClusterNetwork(seen.service(), owner)
                                 || wasJustCutOff(watched, owner)
                                 || seen.soleReceiver()
                                         .filter(next -> judge.isRequested(seen.service(), owner, next))

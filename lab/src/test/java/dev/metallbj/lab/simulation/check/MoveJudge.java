@@ -41,7 +41,7 @@ final class MoveJudge {
                 || !Connectivity.reaches(from, client)
                 || (lacksProof && recently(to, MoveJudge::cutsOffGroup))
                 || isDisabled(from)
-                || hasLostClusterNetwork(from)
+                || hasLostClusterNetwork(service, from)
                 || (lacksProof && isSilenced(from))) {
             return Verdict.JUSTIFIED;
         }
@@ -60,7 +60,7 @@ final class MoveJudge {
     /** Whether the node had any fault that allows its IPs to stay elsewhere. */
     boolean mayHaveLost(String service, Node node) {
         return cluster.controlPlane().wasEverNotReady(node.name())
-                || faults.any(this::splitsVpn)
+                || faults.any(fault -> splitsVpn(fault, service, node))
                 || faults.any(fault -> fault.kind() == FaultKind.MOVE_HOME
                         ? faults.service(fault).equals(service)
                         : faults.hits(fault, node)
@@ -79,14 +79,18 @@ final class MoveJudge {
     }
 
     /** Such a node may give its IPs away. */
-    boolean hasLostClusterNetwork(Node node) {
+    boolean hasLostClusterNetwork(String service, Node node) {
         return recently(node, fault -> isLocal(fault) && fault.impairs(Network.ETH0) && fault.kind() != FaultKind.SLOW)
-                || faults.anyWithin(AFTEREFFECT, this::splitsVpn);
+                || faults.anyWithin(AFTEREFFECT, fault -> splitsVpn(fault, service, node));
     }
 
-    /** Without ARP, blocked gossip cannot be distinguished from a split. */
-    private boolean splitsVpn(Fault fault) {
-        return cluster.layout().has(Layout.Option.VPN) && fault.impairsGossip();
+    /** Without ARP, blocked gossip looks like a split. That concerns an IP if it cuts off its node, or all its Pods. */
+    private boolean splitsVpn(Fault fault, String service, Node node) {
+        return cluster.layout().has(Layout.Option.VPN)
+                && fault.impairsGossip()
+                && (faults.hits(fault, node)
+                        || cluster.controlPlane().pods(service).stream()
+                                .allMatch(pod -> faults.hits(fault, cluster.node(pod))));
     }
 
     /** A speaker with an outdated view acts on API changes late. */

@@ -196,8 +196,10 @@ public final class Observation {
 
     private boolean reachesPodsOn(Node node, Node other) {
         return other.isForwarding()
-                && (Connectivity.connects(node.managementPort(), other.managementPort())
-                        || (standard == Standard.NOTICEABLE && Connectivity.hasRelay(cluster, node, other)));
+                && (Connectivity.forwards(node, other)
+                        || (standard == Standard.NOTICEABLE
+                                && (Connectivity.hasRelay(cluster, node, other)
+                                        || Connectivity.hidesFirewall(node, other))));
     }
 
     /** The only sign of stale forwarding rules is a Node that stays NotReady. */

@@ -170,7 +170,9 @@ public final class Cluster {
     private void register(Node node) {
         List<IpAddress> addresses =
                 List.of(node.address(), node.managementPort().address(IpFamily.IPV6));
-        speakerPods.add(new SpeakerPod(node.name(), addresses, ""));
+        if (layout.hasSpeaker(node.number())) {
+            speakerPods.add(new SpeakerPod(node.name(), addresses, ""));
+        }
         api.update(api.state().withNode(new NodeView(node.name(), Map.of(), false, false, addresses)));
     }
 
@@ -182,7 +184,8 @@ public final class Cluster {
             List<IpAddress> ips = layout.families().stream()
                     .map(family -> serviceSegment().address(family, number))
                     .toList();
-            List<String> names = nodes.stream().map(Node::name).collect(Collectors.toCollection(ArrayList::new));
+            List<String> names =
+                    speakerPods.stream().map(SpeakerPod::node).collect(Collectors.toCollection(ArrayList::new));
             Collections.shuffle(names, random);
             if (host == firstHost && layout.has(Layout.Option.SHARED_IP)) {
                 createService("s" + host, TrafficPolicy.LOCAL, true, ips, names.subList(0, 2));
@@ -190,6 +193,13 @@ public final class Cluster {
             } else if (host - firstHost < layout.localServices()) {
                 int pods = random.nextInt(1, Math.min(4, names.size() + 1));
                 createService("s" + host, TrafficPolicy.LOCAL, false, ips, names.subList(0, pods));
+            } else if (layout.has(Layout.Option.NODE_WITHOUT_SPEAKER)) {
+                createService(
+                        "s" + host,
+                        TrafficPolicy.CLUSTER,
+                        false,
+                        ips,
+                        List.of(nodes.getLast().name()));
             } else {
                 int pods = layout.has(Layout.Option.FEW_PODS) ? 1 + host % 2 : names.size();
                 createService("s" + host, TrafficPolicy.CLUSTER, false, ips, names.subList(0, pods));

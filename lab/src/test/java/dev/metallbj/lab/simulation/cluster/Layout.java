@@ -64,7 +64,9 @@ public record Layout(
         /** No unrelated object changes. Otherwise one does every second, which shows a speaker that its view is outdated. */
         IDLE,
         /** eth0 is a VPN, which carries neither ARP nor NDP. Needs {@link #TWO_NETWORKS}. */
-        VPN
+        VPN,
+        /** The last node has no speaker, and runs the only Pod of each {@code Cluster} Service. */
+        NODE_WITHOUT_SPEAKER
     }
 
     public boolean has(Option option) {
@@ -73,6 +75,11 @@ public record Layout(
 
     public Layout with(List<IpFamily> newFamilies, Set<Option> newOptions, int older) {
         return new Layout(nodes, services, localServices, newFamilies, newOptions, older, olderRules);
+    }
+
+    /** Whether the node with this number runs a speaker. */
+    boolean hasSpeaker(int node) {
+        return node < nodes || !has(Option.NODE_WITHOUT_SPEAKER);
     }
 
     /** The {@code --failover-time} of the node with this number. */

@@ -288,7 +288,9 @@ public final class Node {
     }
 
     void startSpeaker() {
-        if (speaker.isEmpty() && !has(Condition.SPEAKER_STOPPED)) {
+        if (speaker.isEmpty()
+                && !has(Condition.SPEAKER_STOPPED)
+                && cluster.layout().hasSpeaker(number)) {
             cluster.timeline().add(name + " speaker starts");
             speakerStartedAt = cluster.scheduler().now();
             speakerStarts++;

@@ -95,13 +95,13 @@ public record Fault(long start, long end, FaultKind kind, int node, Network netw
         };
     }
 
-    /** Whether the fault blocks only the connections to the API server, for the nodes that it hits. */
+    /** Whether the fault blocks the connections to the API server but not ARP, for the nodes that it hits. */
     public boolean blocksApi() {
-        return kind == FaultKind.API_BLOCKED || kind == FaultKind.CONTROL_PLANE_OUTAGE;
+        return kind == FaultKind.API_BLOCKED || kind == FaultKind.FIREWALL || kind == FaultKind.CONTROL_PLANE_OUTAGE;
     }
 
     public boolean impairsGossip() {
-        return kind == FaultKind.GOSSIP_BLOCKED || impairs(Network.ETH0);
+        return kind == FaultKind.GOSSIP_BLOCKED || kind == FaultKind.FIREWALL || impairs(Network.ETH0);
     }
 
     /** The text without the period. */

@@ -118,6 +118,7 @@ public final class FaultInjector {
             }
             case SLOW -> segment.impair(new Impairment(through(port), Impairment.ALL_TRAFFIC, 0, time));
             case GOSSIP_BLOCKED -> block(node.managementPort(), Set.of(Traffic.GOSSIP));
+            case FIREWALL -> block(node.managementPort(), Set.of(Traffic.GOSSIP, Traffic.API, Traffic.POD));
             case API_BLOCKED -> block(node.managementPort(), Set.of(Traffic.API));
             case API_LAG -> node.delayWatches(time);
             case LATE_WRITES -> node.delayWrites(time);

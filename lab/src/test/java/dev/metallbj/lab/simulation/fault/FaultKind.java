@@ -36,6 +36,8 @@ public enum FaultKind {
     SLOW(Target.PORT),
     /** A firewall blocks the node's gossip port. */
     GOSSIP_BLOCKED(Target.NODE),
+    /** A firewall drops all IP packets between the node and the rest of the cluster, but passes ARP and the clients. */
+    FIREWALL(Target.NODE),
     /** The node cannot reach the API server, so its view freezes. */
     API_BLOCKED(Target.NODE),
     /** The node's watch events are delayed by the value. */

@@ -4,6 +4,8 @@ package dev.metallbj.lab.simulation.network;
 public enum Traffic {
     /** ARP, NDP and the clients' connections. */
     CLIENT,
+    /** Connections that a node forwards to a Pod on another node. */
+    POD,
     GOSSIP,
     API
 }
