@@ -30,6 +30,12 @@ public final class LocalCluster implements AutoCloseable {
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(90);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
+    private enum Networks {
+        ONE,
+        ONE_WITHOUT_V4,
+        VPN_AND_LAN
+    }
+
     private final Run run;
     private final NetworkSegment segment;
     private final LocalControlPlane controlPlane;
@@ -38,17 +44,22 @@ public final class LocalCluster implements AutoCloseable {
     private final Path binaries;
 
     private LocalCluster(
-            int count, boolean hasV4, NodeTimers timers, List<Path> images, Consumer<String> progress, Run run) {
+            int count, Networks networks, NodeTimers timers, List<Path> images, Consumer<String> progress, Run run) {
         this.run = run;
         this.binaries = Binaries.cluster();
         Processes processes = new Processes(run);
         progress.accept("creating the network segment");
-        this.segment = hasV4 ? NetworkSegment.create(run) : NetworkSegment.createWithoutV4(run);
-        this.client = new ClientHost(segment.addClient("client", 0), run);
+        this.segment =
+                networks == Networks.ONE_WITHOUT_V4 ? NetworkSegment.createWithoutV4(run) : NetworkSegment.create(run);
         List<Host> hosts = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             hosts.add(segment.addNode("node-" + (char) ('a' + i), i, List.of("eth0")));
         }
+        this.client = new ClientHost(
+                networks == Networks.VPN_AND_LAN
+                        ? VpnLayout.apply(run, segment, hosts)
+                        : segment.addClient("client", 0),
+                run);
         PodNetwork pods = PodNetwork.on(segment);
         pods.connect(segment, hosts);
         progress.accept("powering on " + count + " nodes: containerd, images");
@@ -74,21 +85,26 @@ public final class LocalCluster implements AutoCloseable {
      * @throws IllegalStateException if a prerequisite is missing or a part fails to start; everything is removed
      */
     public static LocalCluster start(int nodes, List<Path> images, Consumer<String> progress) {
-        return start(nodes, true, NodeTimers.SHORT, images, progress);
+        return start(nodes, Networks.ONE, NodeTimers.SHORT, images, progress);
     }
 
     /** Like {@link #start(int, List, Consumer)}, but hosts, Pods and Services have only IPv6 addresses. */
     public static LocalCluster startWithoutV4(int nodes, List<Path> images, Consumer<String> progress) {
-        return start(nodes, false, NodeTimers.SHORT, images, progress);
+        return start(nodes, Networks.ONE_WITHOUT_V4, NodeTimers.SHORT, images, progress);
     }
 
     /** Like {@link #start(int, List, Consumer)}, but with Kubernetes' default intervals for the status of Nodes. */
     public static LocalCluster startWithDefaultTimers(int nodes, List<Path> images, Consumer<String> progress) {
-        return start(nodes, true, NodeTimers.DEFAULT, images, progress);
+        return start(nodes, Networks.ONE, NodeTimers.DEFAULT, images, progress);
+    }
+
+    /** Like {@link #startWithDefaultTimers}, but the {@link #segment} is a VPN, and the client is on a separate LAN. */
+    public static LocalCluster startOnVpn(int nodes, List<Path> images, Consumer<String> progress) {
+        return start(nodes, Networks.VPN_AND_LAN, NodeTimers.DEFAULT, images, progress);
     }
 
     private static LocalCluster start(
-            int nodes, boolean hasV4, NodeTimers timers, List<Path> images, Consumer<String> progress) {
+            int nodes, Networks networks, NodeTimers timers, List<Path> images, Consumer<String> progress) {
         ClusterRequirements.check().ifPresent(reason -> {
             throw new IllegalStateException("cannot run a cluster on this machine: " + reason);
         });
@@ -97,7 +113,7 @@ public final class LocalCluster implements AutoCloseable {
         images.forEach(image -> all.add(image.toAbsolutePath()));
         Run run = Run.begin();
         try {
-            return new LocalCluster(nodes, hasV4, timers, all, progress, run);
+            return new LocalCluster(nodes, networks, timers, all, progress, run);
         } catch (RuntimeException | Error e) {
             run.close();
             throw e;

@@ -222,6 +222,11 @@ public final class NetworkSegment {
         partitions.block(node, others(node), port);
     }
 
+    /** Drops the IP packets between a node and the other nodes, as a host firewall does. ARP still passes. */
+    public void blockIpBetweenNodes(Host node) {
+        partitions.blockIp(node, others(node));
+    }
+
     private List<Host> others(Host node) {
         return nodes.stream().filter(other -> !other.equals(node)).toList();
     }

@@ -28,20 +28,20 @@ final class Partitions {
     }
 
     synchronized void cut(Host one, List<Host> others) {
+        applyBetween(one, others, "drop");
+    }
+
+    private void applyBetween(Host one, List<Host> others, String rule) {
         for (Host other : others) {
-            addOneWay(one, other);
-            addOneWay(other, one);
+            addOneWay(one, other, rule);
+            addOneWay(other, one, rule);
         }
         apply();
     }
 
     synchronized void cutOneWay(Host from, Host to) {
-        addOneWay(from, to);
-        apply();
-    }
-
-    private void addOneWay(Host from, Host to) {
         addOneWay(from, to, "drop");
+        apply();
     }
 
     private void addOneWay(Host from, Host to, String rule) {
@@ -53,11 +53,11 @@ final class Partitions {
     }
 
     synchronized void block(Host one, List<Host> others, int port) {
-        for (Host other : others) {
-            addOneWay(one, other, toPort(port));
-            addOneWay(other, one, toPort(port));
-        }
-        apply();
+        applyBetween(one, others, toPort(port));
+    }
+
+    synchronized void blockIp(Host one, List<Host> others) {
+        applyBetween(one, others, "meta protocol { ip, ip6 } drop");
     }
 
     synchronized void loseOneWay(Host from, Host to, int percent) {

@@ -7,12 +7,16 @@ import dev.metallbj.lab.cluster.product.Installation;
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.run.Await;
 import java.time.Duration;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Cuts a node off from the other nodes and the API server, with a firewall that passes ARP and the client's traffic. The
@@ -31,11 +35,10 @@ class SplitClusterNetworkE2eIT {
 
     private static final String REPAIR = "delete table ip split\n";
 
-    /** Longer than the speakers need to react to a split. */
+    /** Longer than the speakers need to react to a change in the API that only some of them have read. */
     private static final Duration WATCH_PERIOD = Duration.ofSeconds(12);
 
     private static final Duration REQUEST_INTERVAL = Duration.ofMillis(250);
-    private static final Duration MOVE_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @AutoClose
@@ -61,10 +64,20 @@ class SplitClusterNetworkE2eIT {
                 .getNodeName());
     }
 
-    @Test
-    void theOnlyPodStaysReachableOnANodeThatIsCutOff() {
+    /**
+     * A node becomes NotReady after 7 s here, and after about 50 s in production. There, the speakers usually notice the
+     * split first, so one run renews the node's Lease for a while.
+     */
+    @ParameterizedTest(name = "the speakers notice the split first: {0}")
+    @ValueSource(booleans = {true, false})
+    void theOnlyPodStaysReachableOnANodeThatIsCutOff(boolean staysReady) {
         moveIpToAndCutOff(node);
         try {
+            if (staysReady) {
+                installation.kubectl("label", "node", node.name(), "example.com/changed=true");
+                assertReachable("while the node is Ready", this::renewLease);
+                assertTrue(isEndpointReady(), "the endpoint is still ready");
+            }
             Await.require(
                     REQUEST_INTERVAL,
                     TIMEOUT,
@@ -73,15 +86,15 @@ class SplitClusterNetworkE2eIT {
                         return !isEndpointReady();
                     },
                     () -> "the endpoint is still ready");
-            assertReachable("while the endpoint is unready");
+            assertReachable("while the endpoint is unready", () -> {});
         } finally {
             nft(node, REPAIR);
         }
     }
 
-    /** The firewall passes ARP, so the split looks like blocked gossip until the Node has been NotReady for 20 s. */
+    /** No object changes until Kubernetes marks the Node as NotReady. */
     @Test
-    void theIpLeavesANodeThatIsCutOffFromTheOnlyPod() {
+    void inAnIdleClusterTheIpLeavesANodeThatIsCutOffFromTheOnlyPod() {
         ClusterNode other = cluster.nodes().stream()
                 .filter(each -> !each.equals(node))
                 .findFirst()
@@ -89,8 +102,8 @@ class SplitClusterNetworkE2eIT {
         moveIpToAndCutOff(other);
         try {
             assertTrue(Await.until(TIMEOUT, () -> !cluster.isReady(other)), "the node is NotReady");
-            Await.require(REQUEST_INTERVAL, MOVE_TIMEOUT, () -> request().equals(node.name()), this::request);
-            assertReachable("after the move");
+            Await.require(REQUEST_INTERVAL, WATCH_PERIOD, () -> request().equals(node.name()), this::request);
+            assertReachable("after the move", () -> {});
         } finally {
             nft(other, REPAIR);
         }
@@ -105,9 +118,10 @@ class SplitClusterNetworkE2eIT {
                 FIREWALL.replace("CLIENT", cluster.client().host().addresses().v4()));
     }
 
-    private void assertReachable(String when) {
+    private void assertReachable(String when, Runnable meanwhile) {
         long end = System.nanoTime() + WATCH_PERIOD.toNanos();
         while (System.nanoTime() - end < 0) {
+            meanwhile.run();
             assertEquals(node.name(), request(), when);
             Await.pause(REQUEST_INTERVAL);
         }
@@ -115,6 +129,17 @@ class SplitClusterNetworkE2eIT {
 
     private String request() {
         return installation.getOnce(ip);
+    }
+
+    private void renewLease() {
+        cluster.kubernetes()
+                .leases()
+                .inNamespace("kube-node-lease")
+                .withName(node.name())
+                .edit(lease -> {
+                    lease.getSpec().setRenewTime(ZonedDateTime.now(ZoneOffset.UTC));
+                    return lease;
+                });
     }
 
     private boolean isEndpointReady() {

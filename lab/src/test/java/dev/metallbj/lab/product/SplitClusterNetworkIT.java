@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -78,13 +79,31 @@ class SplitClusterNetworkIT {
         assertIpsFollowTheirPodsWhenTheCableIsPulled();
     }
 
-    @ParameterizedTest(name = "the older speaker is cut off: {0}")
+    @ParameterizedTest(name = "{0} is cut off: {1}")
+    @CsvSource({"0.6.0, true", "0.6.0, false", "0.7.0, true", "0.7.0, false"})
+    @Tag("release")
+    void aLostCableEndsWellBesideOlderSpeakers(String release, boolean isOlderCutOff, @TempDir Path directory) {
+        runRelease(release, isOlderCutOff ? List.of(first) : others, directory);
+        assertIpsFollowTheirPodsWhenTheCableIsPulled();
+    }
+
+    @Test
+    void aWorkerAnnouncesTheIpsWhenAFirewallCutsOffTheOnlyControlPlaneNode() {
+        assertWorkersTakeOverBehindAFirewall();
+    }
+
+    @ParameterizedTest(name = "0.7.0 is cut off: {0}")
     @ValueSource(booleans = {true, false})
     @Tag("release")
-    void speakersOf060FollowTheSplitThatANewerOneDetects(boolean isOlderCutOff, @TempDir Path directory) {
-        Path release = Build.unpack("0.6.0", Release.named("0.6.0").build().resolve("image.tar"), directory)
+    void aFirewallEndsWellBesideSpeakersOf070(boolean isOlderCutOff, @TempDir Path directory) {
+        runRelease("0.7.0", isOlderCutOff ? List.of(first) : others, directory);
+        assertWorkersTakeOverBehindAFirewall();
+    }
+
+    private void runRelease(String name, List<LabNode> nodes, Path directory) {
+        Path release = Build.unpack(name, Release.named(name).build().resolve("image.tar"), directory)
                 .dist();
-        for (LabNode node : isOlderCutOff ? List.of(first) : others) {
+        for (LabNode node : nodes) {
             cluster.product().speaker(node).stop();
             cluster.product().startSpeakerOf(release, node);
         }
@@ -92,7 +111,48 @@ class SplitClusterNetworkIT {
         cluster.product().awaitAllMembers();
         cluster.moveHome(ips);
         cluster.await("every IP is at its home", ips, REACTION_TIME, Observation::isAtHome);
-        assertIpsFollowTheirPodsWhenTheCableIsPulled();
+    }
+
+    /** The first change in the API is the one that makes the first node withdraw its IPs. */
+    private void assertWorkersTakeOverBehindAFirewall() {
+        placePods(ips, others);
+        assertStayHome(ips, Duration.ofSeconds(1));
+
+        lab.segment().blockIpBetweenNodes(first.host());
+        others.forEach(node -> lab.segment().cutFromControlPlane(node.host()));
+        assertStayHome(ipsOf(others.getFirst()), WATCH_PERIOD);
+        markNotReady(others);
+        cluster.await("the client reaches a Pod", ips, REACTION_TIME, this::reachesPod);
+        assertReachPods();
+    }
+
+    @Test
+    @Tag("slow")
+    void aNodeBehindAFirewallAnnouncesTheIpsOfWhichItHasTheOnlyPod() {
+        placePods(ipsOf(others.getFirst()), List.of(first));
+        placePods(ipsOf(first), others);
+        assertStayHome(ips, Duration.ofSeconds(1));
+
+        lab.segment().blockIpBetweenNodes(first.host());
+        lab.segment().cutFromControlPlane(first.host());
+        makeUnrelatedChange();
+        cluster.await("the client reaches a Pod", ips, REACTION_TIME, this::reachesPod);
+        markNotReady(List.of(first));
+        assertReachPods();
+    }
+
+    @Test
+    @Tag("slow")
+    void oneOfTwoSpeakersLosesItsIpsWithItsCableToThePodsOnAThirdNode() {
+        others.subList(1, others.size()).forEach(cluster.product()::removeSpeaker);
+        cluster.product().awaitMembers(2);
+        placePods(ips, List.of(others.getLast()));
+        assertStayHome(ipsOf(first), WATCH_PERIOD);
+
+        first.host().port(INTERNAL.interfaceName).unplug();
+        makeUnrelatedChange();
+        cluster.await("the client reaches a Pod", ips, REACTION_TIME, this::reachesPod);
+        assertReachPods();
     }
 
     private void assertIpsFollowTheirPodsWhenTheCableIsPulled() {

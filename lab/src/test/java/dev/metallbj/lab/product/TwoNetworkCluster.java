@@ -332,16 +332,15 @@ final class TwoNetworkCluster implements AutoCloseable {
         StringBuilder text = new StringBuilder("expected that " + expectation + ", but:");
         wrong.forEach(seen -> text.append("\n  ").append(seen));
         String service = wrong.getFirst().ip().service();
-        for (LabNode node : lab.nodes()) {
-            List<LogLine> log = product.speaker(node).log();
-            List<String> lines = log.stream()
-                    .skip(logSizesAtReset.getOrDefault(product.speaker(node), 0))
+        for (ComponentProcess speaker : product.speakers()) {
+            List<String> lines = speaker.log().stream()
+                    .skip(logSizesAtReset.getOrDefault(speaker, 0))
                     .filter(line -> !line.event().equals("gratuitousBurst"))
                     .map(LogLine::text)
                     .filter(line -> line.contains(service) || !line.contains(NAMESPACE + "/eth"))
                     .toList();
             text.append("\nthe log of ")
-                    .append(node)
+                    .append(speaker)
                     .append(", without other Services than ")
                     .append(service)
                     .append(":");
