@@ -226,7 +226,7 @@ public final class OwnershipTable {
             forEachInvolving(Set.of(context.node), urgent, later);
         }
         boolean wasConnected = context.proofs.side() == Side.CONNECTED;
-        if (context.proofs.conclude(now)) {
+        if (context.proofs.conclude(context.cluster::isReady, now)) {
             forEachService(later);
         }
         if (wasConnected && context.proofs.side() != Side.CONNECTED) {

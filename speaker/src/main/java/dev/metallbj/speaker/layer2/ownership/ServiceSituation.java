@@ -5,6 +5,7 @@ import dev.metallbj.election.Decision;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.election.RuleSet;
 import dev.metallbj.election.ServiceView;
+import dev.metallbj.speaker.layer2.probe.ApiView;
 import dev.metallbj.speaker.layer2.standin.StandIns;
 import dev.metallbj.speaker.layer2.sync.Holder;
 import dev.metallbj.speaker.layer2.sync.Knowledge;
@@ -47,7 +48,9 @@ final class ServiceSituation implements Situation {
         this.sides = Sides.of(context.proofs, proven, view.rankingIp(), isServedByOwnSide);
         this.provenMembers = proven.isEmpty()
                 ? proven
-                : sides.equal().stream().filter(context.proofs::hasSameView).collect(Collectors.toSet());
+                : sides.equal().stream()
+                        .filter(node -> context.proofs.view(node) == ApiView.SAME)
+                        .collect(Collectors.toSet());
         Decision elected = proven.isEmpty() ? ownSide : electWithProofs(ownSide);
         if (elected instanceof Decision.Unannounced && service.isHeld()) {
             // A speaker that is cut off or has an older view does not take over, so this one continues to reply.

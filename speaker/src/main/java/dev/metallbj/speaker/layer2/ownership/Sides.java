@@ -3,6 +3,7 @@ package dev.metallbj.speaker.layer2.ownership;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.layer2.packet.Reach;
 import dev.metallbj.speaker.layer2.packet.Reach.Side;
+import dev.metallbj.speaker.layer2.probe.ApiView;
 import dev.metallbj.speaker.layer2.probe.ProofTracker;
 import java.util.HashSet;
 import java.util.Set;
@@ -20,12 +21,12 @@ record Sides(Set<String> better, Set<String> equal) {
         if (proven.isEmpty() || !isSplit(proofs, proven)) {
             return new Sides(Set.of(), proven);
         }
-        int own = rank(servesOwn, proofs.side());
         Set<String> better = new HashSet<>();
         Set<String> equal = new HashSet<>();
         for (String node : proven) {
             Reach reach = proofs.reach(node);
-            int other = rank(reach.serves(ip), reach.side());
+            int own = rank(servesOwn, proofs.side(), proofs.view(node) == ApiView.OLDER);
+            int other = rank(reach.serves(ip), reach.side(), proofs.view(node) == ApiView.NEWER);
             if (other >= own) {
                 (other > own ? better : equal).add(node);
             }
@@ -40,9 +41,10 @@ record Sides(Set<String> better, Set<String> equal) {
 
     /**
      * A side that cannot serve outranks no other, because that one's report may be about another IP. A group that is cut
-     * off may be most of the cluster, so only a single node ranks lower for that.
+     * off may be most of the cluster, so only a single node ranks lower for that. Otherwise the side that reads the
+     * API ranks higher, because only its kube-proxy will learn which Pods are out of reach.
      */
-    private static int rank(boolean serves, Side side) {
-        return !serves ? 0 : side == Side.CUT_OFF_ALONE ? 1 : 2;
+    private static int rank(boolean serves, Side side, boolean hasReadMore) {
+        return !serves ? 0 : (side == Side.CUT_OFF_ALONE ? 1 : 3) + (hasReadMore ? 1 : 0);
     }
 }

@@ -29,7 +29,7 @@ public record Reach(Side side, Set<Integer> unserved) {
     public enum Side {
         /** Nothing shows a split. */
         CONNECTED,
-        /** The network is split, and this side has several speakers. */
+        /** The network is split, and this side has several speakers, or Kubernetes reports the others as NotReady. */
         CUT_OFF_TOGETHER,
         /** The network is split, and the speaker reaches no other one through it. */
         CUT_OFF_ALONE

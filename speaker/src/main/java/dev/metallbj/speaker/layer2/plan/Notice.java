@@ -38,7 +38,7 @@ public sealed interface Notice {
      */
     record PathChanged(String interfaceName, List<String> silentHosts) implements Notice {}
 
-    /** This node reaches neither the API server nor the speakers that still reach it. */
+    /** This speaker has begun to report a split of the cluster network. */
     record ClusterNetworkLost() implements Notice {}
 
     /** No node announces the Service, and this speaker is responsible for reporting it. */

@@ -28,6 +28,12 @@ final class LostSpeaker {
     /** A speaker that returns from an outage is proven before gossip has found it, but not for this long. */
     private static final long MIN_LASTING = Duration.ofSeconds(2).toNanos();
 
+    /**
+     * How long the evidence of a split has to last: about MetalLB's detection time. Clients still reach the node, so an
+     * earlier move would reset connections that only stall.
+     */
+    private static final long SPLIT_DELAY = Duration.ofSeconds(5).toNanos();
+
     /** The revisions that each speaker has to reach, because the other one had read them at the given time. */
     private record Lag(int own, int other, long since) {}
 
@@ -36,7 +42,7 @@ final class LostSpeaker {
 
     private final Map<String, Integer> counters = new HashMap<>();
     private Optional<Lag> lag = Optional.empty();
-    private boolean hasSameView = true;
+    private ApiView view = ApiView.SAME;
     private int readUpTo;
     private long splitSeenAt = LONG_AGO;
     private long provenSince;
@@ -94,28 +100,35 @@ final class LostSpeaker {
         return revision == 0 || readUpTo - (int) revision >= 0;
     }
 
-    /** Compares the two views of the API. Returns whether {@link #hasSameView} has changed. */
+    /** Compares the two views of the API. Returns whether {@link #view} has changed. */
     boolean compareViews(ProofFrame frame, int revision, int readUpTo, long now) {
         this.readUpTo = frame.readUpTo();
         Predicate<Lag> isOpen = each -> frame.readUpTo() - each.own < 0 || readUpTo - each.other < 0;
         lag = lag.filter(isOpen)
                 .or(() -> Optional.of(new Lag(revision, frame.revision(), now)).filter(isOpen));
-        boolean before = hasSameView;
-        hasSameView = lag.filter(open -> now - open.since >= MAX_VIEW_LAG).isEmpty();
-        return hasSameView != before;
+        ApiView before = view;
+        view = lag.filter(open -> now - open.since >= MAX_VIEW_LAG)
+                .map(_ -> frame.readUpTo() - readUpTo > 0 ? ApiView.NEWER : ApiView.OLDER)
+                .orElse(ApiView.SAME);
+        return view != before;
     }
 
-    /** Returns whether both speakers have read the same objects, so that their elections agree. */
-    boolean hasSameView() {
-        return hasSameView;
+    ApiView view() {
+        return view;
     }
 
     /**
-     * Records a response while the gossip interface has no proof. A firewall does not block ARP, but a split does. If the
-     * speaker already reports the split, this side follows at once, so that both rank the sides alike.
+     * Records whether a response shows more than blocked gossip. A lost cable also stops the proofs on the gossip
+     * interface. A firewall passes them, but keeps one side from reading the API. If the speaker already reports the
+     * split, this side follows at once, so that both rank the sides alike.
      */
-    void respondedElsewhere(long now) {
-        if (isLasting || reach.side() != Side.CONNECTED) {
+    void checkForSplit(String gossipInterface, long now) {
+        boolean passesArp = validUntil.containsKey(gossipInterface);
+        if (passesArp && view == ApiView.SAME) {
+            return;
+        }
+        long since = passesArp ? Math.max(provenSince, lag.orElseThrow().since) : provenSince;
+        if (now - since >= SPLIT_DELAY || reach.side() != Side.CONNECTED) {
             splitSeenAt = now;
         }
     }

@@ -30,7 +30,8 @@ public final class ProofPreloader {
         ProofTracker owner = tracker("owner", "successor");
         deliver(successor, owner);
         deliver(owner, successor);
-        return successor.conclude(0) && successor.proven(() -> INTERFACES).contains("owner");
+        return successor.conclude(_ -> true, 0)
+                && successor.proven(() -> INTERFACES).contains("owner");
     }
 
     private static ProofTracker tracker(String self, String lost) {

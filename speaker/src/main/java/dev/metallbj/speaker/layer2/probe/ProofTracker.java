@@ -257,8 +257,8 @@ public final class ProofTracker {
         boolean reachChanged = !reach.equals(speaker.reach);
         speaker.reach = reach;
         changed |= (speaker.becomesLasting(now) || isProven || viewChanged || reachChanged) && isDead;
-        if (isDead && content.responds() && !speaker.isProvenOnAny(Set.of(gossipInterface))) {
-            speaker.respondedElsewhere(now);
+        if (isDead && content.responds()) {
+            speaker.checkForSplit(gossipInterface, now);
         }
         reconnected |= isDead && (isProven || endsSilence && segments.group().hasLive());
     }
@@ -319,10 +319,9 @@ public final class ProofTracker {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns whether a lost speaker has read the same objects as this one, so that their elections agree. */
-    public boolean hasSameView(String node) {
-        LostSpeaker speaker = lost.get(node);
-        return speaker != null && speaker.hasSameView();
+    /** Compares a {@link #proven} speaker's view of the API with this one's. */
+    public ApiView view(String node) {
+        return Objects.requireNonNull(lost.get(node)).view();
     }
 
     /** Returns until when a takeover has to wait for a proof of one of the matching nodes; in the past if it need not. */
@@ -380,10 +379,12 @@ public final class ProofTracker {
     }
 
     /**
-     * Processes timeouts. Returns whether {@link #proven}, {@link #hasSameView}, {@link #reach} or {@link #side} has
+     * Processes timeouts. Returns whether {@link #proven}, {@link #view}, {@link #reach} or {@link #side} has
      * changed since the last call, or a speaker is no longer {@link #audible}.
+     *
+     * @param isReady tests whether a Node is Ready
      */
-    public boolean conclude(long now) {
+    public boolean conclude(Predicate<String> isReady, long now) {
         overheard.values().removeIf(speaker -> !speaker.isAudible(now));
         boolean result = changed;
         changed = false;
@@ -391,9 +392,20 @@ public final class ProofTracker {
             result |= entry.getValue().expire(now) && !segments.group().isLive(entry.getKey());
         }
         Side before = side;
-        boolean isSplit = lost.values().stream().anyMatch(speaker -> speaker.isBeyondSplit(now));
-        side = !isSplit ? Side.CONNECTED : segments.group().hasLive() ? Side.CUT_OFF_TOGETHER : Side.CUT_OFF_ALONE;
+        side = findSide(isReady, now);
         return result || side != before;
+    }
+
+    /** A node has not been cut off alone if it is the other Nodes that have lost the API server and become NotReady. */
+    private Side findSide(Predicate<String> isReady, long now) {
+        if (lost.values().stream().noneMatch(speaker -> speaker.isBeyondSplit(now))) {
+            return Side.CONNECTED;
+        }
+        boolean isAlone = !segments.group().hasLive()
+                && lost.entrySet().stream()
+                        .filter(entry -> entry.getValue().isBeyondSplit(now))
+                        .anyMatch(entry -> entry.getValue().view() != ApiView.OLDER || isReady.test(entry.getKey()));
+        return isAlone ? Side.CUT_OFF_ALONE : Side.CUT_OFF_TOGETHER;
     }
 
     /** Returns whether a speaker that may have announced this node's IPs has reappeared since the last call. */

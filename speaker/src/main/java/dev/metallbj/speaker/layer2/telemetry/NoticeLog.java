@@ -33,7 +33,7 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
                 log.atWarn()
                         .addKeyValue("node", node)
                         .log(
-                                "the cluster network is split: another speaker runs, but neither gossip nor ARP reaches it on the gossip interface. IPs move to a side that has their Pods; check the nodes' connections to that network");
+                                "the cluster network is split: another speaker runs, but gossip does not reach it, and either ARP fails on the gossip interface too or one side cannot read the API. IPs move to a side that has their Pods; check the nodes' firewalls and their connections to that network");
             case Notice.FailoverTimeRaised raised -> write(raised);
             case Unannounced(String service, IpAddress ip, String message) -> announceFailed(service, ip, message);
             case SplitBrainAvoided avoided -> write(avoided);
