@@ -49,12 +49,16 @@ record MoveLimit(int extraMoves, Optional<String> reasonToStay) {
         return new MoveLimit(MOVES_PER_FAULT * (int) count, Optional.empty());
     }
 
-    /** Whether the only fault interrupts gossip briefly, while clients and proof frames reach every node. */
+    /**
+     * Whether the only fault interrupts gossip briefly, while clients and proof frames reach every node. Without an address
+     * on the clients' network or a named interface, speakers have to assume that the clients use the cluster network too.
+     */
     static boolean isStall(Plan plan) {
         Layout layout = plan.layout();
         return plan.faults().size() == 1
                 && layout.olderSpeakers() == 0
                 && !layout.has(Layout.Option.ISOLATED_PORTS)
+                && (!layout.has(Layout.Option.NO_ADDRESS) || layout.has(Layout.Option.NAMED_INTERFACE))
                 && plan.faults().stream()
                         .allMatch(fault -> fault.impairsGossip()
                                 && !fault.impairs(layout.serviceNetwork())

@@ -57,6 +57,23 @@ class SegmentFaultTest {
         assertOneOwnerFor(script, 60_000);
     }
 
+    /** Only n1 seems to be beyond a split, so n2 has no reason to leave its IPs to the node of the Pods. */
+    @Test
+    void aNodeThatLosesTheApiServerWhileGossipIsBlockedMovesNoIpOfAnotherNode() {
+        Script script = start(FLAT);
+        script.services().forEach(name -> script.api().setPods(name, List.of("n3"), List.of("n3")));
+        script.begin("GOSSIP_BLOCKED n1", "GOSSIP_BLOCKED n2");
+        script.settle(10_000);
+        assertTrue(script.countOwnedBy("n2") > 0);
+        List<IpAddress> onFirst = script.ips().stream()
+                .filter(ip -> script.owners().get(script.ips().indexOf(ip)).equals("n1"))
+                .toList();
+
+        script.during(10_000, "API_BLOCKED n1");
+
+        assertEquals(onFirst, List.copyOf(script.recorder().moves().keySet()));
+    }
+
     @Test
     void portSecurityLeavesEachIpWithOneOwnerAndAllowsFailover() {
         Script script = start(FLAT + "; always DROP eth0 from_none");

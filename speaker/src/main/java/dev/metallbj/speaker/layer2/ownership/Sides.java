@@ -18,7 +18,7 @@ import java.util.Set;
 record Sides(Set<String> better, Set<String> equal) {
     /** @param servesOwn whether this speaker's side has a candidate and an endpoint for the Service with this first IP */
     static Sides of(ProofTracker proofs, Set<String> proven, IpAddress ip, boolean servesOwn) {
-        if (proven.isEmpty() || !isSplit(proofs, proven)) {
+        if (proven.isEmpty() || proofs.side() == Side.CONNECTED) {
             return new Sides(Set.of(), proven);
         }
         Set<String> better = new HashSet<>();
@@ -27,16 +27,13 @@ record Sides(Set<String> better, Set<String> equal) {
             Reach reach = proofs.reach(node);
             int own = rank(servesOwn, proofs.side(), proofs.view(node) == ApiView.OLDER);
             int other = rank(reach.serves(ip), reach.side(), proofs.view(node) == ApiView.NEWER);
-            if (other >= own) {
-                (other > own ? better : equal).add(node);
+            if (other == own || !proofs.isBeyondSplit(node)) {
+                equal.add(node);
+            } else if (other > own) {
+                better.add(node);
             }
         }
         return new Sides(better, equal);
-    }
-
-    private static boolean isSplit(ProofTracker proofs, Set<String> proven) {
-        return proofs.side() != Side.CONNECTED
-                || proven.stream().anyMatch(node -> proofs.reach(node).side() != Side.CONNECTED);
     }
 
     /**

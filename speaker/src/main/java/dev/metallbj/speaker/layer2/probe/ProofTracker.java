@@ -103,6 +103,7 @@ public final class ProofTracker {
     private String gossipInterface = "";
     private boolean changed;
     private boolean reconnected;
+    private Set<String> beyondSplit = Set.of();
     private Side side = Side.CONNECTED;
 
     private long respondedAt = LostSpeaker.LONG_AGO;
@@ -375,12 +376,17 @@ public final class ProofTracker {
         if (speaker == null || segments.group().isLive(node)) {
             return false;
         }
-        return side != Side.CONNECTED || !speaker.isProvenAnywhere() || speaker.reach.side() != Side.CONNECTED;
+        return !speaker.isProvenAnywhere() || isBeyondSplit(node);
+    }
+
+    /** Returns whether a split separates this node from a {@link #proven} speaker. Others may only have blocked gossip. */
+    public boolean isBeyondSplit(String node) {
+        return beyondSplit.contains(node);
     }
 
     /**
-     * Processes timeouts. Returns whether {@link #proven}, {@link #view}, {@link #reach} or {@link #side} has
-     * changed since the last call, or a speaker is no longer {@link #audible}.
+     * Processes timeouts. Returns whether {@link #proven}, {@link #view}, {@link #reach}, {@link #side} or
+     * {@link #isBeyondSplit} has changed since the last call, or a speaker is no longer {@link #audible}.
      *
      * @param isReady tests whether a Node is Ready
      */
@@ -391,21 +397,17 @@ public final class ProofTracker {
         for (Map.Entry<String, LostSpeaker> entry : lost.entrySet()) {
             result |= entry.getValue().expire(now) && !segments.group().isLive(entry.getKey());
         }
-        Side before = side;
-        side = findSide(isReady, now);
-        return result || side != before;
-    }
-
-    /** A node has not been cut off alone if it is the other Nodes that have lost the API server and become NotReady. */
-    private Side findSide(Predicate<String> isReady, long now) {
-        if (lost.values().stream().noneMatch(speaker -> speaker.isBeyondSplit(now))) {
-            return Side.CONNECTED;
-        }
+        Set<String> separated = lost.keySet().stream()
+                .filter(node -> Objects.requireNonNull(lost.get(node)).isBeyondSplit(now))
+                .collect(Collectors.toSet());
+        // This node has not been cut off alone if it is the other Nodes that have lost the API server.
         boolean isAlone = !segments.group().hasLive()
-                && lost.entrySet().stream()
-                        .filter(entry -> entry.getValue().isBeyondSplit(now))
-                        .anyMatch(entry -> entry.getValue().view() != ApiView.OLDER || isReady.test(entry.getKey()));
-        return isAlone ? Side.CUT_OFF_ALONE : Side.CUT_OFF_TOGETHER;
+                && separated.stream().anyMatch(node -> view(node) != ApiView.OLDER || isReady.test(node));
+        Side current = separated.isEmpty() ? Side.CONNECTED : isAlone ? Side.CUT_OFF_ALONE : Side.CUT_OFF_TOGETHER;
+        result |= current != side || !separated.equals(beyondSplit);
+        side = current;
+        beyondSplit = separated;
+        return result;
     }
 
     /** Returns whether a speaker that may have announced this node's IPs has reappeared since the last call. */
