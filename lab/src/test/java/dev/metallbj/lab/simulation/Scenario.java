@@ -9,15 +9,15 @@ import java.util.function.Consumer;
 @SuppressWarnings("ImmutableEnumChecker") // Plans and limits are never modified, and the expectations have no state.
 enum Scenario {
     /** With this many Services, some IP of n2 ranks n1 next. */
-    C1_CORDON_WITH_FROZEN_VIEW("nodes=4 services=40; 15..32 API_BLOCKED n1; 17..32 CORDON n2"),
-    C2A_DEAD_DATA_PATH("nodes=4; 15..32 KILL_ALL n1; 17..32 NOT_READY n1"),
-    C2B_CABLE_LOST_DURING_STAND_IN("nodes=4 TWO_NETWORKS NAMED_INTERFACE; 15..32 KILL n1; 17..32 CABLE n1 eth1"),
-    C3_SWITCH_STALL("nodes=4; 135..137 SWITCH_STALL eth0", Limits.DEFAULT, noMovesUntil(160)),
-    C4_NODE_DIES_WITHOUT_GOSSIP("nodes=4 TWO_NETWORKS NAMED_INTERFACE; 15..30 SWITCH_OFF eth0; 20..30 REBOOT n1 4000"),
-    C5_DEAD_UPLINK("nodes=4 TWO_NETWORKS NAMED_INTERFACE; 15..45 DEAD_PORT n1 eth1", Limits.THREE_SECONDS, _ -> {}),
-    C6_TWO_OWNERS_WITHOUT_GOSSIP("nodes=4; 15..48 GOSSIP_BLOCKED n1; 20..27 ISOLATE n1", Limits.THREE_SECONDS, _ -> {}),
-    C7_ISOLATED_NODE_RETURNS("nodes=4; 135..151 ISOLATE n2"),
-    C8_COLD_START(
+    CORDON_WITH_FROZEN_VIEW("nodes=4 services=40; 15..32 API_BLOCKED n1; 17..32 CORDON n2"),
+    DEAD_DATA_PATH("nodes=4; 15..32 KILL_ALL n1; 17..32 NOT_READY n1"),
+    CABLE_LOST_DURING_STAND_IN("nodes=4 TWO_NETWORKS NAMED_INTERFACE; 15..32 KILL n1; 17..32 CABLE n1 eth1"),
+    SWITCH_STALL("nodes=4; 135..137 SWITCH_STALL eth0", Limits.DEFAULT, noMovesUntil(160)),
+    NODE_DIES_WITHOUT_GOSSIP("nodes=4 TWO_NETWORKS NAMED_INTERFACE; 15..30 SWITCH_OFF eth0; 20..30 REBOOT n1 4000"),
+    DEAD_UPLINK("nodes=4 TWO_NETWORKS NAMED_INTERFACE; 15..45 DEAD_PORT n1 eth1", Limits.THREE_SECONDS, _ -> {}),
+    TWO_OWNERS_WITHOUT_GOSSIP("nodes=4; 15..48 GOSSIP_BLOCKED n1; 20..27 ISOLATE n1", Limits.THREE_SECONDS, _ -> {}),
+    ISOLATED_NODE_RETURNS("nodes=4; 135..151 ISOLATE n2"),
+    COLD_START(
             "nodes=4; 15..19 KILL_ALL n1; 15..23 KILL_ALL n2; 15..27 KILL_ALL n3; 15..31 KILL_ALL n4; 15..35 API_DOWN",
             Limits.DEFAULT,
             noMovesUntil(55)),
