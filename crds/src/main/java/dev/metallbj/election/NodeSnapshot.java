@@ -132,12 +132,12 @@ public final class NodeSnapshot {
     }
 
     /**
-     * Returns the snapshot without the doubts that keep new IPs from a node, but do not justify moving its IPs: no node
-     * is starting, and only the given ones are NotReady.
+     * Returns the snapshot without soft demotions, which keep new IPs from a node but do not justify moving its IPs: no
+     * node is starting, and only the given ones are NotReady.
      *
      * @return empty if that changes no ranking
      */
-    public Optional<NodeSnapshot> withoutDoubts(Set<String> lastinglyNotReady) {
+    public Optional<NodeSnapshot> withoutSoftDemotions(Set<String> lastinglyNotReady) {
         Map<String, NodeReachability> started = new HashMap<>(metadata.reach);
         started.replaceAll((_, reach) -> reach.started());
         return !rules.ranksByForwarding()

@@ -111,10 +111,10 @@ public final class ReadinessTracker {
     }
 
     /**
-     * Returns whether the Node stays NotReady, and another speaker's Node outranks it. Once true, that holds until the Node
-     * is Ready, also while the other speaker is replaced.
+     * Records and returns whether the Node stays NotReady, and another speaker's Node outranks it. Once true, that holds
+     * until the Node is Ready, also while the other speaker is replaced.
      */
-    public boolean isOutranked(String node, Members speakers, long now) {
+    public boolean updateOutranked(String node, Members speakers, long now) {
         if (now >= lastsFrom.getOrDefault(node, NEVER)
                 && !recentlyNotReady()
                         .containsAll(

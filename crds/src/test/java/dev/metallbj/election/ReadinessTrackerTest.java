@@ -20,7 +20,7 @@ class ReadinessTrackerTest {
     void theFirstConditionsCountAsOld() {
         follow(-5, "a");
         assertEquals(Set.of("a"), tracker.recentlyNotReady());
-        assertTrue(isOutranked("a", -5));
+        assertTrue(updateOutranked("a", -5));
         assertEquals(ReadinessTracker.NEVER, tracker.nextDue(-5 * SECOND));
     }
 
@@ -39,13 +39,13 @@ class ReadinessTrackerTest {
     @Test
     void aNodeThatReturnsFirstOutranksTheOthersOnlyAfter75Seconds() {
         follow(0, "a", "b", "c");
-        assertFalse(isOutranked("b", 0));
+        assertFalse(updateOutranked("b", 0));
         follow(100, "b", "c");
         follow(174, "b");
         assertEquals(Set.of("a", "b", "c"), tracker.recentlyNotReady());
-        assertFalse(isOutranked("b", 174));
+        assertFalse(updateOutranked("b", 174));
         follow(175, "b");
-        assertTrue(isOutranked("b", 175));
+        assertTrue(updateOutranked("b", 175));
         follow(176);
         assertEquals(Set.of(), tracker.recentlyNotReady());
     }
@@ -61,10 +61,10 @@ class ReadinessTrackerTest {
     @Test
     void aNodeStaysOutrankedWhileTheOtherSpeakerIsReplaced() {
         follow(0, "a");
-        assertTrue(isOutranked("a", 0));
-        assertTrue(tracker.isOutranked("a", Members.of(Set.of("a")), 0));
+        assertTrue(updateOutranked("a", 0));
+        assertTrue(tracker.updateOutranked("a", Members.of(Set.of("a")), 0));
         follow(1);
-        assertFalse(isOutranked("a", 1));
+        assertFalse(updateOutranked("a", 1));
     }
 
     @Test
@@ -79,7 +79,7 @@ class ReadinessTrackerTest {
     @Test
     void aNodeWithoutASpeakerOutranksNoOther() {
         follow(0, "a", "b");
-        assertFalse(tracker.isOutranked("a", Members.of(Set.of("a", "b")), 0));
+        assertFalse(tracker.updateOutranked("a", Members.of(Set.of("a", "b")), 0));
     }
 
     @Test
@@ -100,7 +100,7 @@ class ReadinessTrackerTest {
         tracker.follow(Set.of(notReady), ready, true, second * SECOND);
     }
 
-    private boolean isOutranked(String node, int second) {
-        return tracker.isOutranked(node, Members.EVERY_NODE, second * SECOND);
+    private boolean updateOutranked(String node, int second) {
+        return tracker.updateOutranked(node, Members.EVERY_NODE, second * SECOND);
     }
 }

@@ -408,7 +408,7 @@ public final class BgpAnnouncer implements ClusterListener {
     private boolean mayNotForward() {
         return !cluster.hasBeenReady()
                 || readiness.isBooting(System.nanoTime())
-                || readiness.isOutranked(settings.node(), cluster.speakerNodes(), System.nanoTime());
+                || readiness.updateOutranked(settings.node(), cluster.speakerNodes(), System.nanoTime());
     }
 
     /** Exits, so that routers drop the routes that are no longer maintained. The kubelet restarts the speaker. */

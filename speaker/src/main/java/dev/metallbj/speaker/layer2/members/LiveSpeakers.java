@@ -120,7 +120,7 @@ public final class LiveSpeakers {
         return new ElectionViews(
                 current,
                 withoutFailures(current, group, own),
-                current.withoutDoubts(responsive(readiness.lastinglyNotReady(now))));
+                current.withoutSoftDemotions(responsive(readiness.lastinglyNotReady(now))));
     }
 
     /** An unresponsive speaker may have read neither its Node's condition nor a takeover, so both nodes would announce. */

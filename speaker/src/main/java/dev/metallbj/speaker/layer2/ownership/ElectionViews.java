@@ -12,9 +12,10 @@ import java.util.Set;
  *
  * @param current the snapshot that ranks the nodes
  * @param withoutFailures the same, as if no interface had failed
- * @param withoutDoubts see {@link NodeSnapshot#withoutDoubts}
+ * @param withoutSoftDemotions see {@link NodeSnapshot#withoutSoftDemotions}
  */
-public record ElectionViews(NodeSnapshot current, NodeSnapshot withoutFailures, Optional<NodeSnapshot> withoutDoubts) {
+public record ElectionViews(
+        NodeSnapshot current, NodeSnapshot withoutFailures, Optional<NodeSnapshot> withoutSoftDemotions) {
     /** The value before the nodes have been read. */
     static final ElectionViews NONE = of(new NodeSnapshot(List.of(), Members.EVERY_NODE, false, RuleSet.CLASSIC));
 
@@ -27,6 +28,6 @@ public record ElectionViews(NodeSnapshot current, NodeSnapshot withoutFailures, 
         return new ElectionViews(
                 current.withServicesFirst(digests),
                 withoutFailures.withServicesFirst(digests),
-                withoutDoubts.map(snapshot -> snapshot.withServicesFirst(digests)));
+                withoutSoftDemotions.map(snapshot -> snapshot.withServicesFirst(digests)));
     }
 }

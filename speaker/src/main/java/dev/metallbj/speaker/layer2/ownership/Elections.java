@@ -28,8 +28,8 @@ final class Elections {
     private final Map<Set<String>, NodeSnapshot> withExtraMembers = new HashMap<>();
 
     private final Map<Set<String>, NodeSnapshot> withOnlyMembers = new HashMap<>();
-    private final Map<Set<String>, NodeSnapshot> withoutDoubts = new HashMap<>();
-    private final Map<Set<String>, NodeSnapshot> withoutDoubtsAmong = new HashMap<>();
+    private final Map<Set<String>, NodeSnapshot> withoutSoftDemotions = new HashMap<>();
+    private final Map<Set<String>, NodeSnapshot> withoutSoftDemotionsAmong = new HashMap<>();
 
     // Nearly all Services have the same placement as the previous one, and can share the object.
     private Optional<Placement> lastPlacement = Optional.empty();
@@ -53,8 +53,8 @@ final class Elections {
                 .withReach(Map.of());
         withExtraMembers.clear();
         withOnlyMembers.clear();
-        withoutDoubts.clear();
-        withoutDoubtsAmong.clear();
+        withoutSoftDemotions.clear();
+        withoutSoftDemotionsAmong.clear();
         if (!nodes.equals(snapshot.nodeNames())) {
             nodes = snapshot.nodeNames();
         }
@@ -100,20 +100,22 @@ final class Elections {
         return decideWith(with(alsoLive, snapshot, withExtraMembers), service, view);
     }
 
-    /** Returns whether {@link #decideWithoutDoubts} can differ from {@link #decide}. */
-    boolean hasDoubts() {
-        return views.withoutDoubts().isPresent();
+    /** Returns whether {@link #decideWithoutSoftDemotions} can differ from {@link #decide}. */
+    boolean hasSoftDemotions() {
+        return views.withoutSoftDemotions().isPresent();
     }
 
     /** Like {@link #decide}, but only what justifies a move lowers a node's rank. */
-    Decision decideWithoutDoubts(ServiceState service, ServiceView view, Set<String> alsoLive) {
-        return decideWith(with(alsoLive, views.withoutDoubts().orElse(snapshot), withoutDoubts), service, view);
+    Decision decideWithoutSoftDemotions(ServiceState service, ServiceView view, Set<String> alsoLive) {
+        return decideWith(
+                with(alsoLive, views.withoutSoftDemotions().orElse(snapshot), withoutSoftDemotions), service, view);
     }
 
-    /** Like {@link #decideWithoutDoubts}, for only the given nodes. */
-    Decision decideWithoutDoubtsAmong(ServiceState service, ServiceView view, Set<String> live) {
-        NodeSnapshot base = views.withoutDoubts().orElse(snapshot);
-        return decideWith(cached(withoutDoubtsAmong, live, () -> base.withMembers(Members.of(live))), service, view);
+    /** Like {@link #decideWithoutSoftDemotions}, for only the given nodes. */
+    Decision decideWithoutSoftDemotionsAmong(ServiceState service, ServiceView view, Set<String> live) {
+        NodeSnapshot base = views.withoutSoftDemotions().orElse(snapshot);
+        return decideWith(
+                cached(withoutSoftDemotionsAmong, live, () -> base.withMembers(Members.of(live))), service, view);
     }
 
     /** Ranks only the given nodes. */

@@ -30,7 +30,7 @@ final class IsolationCheck {
     }
 
     /** Nothing suggests that this node is cut off, so a dead speaker has really failed. */
-    private record NoDoubt() implements State {
+    private record Connected() implements State {
         @Override
         public long graceUntil() {
             return LONG_AGO;
@@ -38,7 +38,7 @@ final class IsolationCheck {
     }
 
     /** A speaker has fallen silent, and no witness has responded since. An earlier grace period continues. */
-    private record InDoubt(WitnessPoll poll, long graceUntil) implements State {}
+    private record AwaitingWitness(WitnessPoll poll, long graceUntil) implements State {}
 
     /** This node's own outage has just ended, so the dead speakers may be about to return. */
     private record Recovering(long graceUntil) implements State {}
@@ -49,7 +49,7 @@ final class IsolationCheck {
     private final ProofTracker proofs;
     private final LongSupplier gossipStalled;
 
-    private State state = new NoDoubt();
+    private State state = new Connected();
     private GroupSnapshot group = GroupSnapshot.OFF;
     private long concludedAt;
 
@@ -68,15 +68,16 @@ final class IsolationCheck {
     }
 
     /**
-     * Starts to doubt if a speaker has fallen silent.
+     * Starts to poll the witnesses if a speaker has fallen silent.
      *
      * @param watched the nodes whose IPs this speaker would take over
      * @param isCutOff whether this node has lost carrier on every interface that leads to another node
      */
     void follow(GroupSnapshot before, GroupSnapshot after, Set<String> watched, boolean isCutOff, long now) {
         group = after;
-        if (!(state instanceof InDoubt)) {
-            startPoll(before, watched, isCutOff, now).ifPresent(poll -> state = new InDoubt(poll, state.graceUntil()));
+        if (!(state instanceof AwaitingWitness)) {
+            startPoll(before, watched, isCutOff, now)
+                    .ifPresent(poll -> state = new AwaitingWitness(poll, state.graceUntil()));
         }
         poll().ifPresent(poll -> poll.follow(after, now));
     }
@@ -111,7 +112,7 @@ final class IsolationCheck {
         state = withGrace(now + RECONNECT_PERIOD);
     }
 
-    /** Makes the transitions that responses and timeouts cause. Returns whether the doubt has just ended. */
+    /** Makes the transitions that responses and timeouts cause. Returns whether the poll has just ended. */
     boolean conclude(long now) {
         // Once all speakers have returned and reported, the next failure is unrelated to the outage.
         if (now >= state.graceUntil()
@@ -120,7 +121,7 @@ final class IsolationCheck {
         }
         boolean wasPaused = now - concludedAt > RECONNECT_PERIOD;
         concludedAt = now;
-        if (!(state instanceof InDoubt(WitnessPoll poll, long _))) {
+        if (!(state instanceof AwaitingWitness(WitnessPoll poll, long _))) {
             return false;
         }
         if (wasPaused && now > poll.startedAt()) {
@@ -131,24 +132,26 @@ final class IsolationCheck {
         graceUntil = Math.max(
                 graceUntil, poll.takeGraceUntil(proofs.respondedAt(), now).orElse(graceUntil));
         if (poll.isOver(now)) {
-            state = withoutDoubt(graceUntil);
+            state = withoutPoll(graceUntil);
             return true;
         }
-        state = new InDoubt(poll, graceUntil);
+        state = new AwaitingWitness(poll, graceUntil);
         poll.sendDue(now);
         return false;
     }
 
     private State withGrace(long until) {
-        return state instanceof InDoubt doubt ? new InDoubt(doubt.poll(), until) : withoutDoubt(until);
+        return state instanceof AwaitingWitness awaiting
+                ? new AwaitingWitness(awaiting.poll(), until)
+                : withoutPoll(until);
     }
 
-    private static State withoutDoubt(long graceUntil) {
-        return graceUntil == LONG_AGO ? new NoDoubt() : new Recovering(graceUntil);
+    private static State withoutPoll(long graceUntil) {
+        return graceUntil == LONG_AGO ? new Connected() : new Recovering(graceUntil);
     }
 
     private Optional<WitnessPoll> poll() {
-        return state instanceof InDoubt doubt ? Optional.of(doubt.poll()) : Optional.empty();
+        return state instanceof AwaitingWitness awaiting ? Optional.of(awaiting.poll()) : Optional.empty();
     }
 
     /** Returns the poll whose result a takeover has to wait for. */
@@ -179,7 +182,7 @@ final class IsolationCheck {
      *
      * @param hasProvenWitness whether another speaker's proofs arrive on the clients' network
      */
-    long doubtsUntil(boolean hasProvenWitness) {
+    long waitsUntil(boolean hasProvenWitness) {
         // A proof shows that only gossip has failed, so the other speakers' first proofs have probably been lost.
         long end = decisivePoll()
                 .map(poll -> hasProvenWitness ? poll.startedAt() + RECONNECT_PERIOD : poll.deadline())
@@ -188,11 +191,11 @@ final class IsolationCheck {
     }
 
     /** Returns whether no witness has responded since a speaker fell silent, however long ago that was. */
-    boolean isInDoubt() {
+    boolean isAwaitingWitness() {
         return decisivePoll().isPresent();
     }
 
-    /** Returns the speakers that have died during the current doubt. */
+    /** Returns the speakers that have died during the current poll. */
     Set<String> lostSpeakers() {
         return decisivePoll().map(WitnessPoll::deadMembers).orElse(Set.of());
     }

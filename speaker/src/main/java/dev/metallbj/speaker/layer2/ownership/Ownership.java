@@ -23,6 +23,11 @@ sealed interface Ownership {
             this(speaker, node, tenure, 0);
         }
 
+        /** Returns whether the owner is known from its holding, rather than presumed. */
+        boolean hasReported() {
+            return presumedAt == 0;
+        }
+
         static Owner of(Holder holder) {
             return new Owner(holder.speaker(), holder.node(), holder.holding().tenure());
         }

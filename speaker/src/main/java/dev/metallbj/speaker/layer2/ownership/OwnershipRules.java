@@ -117,7 +117,7 @@ final class OwnershipRules {
      * resourceVersion nor a failed watch shows that reliably: each watch reconnects separately, and a dead one seems idle.
      */
     private boolean hasReadMore(Owner stopped) {
-        return stopped.presumedAt() == 0
+        return stopped.hasReported()
                 && situation.isMember(stopped.node())
                 && situation.knowledge(stopped.node()) == Knowledge.CURRENT
                 && situation.reportsInterface(stopped.node())
@@ -202,9 +202,9 @@ final class OwnershipRules {
                     ? announce(Standing.ELECTED, Optional.of(owner.node()), owner.tenure())
                     : otherwise.with(new Effect.RequestStandIn(owner.node()));
         }
-        long doubtUntil = situation.doubtsFailureUntil(previous.map(Owner::speaker));
-        if (now < doubtUntil) {
-            return otherwise.until(doubtUntil);
+        long waitUntil = situation.awaitsEvidenceUntil(previous.map(Owner::speaker));
+        if (now < waitUntil) {
+            return otherwise.until(waitUntil);
         }
         Standing standing = other.isPresent() && situation.mayBeIsolated() ? Standing.KEPT : Standing.ELECTED;
         return situation.canServe()
@@ -288,7 +288,7 @@ final class OwnershipRules {
             return decideAsOwner(held, tenureAfter(new Owner(self, node, tenure)));
         }
         // A stand-in needs no local endpoint, but has to reach the clients.
-        boolean isSuitable = situation.lacksReadyEndpoint(self) || situation.keeps(self, Tenure.FAILED_OVER);
+        boolean isSuitable = situation.lacksReadyEndpoint(self) || situation.isAmongBestCandidates();
         Step step = first.equals(self) || mayBePassedOver() && isSuitable
                 ? stay(held, other, tenure)
                 : release(held, other, tenure, first);
@@ -320,7 +320,7 @@ final class OwnershipRules {
     private Step stay(Held held, Optional<String> standsInFor, Tenure tenure) {
         boolean isFirst = first.equals(self);
         boolean isProvisional = tenure == Tenure.INITIAL && held.holding().isProvisional();
-        // Only a doubt about its node can outrank such an owner. As KEPT, its holding would be a provisional one.
+        // Only a soft demotion can outrank such an owner. As KEPT, its holding would be a provisional one.
         boolean isElected = isFirst || tenure == Tenure.INITIAL && standsInFor.isEmpty();
         Holding holding =
                 holding(held, isElected && !isProvisional ? Standing.ELECTED : Standing.KEPT, standsInFor, tenure);

@@ -218,8 +218,8 @@ public final class OwnershipTable {
                 ip -> sharersOf(ip).forEach(service -> (isOwn(service) ? urgent : later).accept(service.name)));
         Set<String> reporters = context.sync.takeChangedNodes();
         forEachInvolving(reporters, later, later);
-        boolean doubtEnded = context.isolation.conclude(now);
-        if (doubtEnded || !reporters.isEmpty()) {
+        boolean pollEnded = context.isolation.conclude(now);
+        if (pollEnded || !reporters.isEmpty()) {
             undecided.forEach(urgent);
         }
         if (context.interfaces.conclude(now)) {
@@ -237,7 +237,7 @@ public final class OwnershipTable {
             context.isolation.outageEnded(now);
         }
         // Another speaker may have claimed this node's IPs during its outage, and failed before that ended.
-        if (context.proofs.takeReconnected() || hasRecovered || doubtEnded && !context.group.hasLive()) {
+        if (context.proofs.takeReconnected() || hasRecovered || pollEnded && !context.group.hasLive()) {
             claims.repeatAll(false, now);
         }
         splitBrains.removeIf(context.group::isLive);

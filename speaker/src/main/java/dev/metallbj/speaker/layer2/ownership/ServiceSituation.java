@@ -76,9 +76,11 @@ final class ServiceSituation implements Situation {
                 && context.elections.decideAmong(service, view, sides.better()) instanceof Decision.Announce others) {
             return others;
         }
-        // Proven speakers exchange neither metadata nor holdings, so they could not agree on a doubt or keep an IP
-        // despite one.
-        return provenMembers.isEmpty() ? ownSide : context.elections.decideWithoutDoubts(service, view, provenMembers);
+        // Proven speakers exchange neither metadata nor holdings, so they could not agree on a soft demotion or keep an
+        // IP despite one.
+        return provenMembers.isEmpty()
+                ? ownSide
+                : context.elections.decideWithoutSoftDemotions(service, view, provenMembers);
     }
 
     private boolean needsStandIn() {
@@ -246,8 +248,11 @@ final class ServiceSituation implements Situation {
 
     @Override
     public boolean lacksClientInterface() {
-        return !keeps(self(), Tenure.FAILED_OVER)
-                && keeps(self(), Tenure.FAILED_OVER, counted -> context.elections.decideByApi(service, counted));
+        return !isAmongBestCandidates() && isAmongBestCandidatesByApi();
+    }
+
+    private boolean isAmongBestCandidatesByApi() {
+        return keeps(self(), Tenure.FAILED_OVER, counted -> context.elections.decideByApi(service, counted));
     }
 
     private boolean hasFailedInterface(String node) {
@@ -259,14 +264,15 @@ final class ServiceSituation implements Situation {
         Set<String> members = new HashSet<>(provenMembers);
         members.add(node);
         return keeps(node, tenure, counted -> context.elections.decide(service, counted, members))
-                || context.elections.hasDoubts() && losesOnlyByDoubt(node, tenure, members);
+                || context.elections.hasSoftDemotions() && losesOnlyBySoftDemotion(node, tenure, members);
     }
 
-    /** Only the winner would get the IPs, so it does not matter how a third node would rank without doubts. */
-    private boolean losesOnlyByDoubt(String node, Tenure tenure, Set<String> members) {
+    /** Only the winner would get the IPs, so it does not matter how a third node would rank without soft demotions. */
+    private boolean losesOnlyBySoftDemotion(String node, Tenure tenure, Set<String> members) {
         Set<String> pair = new HashSet<>(Set.of(node));
         context.elections.decide(service, view, members).winnerIfAny().ifPresent(pair::add);
-        return keeps(node, tenure, counted -> context.elections.decideWithoutDoubtsAmong(service, counted, pair));
+        return keeps(
+                node, tenure, counted -> context.elections.decideWithoutSoftDemotionsAmong(service, counted, pair));
     }
 
     private boolean keeps(String node, Tenure tenure, Function<ServiceView, Decision> election) {
@@ -289,7 +295,7 @@ final class ServiceSituation implements Situation {
     @Override
     public boolean isOutrankedBy(String node) {
         return !node.equals(self())
-                && !wins(context.elections.decideWithoutDoubtsAmong(service, view, Set.of(node, self())));
+                && !wins(context.elections.decideWithoutSoftDemotionsAmong(service, view, Set.of(node, self())));
     }
 
     @Override
@@ -304,7 +310,7 @@ final class ServiceSituation implements Situation {
     }
 
     @Override
-    public long doubtsFailureUntil(Optional<String> owner) {
+    public long awaitsEvidenceUntil(Optional<String> owner) {
         if (context.sync.isRefreshing()) {
             return now + POLL_INTERVAL;
         }
@@ -325,8 +331,8 @@ final class ServiceSituation implements Situation {
         // Proofs expire one by one. If this node has just been cut off, those that remain show nothing.
         boolean isWitnessSilent = !proven.isEmpty() && context.proofs.isSilent(now);
         // Gossip finds the lost speakers one by one, and their grace period starts only with the first response.
-        boolean awaitsWitness = context.isolation.isInDoubt() && (isWitnessSilent || context.sync.isPending());
-        return Math.max(proofs, awaitsWitness ? now + POLL_INTERVAL : context.isolation.doubtsUntil(!proven.isEmpty()));
+        boolean awaitsWitness = context.isolation.isAwaitingWitness() && (isWitnessSilent || context.sync.isPending());
+        return Math.max(proofs, awaitsWitness ? now + POLL_INTERVAL : context.isolation.waitsUntil(!proven.isEmpty()));
     }
 
     /** No speaker that is about to return can then have taken the IPs. */
@@ -346,7 +352,7 @@ final class ServiceSituation implements Situation {
 
     @Override
     public boolean mayBeIsolated() {
-        return proven.isEmpty() && context.isolation.isInDoubt();
+        return proven.isEmpty() && context.isolation.isAwaitingWitness();
     }
 
     @Override

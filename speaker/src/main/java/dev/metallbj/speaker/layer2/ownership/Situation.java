@@ -86,7 +86,12 @@ interface Situation {
     /** Returns whether the IPs should stay on the node if it is able to serve, whether or not its speaker runs. */
     boolean keeps(String node, Tenure tenure);
 
-    /** Returns whether the node ranks above this one, if doubts do not count. */
+    /** Returns whether this node would rank first if it were the home node. */
+    default boolean isAmongBestCandidates() {
+        return keeps(self(), Tenure.FAILED_OVER);
+    }
+
+    /** Returns whether the node ranks above this one, if soft demotions do not count. */
     boolean isOutrankedBy(String node);
 
     /** Returns whether only a failed interface disqualifies the owner, and this node's may be affected as well. */
@@ -97,7 +102,7 @@ interface Situation {
      *
      * @param owner empty if any speaker that gossip has lost may be the owner
      */
-    long doubtsFailureUntil(Optional<String> owner);
+    long awaitsEvidenceUntil(Optional<String> owner);
 
     /** Returns whether nothing has responded to this speaker since it lost the other speakers. */
     boolean mayBeIsolated();

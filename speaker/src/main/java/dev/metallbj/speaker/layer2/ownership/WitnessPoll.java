@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Polls the other speakers, or the gateway if there is none, during one doubt of the {@link IsolationCheck}. Owned by
+ * Polls the other speakers, or the gateway if there is none, while the {@link IsolationCheck} awaits a witness. Owned by
  * the announcer's loop thread. Times are monotonic nanoseconds.
  */
 final class WitnessPoll {

@@ -30,7 +30,7 @@ final class FakeSituation implements Situation {
     boolean mayShareFailure;
     boolean mayCover;
     boolean mayBeIsolated;
-    long doubtsFailureUntil = Long.MIN_VALUE;
+    long awaitsEvidenceUntil = Long.MIN_VALUE;
     long claimedAt = Long.MIN_VALUE;
     Optional<String> claimant = Optional.empty();
     Verdict standIn = Verdict.NO;
@@ -177,8 +177,8 @@ final class FakeSituation implements Situation {
     }
 
     @Override
-    public long doubtsFailureUntil(Optional<String> owner) {
-        return doubtsFailureUntil;
+    public long awaitsEvidenceUntil(Optional<String> owner) {
+        return awaitsEvidenceUntil;
     }
 
     @Override

@@ -67,7 +67,7 @@ final class IsolationCheckTest {
         roundTrip(RESPONSE_AT);
 
         assertTrue(check.conclude(RESPONSE_AT));
-        assertEquals(RESPONSE_AT + graceMillis * MILLI, check.doubtsUntil(false));
+        assertEquals(RESPONSE_AT + graceMillis * MILLI, check.waitsUntil(false));
     }
 
     @ParameterizedTest
@@ -86,7 +86,7 @@ final class IsolationCheckTest {
         roundTrip(RESPONSE_AT);
 
         assertTrue(check.conclude(RESPONSE_AT));
-        assertEquals(RESPONSE_AT + graceMillis * MILLI, check.doubtsUntil(false));
+        assertEquals(RESPONSE_AT + graceMillis * MILLI, check.waitsUntil(false));
     }
 
     @Test
@@ -95,7 +95,7 @@ final class IsolationCheckTest {
         roundTrip(RESPONSE_AT);
 
         assertTrue(check.conclude(RESPONSE_AT));
-        assertTrue(check.doubtsUntil(false) <= RESPONSE_AT);
+        assertTrue(check.waitsUntil(false) <= RESPONSE_AT);
     }
 
     @Test
@@ -107,18 +107,18 @@ final class IsolationCheckTest {
         roundTrip(RESPONSE_AT);
 
         assertTrue(check.conclude(RESPONSE_AT));
-        assertEquals(RESPONSE_AT + 800 * MILLI, check.doubtsUntil(false));
+        assertEquals(RESPONSE_AT + 800 * MILLI, check.waitsUntil(false));
     }
 
     @Test
     void aProvenWitnessLeavesTheOwnerTimeForItsOwnProof() {
         loseTheOwner();
 
-        assertEquals(SILENT_AT + 2_000 * MILLI, check.doubtsUntil(true));
+        assertEquals(SILENT_AT + 2_000 * MILLI, check.waitsUntil(true));
     }
 
     @Test
-    void aNewSessionEndsTheDoubt() {
+    void aNewSessionEndsThePoll() {
         loseTheOwner();
         sync.follow(group(Map.of()));
         sync.follow(group(Map.of("witness", peer(Status.ALIVE))));
@@ -133,7 +133,7 @@ final class IsolationCheckTest {
         pollFromWitness();
 
         assertFalse(check.conclude(RESPONSE_AT));
-        assertTrue(check.isInDoubt());
+        assertTrue(check.isAwaitingWitness());
     }
 
     @Test

@@ -108,7 +108,7 @@ final class OwnershipRulesTest {
     @Test
     void aFailoverWaitsForTheChecksOfTheFailure() {
         otherIsLost();
-        situation.doubtsFailureUntil = 140;
+        situation.awaitsEvidenceUntil = 140;
         assertInstanceOf(Waiting.class, step());
         assertEquals(140, last.dueAt());
 
