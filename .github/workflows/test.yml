@@ -40,7 +40,7 @@ jobs:
           fetch-depth: 0
       - uses: ./.github/actions/prepare
       # With micromamba on the PATH, the build downloads Kubernetes, etcd and Helm instead of compiling them.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       # This sets GRAALVM_HOME.
