@@ -235,6 +235,12 @@ spec:
                 default: 128
                 maximum: 128
                 minimum: 0
+              asPathPrepend:
+                description: "The number of additional copies of the session's local ASN in the AS path. Routers prefer shorter paths. Applies only to eBGP peers, because an iBGP peer would drop the route as a loop."
+                type: integer
+                format: int64
+                maximum: 10
+                minimum: 1
               communities:
                 description: "Communities to attach to the routes. Each is a value such as 64512:100 or large:64512:1:2, a name defined in a Community, or one of no-export, no-advertise, no-peer, blackhole and graceful-shutdown."
                 type: array

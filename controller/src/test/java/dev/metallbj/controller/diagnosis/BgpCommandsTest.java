@@ -34,7 +34,7 @@ class BgpCommandsTest {
 
     private void advertise(String name, Set<String> peers) {
         cluster.bgpAdvertisements.add(
-                new Advertisement(name, Set.of("home"), List.of(), List.of(), peers, 32, 128, 0, List.of()));
+                new Advertisement(name, Set.of("home"), List.of(), List.of(), peers, 32, 128, 0, 0, List.of()));
     }
 
     private void session(String state, String reason, String... nodes) {
@@ -190,7 +190,7 @@ class BgpCommandsTest {
         session("Established", "", "a", "b", "c");
         List<LabelSelector> rack = List.of(new LabelSelector(List.of(LabelSelector.Requirement.ofLabel("rack", "9"))));
         cluster.bgpAdvertisements.set(
-                0, new Advertisement("all", Set.of("home"), rack, List.of(), Set.of(), 32, 128, 0, List.of()));
+                0, new Advertisement("all", Set.of("home"), rack, List.of(), Set.of(), 32, 128, 0, 0, List.of()));
         assertEquals(List.of("warning no-node/all"), cluster.problems());
         cluster.run(WHY).assertHas(0, "is announced by a.", "nodeSelectors of BGPAdvertisement \"all\" (rack=9)");
     }

@@ -74,7 +74,7 @@ class MigrationFaultsTest {
     void missingBgpStatusesOfMetalLbAreNotAnOutage() {
         cluster.advertisements = List.of();
         cluster.bgpAdvertisements.add(
-                new Advertisement("all", Set.of("home"), List.of(), List.of(), Set.of(), 32, 128, 0, List.of()));
+                new Advertisement("all", Set.of("home"), List.of(), List.of(), Set.of(), 32, 128, 0, 0, List.of()));
         cluster.peer("tor", IpFamily.IPV4);
         cluster.service("web").local("b", "c");
         cluster.waitForGracePeriod();

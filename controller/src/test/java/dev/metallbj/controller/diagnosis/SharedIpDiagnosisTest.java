@@ -84,7 +84,7 @@ class SharedIpDiagnosisTest {
             cluster.advertisements = List.of();
             cluster.peer("tor", IpFamily.IPV4);
             cluster.bgpAdvertisements.add(
-                    new Advertisement("all", Set.of("home"), List.of(), List.of(), Set.of(), 32, 128, 0, List.of()));
+                    new Advertisement("all", Set.of("home"), List.of(), List.of(), Set.of(), 32, 128, 0, 0, List.of()));
             cluster.sessions.put(
                     "a",
                     List.of(new BgpState.Session("a", "tor", "198.51.100.1", "Established", "", 1, cluster.now, "")));

@@ -14,6 +14,7 @@ import java.util.Set;
  * @param serviceSelectors a Service must match one of them; if empty, all Services match
  * @param peers the names of the BGPPeers; if empty, all peers match
  * @param localPref the local preference, or 0 if it is not set
+ * @param asPathPrepend the number of additional copies of the local ASN in the AS path, or 0 if it is not set
  * @param communities sorted and without duplicates
  */
 public record Advertisement(
@@ -25,6 +26,7 @@ public record Advertisement(
         int aggregationLength,
         int aggregationLengthV6,
         long localPref,
+        int asPathPrepend,
         List<CommunityValue> communities) {
     public Advertisement {
         pools = Set.copyOf(pools);

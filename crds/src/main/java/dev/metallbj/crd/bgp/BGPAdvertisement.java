@@ -89,6 +89,14 @@ public final class BGPAdvertisement extends BgpResource<BGPAdvertisement.Spec> {
             @Nullable
             Long localPref,
 
+            @JsonPropertyDescription("The number of additional copies of the session's local ASN in the AS path."
+                    + " Routers prefer shorter paths. Applies only to eBGP peers, because an iBGP peer would drop"
+                    + " the route as a loop.")
+            @Min(1)
+            @Max(BgpAdvertisementReader.MAX_AS_PATH_PREPEND)
+            @Nullable
+            Long asPathPrepend,
+
             @JsonPropertyDescription("Communities to attach to the routes. Each is a value such as 64512:100 or"
                     + " large:64512:1:2, a name defined in a Community, or one of no-export, no-advertise,"
                     + " no-peer, blackhole and graceful-shutdown.")

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Validates a {@link BGPAdvertisement} and converts it to its immutable form. */
 final class BgpAdvertisementReader {
+    static final int MAX_AS_PATH_PREPEND = 10;
+
     /** The space that an UPDATE of 4096 bytes has left after the other attributes and one prefix. */
     private static final int MAX_COMMUNITY_BYTES = 3600;
 
@@ -40,6 +42,7 @@ final class BgpAdvertisementReader {
                 length("spec.aggregationLength", spec.aggregationLength(), IpFamily.IPV4, selected),
                 length("spec.aggregationLengthV6", spec.aggregationLengthV6(), IpFamily.IPV6, selected),
                 fields.number("spec.localPref", spec.localPref(), 0, FieldValidator.MAX_UINT32, 0),
+                (int) fields.number("spec.asPathPrepend", spec.asPathPrepend(), 1, MAX_AS_PATH_PREPEND, 0),
                 communities(names));
     }
 

@@ -20,7 +20,7 @@ import java.util.Optional;
  * Converts the BGP resources into the effective configuration of one node. Stateless and thread-safe.
  *
  * <p>An error affects only its object, which keeps its last valid version or is ignored. Advertisements with
- * conflicting local preferences and peers that use echo mode with IPv6 are reported but stay in effect, so that no
+ * conflicting route attributes and peers that use echo mode with IPv6 are reported but stay in effect, so that no
  * Service loses a route.
  */
 public final class BgpParser {
@@ -105,7 +105,7 @@ public final class BgpParser {
             for (Advertisement other : effective) {
                 Optional<Pool> conflicting = ConflictRules.conflictingPool(read, other, pools);
                 if (conflicting.isPresent()) {
-                    ConflictRules.rejectLocalPref(read, other, conflicting.get(), fields);
+                    ConflictRules.rejectAttributes(read, other, conflicting.get(), fields);
                     break;
                 }
             }

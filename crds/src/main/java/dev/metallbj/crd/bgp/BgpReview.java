@@ -63,7 +63,7 @@ public record BgpReview(List<ConfigProblem> problems, List<Clash> clashes, List<
             Optional<Pool> conflicting = ConflictRules.conflictingPool(own, other, pools);
             if (ownProblems(otherFields).isEmpty() && conflicting.isPresent()) {
                 FieldValidator conflictFields = new FieldValidator(resource);
-                ConflictRules.rejectLocalPref(own, other, conflicting.get(), conflictFields);
+                ConflictRules.rejectAttributes(own, other, conflicting.get(), conflictFields);
                 clashes.add(
                         new Clash(conflictFields.problems().getFirst(), own.nodeSelectors(), other.nodeSelectors()));
             }

@@ -38,12 +38,12 @@ final class ConflictRules {
     }
 
     /**
-     * Returns a pool whose routes would get two local preferences. With serviceSelectors, the speaker checks this for
-     * each Service instead.
+     * Returns a pool whose routes would get two local preferences or two AS paths. With serviceSelectors, the speaker
+     * checks this for each Service instead.
      */
     static Optional<Pool> conflictingPool(Advertisement one, Advertisement other, List<Pool> pools) {
         boolean commonPeer = one.peers().isEmpty() || one.peers().stream().anyMatch(other::isFor);
-        if (one.localPref() == other.localPref()
+        if ((one.localPref() == other.localPref() && one.asPathPrepend() == other.asPathPrepend())
                 || !commonPeer
                 || !one.serviceSelectors().isEmpty()
                 || !other.serviceSelectors().isEmpty()) {
@@ -58,13 +58,20 @@ final class ConflictRules {
                 .findFirst();
     }
 
-    static void rejectLocalPref(Advertisement advertisement, Advertisement other, Pool pool, FieldValidator fields) {
-        fields.reject(
-                "spec.localPref",
-                advertisement.localPref(),
-                "differs from " + other.localPref() + " in BGPAdvertisement " + other.name()
-                        + " for the same routes of IPAddressPool " + pool.name()
-                        + "; make them equal, or give them different peers, nodes or aggregation lengths");
+    static void rejectAttributes(Advertisement advertisement, Advertisement other, Pool pool, FieldValidator fields) {
+        String rest = " in BGPAdvertisement " + other.name() + " for the same routes of IPAddressPool " + pool.name()
+                + "; make them equal, or give them different peers, nodes or aggregation lengths";
+        if (advertisement.localPref() != other.localPref()) {
+            fields.reject("spec.localPref", advertisement.localPref(), "differs from " + other.localPref() + rest);
+        }
+        if (advertisement.asPathPrepend() != other.asPathPrepend()) {
+            // The message must not suggest 0, which is not a valid value of this field.
+            fields.reject(
+                    "spec.asPathPrepend",
+                    advertisement.asPathPrepend() == 0 ? "" : advertisement.asPathPrepend(),
+                    "differs from " + (other.asPathPrepend() == 0 ? "the omitted value" : other.asPathPrepend())
+                            + rest);
+        }
     }
 
     /** Rejects echo mode for a peer with IPv6 routes, as MetalLB does because its echo packets are IPv4 only. */

@@ -27,7 +27,7 @@ class BgpParserFuzzTest {
     - {myASN: 1, peerASN: 2, peerAddress: "2001:db8::1", peerPort: 179, holdTime: 1m30s, keepaliveTime: 1.5s, connectTime: 2s, vrf: red,
        routerID: 192.0.2.7, password: hunter2, passwordSecret: {}, bfdProfile: x, ebgpMultiHop: true,
        nodeSelectors: [{matchLabels: {rack: a}, matchExpressions: [{key: rack, operator: In, values: [a]}]}]}
-    - {ipAddressPools: [main], aggregationLength: 24, aggregationLengthV6: 64, localPref: 5, peers: [x], communities: [one, "1:2"]}
+    - {ipAddressPools: [main], aggregationLength: 24, aggregationLengthV6: 64, localPref: 5, asPathPrepend: 3, peers: [x], communities: [one, "1:2"]}
     - {communities: [{name: one, value: "large:1:2:4294967295"}]}
     - {receiveInterval: 10, detectMultiplier: 2, echoMode: true, minimumTtl: 1}
     """);

@@ -204,6 +204,9 @@ class BgpValidationTest {
             aggregationLengthV6: 129                            | aggregationLengthV6
             aggregationLengthV6: 111                            | aggregationLengthV6
             aggregationLength: 28, serviceSelectors: [{}]       | aggregationLength
+            asPathPrepend: 0                                    | asPathPrepend
+            asPathPrepend: 11                                   | asPathPrepend
+            asPathPrepend: twice                                | asPathPrepend
             ipAddressPools: [main, main]                        | ipAddressPools[1]
             ipAddressPoolSelectors: [{}, {}]                    | ipAddressPoolSelectors[1]
             nodeSelectors: [{}, {}]                             | nodeSelectors[1]
@@ -268,6 +271,27 @@ class BgpValidationTest {
         advertisement("first", "localPref: 10, peers: [tor, spine]");
         advertisement("second", "localPref: 20, peers: [spine]");
         assertProblems("BGPAdvertisement second spec.localPref");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "asPathPrepend: 10",
+                "asPathPrepend: 1, peers: [spine]",
+                "aggregationLength: 30",
+                "nodeSelectors: [{matchLabels: {rack: z}}]"
+            })
+    void prependingDoesNotConflictUnlessItDiffersForTheSameRoute(String second) {
+        advertisement("first", "asPathPrepend: 10, peers: [tor]");
+        advertisement("second", second);
+        assertEquals(10, assertProblems().config().advertisements().getFirst().asPathPrepend());
+    }
+
+    @Test
+    void eachConflictingAttributeIsReported() {
+        advertisement("first", "localPref: 10, asPathPrepend: 1");
+        advertisement("second", "localPref: 20, asPathPrepend: 2");
+        assertProblems("BGPAdvertisement second spec.localPref", "BGPAdvertisement second spec.asPathPrepend");
     }
 
     @Test

@@ -312,7 +312,7 @@ class CrdApiServerIT {
       disableMP: true}}
     bgpadvertisements | {spec: {ipAddressPools: [a], ipAddressPoolSelectors: SELECTORS, nodeSelectors: SELECTORS, \
       serviceSelectors: SELECTORS, peers: [b], aggregationLength: 24, aggregationLengthV6: 64, localPref: 5, \
-      communities: [c]}}
+      asPathPrepend: 3, communities: [c]}}
     communities | {spec: {communities: [{name: a, value: "1:2"}]}}
     bfdprofiles | {spec: {receiveInterval: 10, transmitInterval: 20, detectMultiplier: 2, echoMode: true, \
       echoInterval: 30, passiveMode: true, minimumTtl: 250}}

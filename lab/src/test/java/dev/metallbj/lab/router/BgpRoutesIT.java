@@ -3,6 +3,7 @@ package dev.metallbj.lab.router;
 import static dev.metallbj.lab.router.BgpLab.PREFIX;
 import static dev.metallbj.lab.router.BgpLab.PREFIX_V6;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
@@ -138,6 +139,21 @@ class BgpRoutesIT {
 
     @Test
     @Order(7)
+    void prependingChangesThePathOfBothFamiliesWithoutASessionReset() {
+        for (int copies : List.of(10, 1, 0)) {
+            bgp.objects.apply("BGPAdvertisement", "dns", copies == 0 ? "" : "asPathPrepend: " + copies);
+            String path = "64512" + " 64512".repeat(copies);
+            awaitEverywhere(PREFIX, Set.of(new ReceivedRoute(node.addresses().v4(), path, 100, Set.of())));
+            awaitEverywhere(PREFIX_V6, Set.of(new ReceivedRoute(node.addresses().v6(), path, 100, Set.of())));
+        }
+        for (Router router : routers) {
+            String opens = "metallb_bgp_opens_sent{peer=\"" + router.address() + ":179\"} 1\n";
+            assertTrue(metrics().contains(opens), this::metrics);
+        }
+    }
+
+    @Test
+    @Order(8)
     void aPoolSwitchesToLayer2AndBackWithBothInBetween() {
         assertEquals(List.of(), bgp.lab.client().arp(BgpManifests.IP));
         bgp.objects.apply("L2Advertisement", "dns", "");
@@ -157,7 +173,7 @@ class BgpRoutesIT {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     void aStoppingSpeakerNotifiesTheRouterAndTheFlagDisablesBgp() {
         assertEquals(0, bgp.speaker(node).stop());
         awaitEverywhere(PREFIX, Set.of());

@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
@@ -78,12 +79,14 @@ class BgpSessionsIT {
     }
 
     @Test
-    void ibgpOverIpv6CarriesAFourOctetAsnAndALocalPreference() {
+    void ibgpOverIpv6CarriesAFourOctetAsnAndALocalPreferenceWithoutPrepending() {
         frr.startWithBfd(text -> text.replaceAll("6451[23]", "4200000001")
                         .replace(node.addresses().v4(), node.addresses().v6())
                 + " neighbor nodes password s3cret\n");
         bgp.objects.apply(
-                "BGPAdvertisement", "preferred", "localPref: 250, aggregationLength: 30, aggregationLengthV6: 124");
+                "BGPAdvertisement",
+                "preferred",
+                "localPref: 250, asPathPrepend: 3, aggregationLength: 30, aggregationLengthV6: 124");
         peer("myASN: 4200000001, dynamicASN: internal, password: s3cret, bfdProfile: patient, peerAddress: '"
                 + frr.host().addresses().v6() + "'");
         bgp.await(
@@ -92,6 +95,42 @@ class BgpSessionsIT {
         assertEquals(Set.of(), frr.routes(PREFIX));
         bgp.await(1L, frr::bfdSessionsUp);
         bgp.objects.delete("BGPAdvertisement", "preferred");
+    }
+
+    /** With this setting, FRR ignores AS4_PATH and shows AS_TRANS, also for a route without prepending. */
+    @Test
+    void aPrependedFourOctetAsnReachesFrrWithoutTheCapability() {
+        frr.start(text -> text.replace("64512", "4200000001") + " neighbor nodes dont-capability-negotiate\n");
+        assertPrependsFourOctetAsn(
+                frr, "23456", Map.of("192.0.2.52/30", node.addresses().v4()));
+    }
+
+    @Test
+    void aPrependedFourOctetAsnReachesBirdWithoutTheCapability() {
+        Bird bird = new Bird(bgp.lab, frr.host());
+        bird.start(text -> text.replace("as 64512", "external").replace("bfd on;", "enable as4 off;"));
+        assertPrependsFourOctetAsn(
+                bird,
+                "4200000001",
+                Map.of(
+                        "192.0.2.52/30",
+                        node.addresses().v4(),
+                        "2001:db8:100::50/124",
+                        node.addresses().v6()));
+        bird.kill();
+    }
+
+    /** The repeated ASN is that of the session, and not {@code myASN}. */
+    private void assertPrependsFourOctetAsn(Router router, String shownAsn, Map<String, String> nextHops) {
+        bgp.objects.apply(
+                "BGPAdvertisement", "standby", "asPathPrepend: 2, aggregationLength: 30, aggregationLengthV6: 124");
+        peer(ASNS + "localASN: 4200000001, dualStackAddressFamily: true, peerAddress: " + router.address());
+        bgp.await(
+                Set.of(new ReceivedRoute(node.addresses().v4(), shownAsn, 100, Set.of())), () -> router.routes(PREFIX));
+        String path = String.join(" ", shownAsn, shownAsn, shownAsn);
+        nextHops.forEach((prefix, nextHop) ->
+                bgp.await(Set.of(new ReceivedRoute(nextHop, path, 100, Set.of())), () -> router.routes(prefix)));
+        bgp.objects.delete("BGPAdvertisement", "standby");
     }
 
     @Test

@@ -72,7 +72,7 @@ final class ServiceReporter {
                     lines.announced(service, now.pool(), now.ips());
                     events.normal(service, EventReason.NODE_ASSIGNED, lines.assigned(), Map.of());
                 }
-                reportConflict(service, table.conflicting(now));
+                reportConflict(service, now);
             }
             case RouteDecision.Withhold(String reason) -> {
                 statuses.putService(service, List.of());
@@ -83,7 +83,8 @@ final class ServiceReporter {
         }
     }
 
-    private void reportConflict(String service, Set<String> advertisements) {
+    private void reportConflict(String service, Announce announce) {
+        Set<String> advertisements = table.conflicting(announce);
         if (advertisements.isEmpty()) {
             conflicting.remove(service);
         } else if (conflicting.add(service)) {
@@ -92,7 +93,9 @@ final class ServiceReporter {
                     EventReason.CONFLICTING_ADVERTISEMENTS,
                     "the BGPAdvertisements "
                             + String.join(", ", advertisements)
-                            + " set different localPref values for the same route, so node \""
+                            + " set different "
+                            + String.join(" and ", table.conflictingFields(announce))
+                            + " values for the same route, so node \""
                             + node
                             + "\" sends the highest: make them equal, or give them different peers or nodes");
         }

@@ -55,6 +55,23 @@ class BgpValidatorTest {
     }
 
     @Test
+    void advertisementsOfOneRouteMustAgreeOnPrepending() {
+        webhook.pool("main", "{addresses: [198.51.100.0/24]}");
+        assertAllowed(webhook.bgp(BGPAdvertisement.class, "a", "{}"));
+        assertDenied(
+                "spec.asPathPrepend \"3\" differs from the omitted value in BGPAdvertisement a",
+                webhook.bgp(BGPAdvertisement.class, "b", "{asPathPrepend: 3}"));
+        assertAllowed(webhook.bgp(BGPAdvertisement.class, "a", "{asPathPrepend: 3}"));
+        assertDenied(
+                "spec.asPathPrepend differs from 3 in BGPAdvertisement a",
+                webhook.bgp(BGPAdvertisement.class, "b", "{}"));
+        assertDenied(
+                "spec.asPathPrepend \"11\" is out of range; it must be 1 to 10",
+                webhook.bgp(BGPAdvertisement.class, "b", "{asPathPrepend: 11}"));
+        assertAllowed(webhook.bgp(BGPAdvertisement.class, "b", "{asPathPrepend: 3}"));
+    }
+
+    @Test
     void disableMpSkipsNoCheckAndGetsAWarningIfItHasNoEffect() {
         assertDenied("spec.holdTime", webhook.bgp(BGPPeer.class, "a", PEER.formatted("disableMP: true, holdTime: 1s")));
         Response response =

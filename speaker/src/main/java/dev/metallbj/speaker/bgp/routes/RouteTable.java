@@ -86,10 +86,17 @@ public final class RouteTable {
         return changes;
     }
 
-    /** Returns the names of the advertisements that set different local preferences for one of the Service's routes. */
+    /** Returns the names of the advertisements that set different values of a field for one of the Service's routes. */
     public Set<String> conflicting(Announce announce) {
         Set<String> names = new TreeSet<>();
         forEachPrefix(announce, (prefix, _) -> names.addAll(route(prefix).conflicting()));
+        return names;
+    }
+
+    /** Returns the names of the fields in which the {@link #conflicting} advertisements differ. */
+    public Set<String> conflictingFields(Announce announce) {
+        Set<String> names = new TreeSet<>();
+        forEachPrefix(announce, (prefix, _) -> names.addAll(route(prefix).conflictingFields()));
         return names;
     }
 

@@ -165,7 +165,7 @@ final class AdjRibOut {
         }
         groups.forEach((attributes, prefixes) -> {
             PathAttributes sent = depreferred ? attributes.depreferred() : attributes;
-            if (!unsent.addAll(writer.announce(prefixes, sent.localPref(), sent.communities()))) {
+            if (!unsent.addAll(writer.announce(prefixes, sent.localPref(), sent.asPathPrepend(), sent.communities()))) {
                 warnings.accept(SessionWarning.degraded(
                         "routes with " + sent.communities().size()
                                 + " communities are not sent, because they do not fit into a message",

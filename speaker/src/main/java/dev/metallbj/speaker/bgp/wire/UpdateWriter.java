@@ -33,7 +33,7 @@ public record UpdateWriter(IpFamily family, long asn, boolean internal, boolean 
     private static final int AS4_PATH = 17;
     private static final int LARGE_COMMUNITY = 32;
 
-    private static final short SEQUENCE_OF_ONE = 0x0201;
+    private static final byte AS_SEQUENCE = 2;
     private static final int MAX_PREFIX_BYTES = 17;
 
     /**
@@ -51,9 +51,15 @@ public record UpdateWriter(IpFamily family, long asn, boolean internal, boolean 
         return withdrawal(family, family != IpFamily.IPV4, ByteBuffer.allocate(0));
     }
 
-    /** Returns the UPDATEs for the prefixes, or none if the communities leave no space for a prefix. */
-    public List<Message> announce(List<Cidr> prefixes, long localPref, List<CommunityValue> communities) {
-        ByteBuffer attributes = attributes(localPref, communities);
+    /**
+     * Returns the UPDATEs for the prefixes, or none if the communities leave no space for a prefix.
+     *
+     * @param asPathPrepend the number of additional copies of the local ASN. An iBGP session ignores it, because the
+     *     router would drop a route with its own ASN as a loop.
+     */
+    public List<Message> announce(
+            List<Cidr> prefixes, long localPref, int asPathPrepend, List<CommunityValue> communities) {
+        ByteBuffer attributes = attributes(localPref, 1 + asPathPrepend, communities);
         int capacity = MAX_PAYLOAD_BYTES - attributes.remaining();
         return capacity < MAX_PREFIX_BYTES
                 ? List.of()
@@ -120,15 +126,13 @@ public record UpdateWriter(IpFamily family, long asn, boolean internal, boolean 
     }
 
     /** Encodes the attributes in the order of their type codes. */
-    private ByteBuffer attributes(long localPref, List<CommunityValue> communities) {
-        ByteBuffer out = ByteBuffer.allocate(64 + 12 * communities.size());
+    private ByteBuffer attributes(long localPref, int pathLength, List<CommunityValue> communities) {
+        ByteBuffer out = ByteBuffer.allocate(64 + 6 * pathLength + 12 * communities.size());
         writeHeader(out, WELL_KNOWN, ORIGIN, 1).put((byte) 0);
         if (internal) {
             writeHeader(out, WELL_KNOWN, AS_PATH, 0);
-        } else if (fourOctets) {
-            writeHeader(out, WELL_KNOWN, AS_PATH, 6).putShort(SEQUENCE_OF_ONE).putInt((int) asn);
         } else {
-            writeHeader(out, WELL_KNOWN, AS_PATH, 4).putShort(SEQUENCE_OF_ONE).putShort(Open.twoOctets(asn));
+            writePath(out, WELL_KNOWN, AS_PATH, pathLength, fourOctets);
         }
         if (!isMultiprotocol()) {
             writeHeader(out, WELL_KNOWN, NEXT_HOP, 4).putInt(nextHop.getFirst().v4Bits());
@@ -144,9 +148,7 @@ public record UpdateWriter(IpFamily family, long asn, boolean internal, boolean 
                     community -> out.putShort((short) community.first()).putShort((short) community.second()));
         }
         if (!internal && !fourOctets && asn > 0xffff) {
-            writeHeader(out, OPTIONAL_TRANSITIVE, AS4_PATH, 6)
-                    .putShort(SEQUENCE_OF_ONE)
-                    .putInt((int) asn);
+            writePath(out, OPTIONAL_TRANSITIVE, AS4_PATH, pathLength, true);
         }
         List<CommunityValue> large =
                 communities.stream().filter(CommunityValue::large).toList();
@@ -157,6 +159,20 @@ public record UpdateWriter(IpFamily family, long asn, boolean internal, boolean 
                     .putInt((int) community.third()));
         }
         return out.flip();
+    }
+
+    /** Writes an attribute with one segment that repeats the local ASN. */
+    private void writePath(ByteBuffer out, int flags, int type, int length, boolean hasFourOctets) {
+        writeHeader(out, flags, type, 2 + length * (hasFourOctets ? 4 : 2))
+                .put(AS_SEQUENCE)
+                .put((byte) length);
+        for (int i = 0; i < length; i++) {
+            if (hasFourOctets) {
+                out.putInt((int) asn);
+            } else {
+                out.putShort(Open.twoOctets(asn));
+            }
+        }
     }
 
     private static ByteBuffer writeHeader(ByteBuffer out, int flags, int type, int length) {

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -164,6 +165,33 @@ class RouteRulesTest {
         advertisement("tor-only", "peers: [tor], localPref: 70, communities: ['1:1', 'large:1:2:3']");
         decide(IPV4);
         assertEquals(List.of("spine 203.0.113.77/32 70 [1:1]", "tor 203.0.113.77/32 70 [1:1, large:1:2:3]"), routes());
+    }
+
+    @Test
+    void eachPeerGetsTheLongestPathOfItsAdvertisementsEvenWhileTheNodeDrains() {
+        peer("primary", "peerAddress: 192.0.2.1");
+        peer("standby", "peerAddress: 192.0.2.2");
+        advertisement("direct", "peers: [primary]");
+        advertisement("long", "peers: [standby], asPathPrepend: 3");
+        decide(IPV4);
+        assertEquals(Map.of("primary", 0, "standby", 3), prepends());
+        assertEquals(Set.of(), table.conflicting(table.get("shop/web").orElseThrow()));
+
+        advertisement("short", "peers: [standby], asPathPrepend: 1, serviceSelectors: [{matchLabels: {app: web}}]");
+        policy = TrafficPolicy.LOCAL;
+        endpoints = new Endpoints(true, Set.of("worker", "elsewhere"), Set.of("elsewhere"));
+        decide(IPV4);
+        assertEquals(Map.of("primary", 0, "standby", 3), prepends());
+        assertEquals(
+                Set.of("asPathPrepend"),
+                table.conflictingFields(table.get("shop/web").orElseThrow()));
+    }
+
+    private Map<String, Integer> prepends() {
+        return table.takeChanges().values().stream()
+                .flatMap(route -> route.byPeer().entrySet().stream())
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, entry -> entry.getValue().asPathPrepend()));
     }
 
     @Test

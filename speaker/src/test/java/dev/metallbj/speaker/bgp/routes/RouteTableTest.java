@@ -84,9 +84,11 @@ class RouteTableTest {
                 Map.of(
                         "router",
                         new PathAttributes(
-                                200, List.of(CommunityValue.standard(1, 50), CommunityValue.standard(1, 200)))),
+                                200, 0, List.of(CommunityValue.standard(1, 50), CommunityValue.standard(1, 200)))),
                 byPeer());
         assertEquals(Set.of("high", "low"), table.conflicting(table.get("one").orElseThrow()));
+        assertEquals(
+                Set.of("localPref"), table.conflictingFields(table.get("one").orElseThrow()));
     }
 
     @Test
@@ -136,6 +138,7 @@ class RouteTableTest {
                 24,
                 128,
                 localPref,
+                0,
                 List.of(CommunityValue.standard(1, localPref)));
     }
 }

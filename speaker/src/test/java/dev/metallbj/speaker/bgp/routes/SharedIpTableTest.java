@@ -264,7 +264,7 @@ class SharedIpTableTest {
             List<String> up, List<LabelSelector> nodes, List<LabelSelector> peerNodes, List<LabelSelector> selected) {
         AdvertisingNodes eligible = new AdvertisingNodes(
                 POOLS,
-                List.of(new Advertisement("all", Set.of("pool"), nodes, selected, Set.of(), 32, 128, 0, List.of())),
+                List.of(new Advertisement("all", Set.of("pool"), nodes, selected, Set.of(), 32, 128, 0, 0, List.of())),
                 Map.of("router", peerNodes),
                 up.stream()
                         .map(name -> new NodeView(name, Map.of("name", name), unavailable.contains(name), false))

@@ -82,6 +82,7 @@ class BgpWireVectorsTest {
                 .readAll(writer.announce(
                         List.of(prefix),
                         input.path("localPref").asLong(),
+                        0,
                         input.path("communities")
                                 .valueStream()
                                 .map(BgpWireVectorsTest::community)

@@ -16,6 +16,7 @@ import dev.metallbj.speaker.bgp.wire.UpdateWriter;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -65,17 +66,58 @@ class MessageEncodingTest {
     void internalUpdateHasAnEmptyPathAndALocalPreference() {
         assertMessage(
                 "0031 02 0000 0015" + ORIGIN + "400200" + NEXT_HOP + "400504 ee6b2800" + NLRI,
-                writer(true, false).announce(PREFIX, 4_000_000_000L, List.of()).getFirst());
+                writer(true, false)
+                        .announce(PREFIX, 4_000_000_000L, 0, List.of())
+                        .getFirst());
     }
 
     @Test
     void externalUpdateHasTheLocalAsnInTheNegotiatedWidth() {
         assertMessage(
                 "0030 02 0000 0014" + ORIGIN + "400206 0201 0000fbf0" + NEXT_HOP + NLRI,
-                writer(false, true).announce(PREFIX, 300, List.of()).getFirst());
+                writer(false, true).announce(PREFIX, 300, 0, List.of()).getFirst());
         assertMessage(
                 "002e 02 0000 0012" + ORIGIN + "400204 0201 fbf0" + NEXT_HOP + NLRI,
-                writer(false, false).announce(PREFIX, 300, List.of()).getFirst());
+                writer(false, false).announce(PREFIX, 300, 0, List.of()).getFirst());
+    }
+
+    @Test
+    void prependingRepeatsTheLocalAsnOnlyOnAnExternalSession() {
+        assertMessage(
+                "0038 02 0000 001c" + ORIGIN + "40020e 0203" + "0000fbf0".repeat(3) + NEXT_HOP + NLRI,
+                writer(false, true).announce(PREFIX, 100, 2, List.of()).getFirst());
+        assertMessage(
+                "0032 02 0000 0016" + ORIGIN + "400208 0203" + "fbf0".repeat(3) + NEXT_HOP + NLRI,
+                writer(false, false).announce(PREFIX, 100, 2, List.of()).getFirst());
+        assertMessage(
+                "0031 02 0000 0015" + ORIGIN + "400200" + NEXT_HOP + "400504 00000064" + NLRI,
+                writer(true, true).announce(PREFIX, 100, 2, List.of()).getFirst());
+    }
+
+    /** A router takes the ASNs that AS4_PATH lacks from AS_PATH, so both must have the same length. */
+    @Test
+    void aPrependedFourOctetAsnIsRepeatedInBothPathsForARouterWithoutTheCapability() {
+        var writer = new UpdateWriter(IpFamily.IPV4, 65540, false, false, List.of(IpAddress.parse("203.0.113.5")));
+        assertMessage(
+                "0073 02 0000 0057" + ORIGIN + "400218 020b" + "5ba0".repeat(11) + NEXT_HOP + "c0112e 020b"
+                        + "00010004".repeat(11) + NLRI,
+                writer.announce(PREFIX, 100, 10, List.of()).getFirst());
+    }
+
+    @Test
+    void theLongestPathFitsBesideAllCommunitiesThatAnAdvertisementMayHave() {
+        List<CommunityValue> communities = IntStream.range(0, 900)
+                .mapToObj(i -> CommunityValue.standard(64496, i))
+                .toList();
+        List<IpAddress> nextHop = List.of(IpAddress.parse("2001:db8::5"), IpAddress.parse("fe80::5"));
+        List<Cidr> prefixes = IntStream.range(0, 100)
+                .mapToObj(i -> SessionFixture.prefix("2001:db8:1::" + i + "/128"))
+                .toList();
+        List<Message> updates =
+                new UpdateWriter(IpFamily.IPV6, 65540, false, false, nextHop).announce(prefixes, 100, 10, communities);
+        assertEquals(
+                Set.copyOf(prefixes), new RouterTable().readAll(updates).routes.keySet());
+        updates.forEach(update -> assertTrue(SessionFixture.hex(update).length() <= 2 * Message.MAX_LENGTH));
     }
 
     @Test
@@ -87,7 +129,7 @@ class MessageEncodingTest {
         assertMessage(
                 "004a 02 0000 002e" + ORIGIN + "400206 0201 0000fbf0" + NEXT_HOP + "c00808 fbf00007 ffffff01"
                         + "c0200c 00010004 00000001 00000002" + NLRI,
-                writer(false, true).announce(PREFIX, 100, communities).getFirst());
+                writer(false, true).announce(PREFIX, 100, 0, communities).getFirst());
     }
 
     @ParameterizedTest
@@ -97,7 +139,7 @@ class MessageEncodingTest {
                 .mapToObj(i -> CommunityValue.standard(64496, i))
                 .toList();
         String update = SessionFixture.hex(
-                writer(false, true).announce(PREFIX, 100, communities).getFirst());
+                writer(false, true).announce(PREFIX, 100, 0, communities).getFirst());
         assertTrue(update.contains(header + "fbf00000fbf00001"), update);
     }
 

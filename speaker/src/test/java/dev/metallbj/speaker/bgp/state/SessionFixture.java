@@ -28,7 +28,7 @@ final class SessionFixture {
             List.of(IpAddress.parse("2001:db8::11")),
             IpAddress.tryParse("192.0.2.11"),
             true);
-    static final Optional<PathAttributes> PLAIN = Optional.of(new PathAttributes(100, List.of()));
+    static final Optional<PathAttributes> PLAIN = Optional.of(new PathAttributes(100, 0, List.of()));
     static final List<Capability> MODERN = List.of(
             new Capability.Multiprotocol(Optional.of(IpFamily.IPV4)),
             new Capability.Multiprotocol(Optional.of(IpFamily.IPV6)),

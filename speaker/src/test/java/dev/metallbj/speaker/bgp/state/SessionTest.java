@@ -76,7 +76,7 @@ class SessionTest {
     void aLargeAsnReachesAnOldRouterInAs4Path() {
         router.readAll(
                 new UpdateWriter(IpFamily.IPV4, 4_200_000_001L, false, false, List.of(SessionFixture.LOCAL.address()))
-                        .announce(List.of(PREFIX), 100, List.of()));
+                        .announce(List.of(PREFIX), 100, 0, List.of()));
         assertEquals("02015ba0", router.attribute(PREFIX, 2));
         assertEquals("0201fa56ea01", router.attribute(PREFIX, 17));
     }
