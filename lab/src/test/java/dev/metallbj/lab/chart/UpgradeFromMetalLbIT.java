@@ -32,6 +32,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("chart")
 class UpgradeFromMetalLbIT {
+    /** Release 0.7.0. */
+    private static final String LAST_COMMIT_WITHOUT_PREPENDING = "ec6ce68b";
+
     @TempDir
     static Path directory = Path.of("");
 
@@ -160,6 +163,59 @@ class UpgradeFromMetalLbIT {
         helm.run("rollback", "metallb", "-n", SYSTEM);
         assertEquals(conversion, cluster.conversion());
         objects.assertPreserved();
+    }
+
+    @Test
+    @Tag("slow")
+    void asPathPrependSurvivesTheUpgradeFromACrdThatHasIt() {
+        cluster.helm().run("install", "metallb", MetalLbFixture.chart(directory, "0.16.2", List.of()), "-n", SYSTEM);
+        UserObjects.create(cluster);
+        setPrepend("primary");
+
+        cluster.helm().run("upgrade", "metallb", Charts.CHART, "-n", SYSTEM);
+        cluster.assertMigrated(ChartCluster.DEFAULT_REGISTRY);
+        awaitPrepend("primary", "3");
+        setPrepend("primary");
+    }
+
+    /** Stored format 9. The API server hides a field that the CRD lacks, and removes it when the object is written. */
+    @Test
+    @Tag("slow")
+    void aRollbackHidesAsPathPrependAndAnEditThenRemovesIt() {
+        Helm helm = cluster.helm();
+        helm.run("install", "metallb", released(LAST_COMMIT_WITHOUT_PREPENDING), "-n", SYSTEM);
+        UserObjects objects = UserObjects.create(cluster);
+        helm.run("upgrade", "metallb", Charts.CHART, "-n", SYSTEM);
+        awaitPrepend("primary", "");
+        List.of("primary", "edited").forEach(UpgradeFromMetalLbIT::setPrepend);
+
+        helm.run("rollback", "metallb", "-n", SYSTEM);
+        awaitPrepend("primary", "");
+        cluster.kubectl("label", "bgpadvertisement", "edited", "site=standby", "-n", SYSTEM);
+
+        helm.run("upgrade", "metallb", Charts.CHART, "-n", SYSTEM);
+        awaitPrepend("primary", "3");
+        awaitPrepend("edited", "");
+        cluster.kubectl("delete", "bgpadvertisement", "edited", "-n", SYSTEM);
+        objects.assertPreserved();
+    }
+
+    /** Server-side apply fails if the CRD lacks the field. */
+    private static void setPrepend(String name) {
+        UserObjects.awaitKinds(cluster);
+        apply(Charts.file(directory, """
+                {apiVersion: metallb.io/v1beta1, kind: BGPAdvertisement, metadata: {name: %s}, spec: {asPathPrepend: 3}}
+                """.formatted(name)), "--server-side");
+    }
+
+    private static void awaitPrepend(String name, String expected) {
+        UserObjects.awaitKinds(cluster);
+        ChartCluster.await(
+                () -> "asPathPrepend of " + name + " is '" + expected + "'",
+                () -> cluster.kubectl(
+                                "get", "bgpadvertisement", name, "-n", SYSTEM, "-o=jsonpath={.spec.asPathPrepend}")
+                        .strip()
+                        .equals(expected));
     }
 
     @Test
