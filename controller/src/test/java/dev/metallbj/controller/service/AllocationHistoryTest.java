@@ -46,10 +46,14 @@ class AllocationHistoryTest {
         int pending = 0;
         int restored = 0;
         int limited = 0;
+        int awaiting = 0;
         for (long seed = FIRST_SEED; seed < FIRST_SEED + HISTORIES && failures.size() < MAX_FAILURES; seed++) {
             boolean annotationCopies = seed % 4 != 0;
             List<Step> steps =
                     seed % 3 == 0 ? RandomHistory.withSlowWrites(seed, STEPS) : RandomHistory.of(seed, STEPS);
+            if (seed % 5 < 2) {
+                steps = RandomHistory.withChartValues(seed, steps);
+            }
             SimulatedCluster cluster = new SimulatedCluster(annotationCopies);
             if (run(steps, cluster).isPresent()) {
                 failures.add("seed " + seed + ":\n" + describe(reduce(steps, annotationCopies), annotationCopies));
@@ -58,6 +62,7 @@ class AllocationHistoryTest {
             pending += cluster.invariants.pendingServices;
             restored += cluster.invariants.restoredFromReservedPools;
             limited += cluster.limitedConflicts;
+            awaiting += cluster.invariants.awaitingExpectedPools;
         }
         assertEquals("", String.join("\n", failures));
         if (HISTORIES >= DEFAULT_HISTORIES) {
@@ -65,6 +70,7 @@ class AllocationHistoryTest {
             assertTrue(pending > HISTORIES, "the pools were rarely full: " + pending);
             assertTrue(restored > 0, "no Service was restored from a reserved pool");
             assertTrue(limited > 0, "no history reached the write limit");
+            assertTrue(awaiting > 0, "no Service waited for a pool from the chart values");
         }
     }
 

@@ -46,8 +46,8 @@ final class AllocationInvariants {
     /** The Service revision and the number of pool edits that the leader had processed when it sent a write. */
     record Progress(long revision, int poolEdits) {}
 
-    /** One state of the stored pools, with those that may assign IPs and the speakers' configuration. */
-    private record StoredPools(List<Pool> assignable, Config announced) {}
+    /** One state of the stored pools, with those that may assign IPs, the speakers' configuration and the chart's pools. */
+    private record StoredPools(List<Pool> assignable, Config announced, List<Pool> expected) {}
 
     private record HeldIp(String uid, String ip) {}
 
@@ -55,7 +55,8 @@ final class AllocationInvariants {
     private final SortedMap<ServiceKey, ServiceView> services = new TreeMap<>();
     private final List<Deletion> deletions = new ArrayList<>();
     private final Set<String> withLostConditions = new HashSet<>();
-    private final List<StoredPools> poolEdits = new ArrayList<>(List.of(new StoredPools(List.of(), Config.EMPTY)));
+    private final List<StoredPools> poolEdits =
+            new ArrayList<>(List.of(new StoredPools(List.of(), Config.EMPTY, List.of())));
     private List<Pool> validPools = List.of();
 
     // These fields cover the time since the cluster last settled.
@@ -72,6 +73,7 @@ final class AllocationInvariants {
     int lostIps;
     int pendingServices;
     int restoredFromReservedPools;
+    int awaitingExpectedPools;
 
     AllocationInvariants(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -115,7 +117,7 @@ final class AllocationInvariants {
                 .forEach(pool -> deletions.add(new Deletion(pool, cluster.nanoTime())));
         validPools = assignable;
         deletions.removeIf(deletion -> exists(deletion.pool().name(), assignable));
-        poolEdits.add(new StoredPools(assignable, announced));
+        poolEdits.add(new StoredPools(assignable, announced, cluster.expectedPools()));
         configurations.add(poolEdits.getLast());
         services.values().forEach(this::recordCauses);
     }
@@ -271,7 +273,7 @@ final class AllocationInvariants {
             earliest = exists(requestedPool, pools) || !isOtherwiseSatisfied ? now : now + GRACE_PERIOD;
         }
         if (pool.isEmpty()) {
-            return Math.min(earliest, lossOutsidePools(ip, pools));
+            return Math.min(earliest, lossOutsidePools(service, ip, stored));
         }
         Map<String, String> labels =
                 cluster.namespaces.getOrDefault(service.key().namespace(), Map.of());
@@ -287,14 +289,19 @@ final class AllocationInvariants {
         }
         for (String other : service.ingress()) {
             if (!containsAll(pool.get(), List.of(other))) {
-                earliest = Math.min(earliest, poolOf(other, pools).isPresent() ? now : lossOutsidePools(other, pools));
+                earliest = Math.min(
+                        earliest, poolOf(other, pools).isPresent() ? now : lossOutsidePools(service, other, stored));
             }
         }
         return earliest;
     }
 
     /** The deletion of a pool starts a grace period, but the removal of a range or a foreign IP does not. */
-    private long lossOutsidePools(String ip, List<Pool> pools) {
+    private long lossOutsidePools(ServiceView service, String ip, StoredPools stored) {
+        List<Pool> pools = stored.assignable();
+        if (ipsOutside(service, pools).allMatch(each -> awaitsExpectedPool(service, each, stored))) {
+            return Long.MAX_VALUE;
+        }
         List<Pool> previous = configurations.stream()
                 .flatMap(configuration -> poolOf(ip, configuration.assignable()).stream())
                 .toList();
@@ -305,6 +312,17 @@ final class AllocationInvariants {
                         .mapToLong(deletion -> deletion.time() + GRACE_PERIOD)
                         .min()
                         .orElse(Long.MAX_VALUE);
+    }
+
+    private static Stream<String> ipsOutside(ServiceView service, List<Pool> pools) {
+        return service.ingress().stream().filter(ip -> poolOf(ip, pools).isEmpty());
+    }
+
+    /** The chart values keep an IP, unless it was removed from an existing pool that they do not define. */
+    private static boolean awaitsExpectedPool(ServiceView service, String ip, StoredPools stored) {
+        String own = service.annotations().allocatedFrom().orElse("");
+        return poolOf(ip, stored.expected()).isPresent()
+                && (!exists(own, stored.assignable()) || exists(own, stored.expected()));
     }
 
     /** Checks the state after all faults and grace periods have ended. */
@@ -318,16 +336,20 @@ final class AllocationInvariants {
         cluster.reconcileAll();
         assertEquals(Map.of(), cluster.services.takeWrites(), "writes without a change");
 
+        boolean isAwaitingPool = false;
         for (ServiceView service : services.values()) {
-            if (service.isLoadBalancer() && service.ingress().isEmpty()) {
+            if (ipsOutside(service, validPools).anyMatch(ip -> awaitsExpectedPool(service, ip, poolEdits.getLast()))) {
+                awaitingExpectedPools += isValid ? 1 : 0;
+                isAwaitingPool = true;
+            } else if (service.isLoadBalancer() && service.ingress().isEmpty()) {
                 pendingServices++;
                 assertTrue(service.condition().isPresent(), () -> describe(service) + " waits without a reason");
             } else if (service.isLoadBalancer() && isValid) {
                 assertSettled(service);
             }
         }
-        // While a pool is invalid, the controller leaves some of the earlier changes for later.
-        if (isValid) {
+        // While a pool is invalid or awaited, the controller leaves some of the earlier changes for later.
+        if (isValid && !isAwaitingPool) {
             forgetPast();
         }
     }

@@ -12,6 +12,7 @@ import static dev.metallbj.controller.service.Step.changeLeader;
 import static dev.metallbj.controller.service.Step.createService;
 import static dev.metallbj.controller.service.Step.delete;
 import static dev.metallbj.controller.service.Step.deletePool;
+import static dev.metallbj.controller.service.Step.expectPools;
 import static dev.metallbj.controller.service.Step.hold;
 import static dev.metallbj.controller.service.Step.key;
 import static dev.metallbj.controller.service.Step.loseResponse;
@@ -243,12 +244,35 @@ class AllocationScenariosTest {
 
     @Test
     void anIpStaysWhileTheChartValuesHaveAPoolForIt() {
-        cluster.expectedPools = List.of(PlanFixtures.pool("q", "192.0.2.1/32"));
+        run(expectPools(PlanFixtures.pool("q", "192.0.2.1/32")));
         run(ONE_IP, createService("a"), deletePool("p"), pass(100), RESTART, pass(100));
         assertIps("a=1");
-        cluster.expectedPools = List.of();
-        run(deletePool("p"), SETTLE);
+        run(expectPools(), SETTLE);
         assertIps("a=");
+    }
+
+    @Test
+    void aRejectedEntryInTheValuesDoesNotKeepAnIpThatAUserRemovesFromAnotherPool() {
+        run(expectPools(PlanFixtures.pool("leftover", "192.0.2.1-192.0.2.2")), TWO_IPS, createService("a"));
+        run(applyPool("p", "192.0.2.2/32"));
+        assertIps("a=2");
+    }
+
+    @Test
+    void anIpStaysWhileItsPoolFromTheValuesIsShrunkByHand() {
+        run(expectPools(PlanFixtures.pool("p", "192.0.2.1-192.0.2.2")), TWO_IPS, createService("a"));
+        run(applyPool("p", "192.0.2.2/32"), pass(100), RESTART, pass(100));
+        assertIps("a=1");
+    }
+
+    /** The controller deletes both pools, and a webhook can delay the creation of the second. */
+    @Test
+    void anIpStaysWhileTwoPoolsFromTheValuesExchangeTheirRanges() {
+        run(ONE_IP, createService("a"), applyPool("q", "192.0.2.2/32"));
+        run(expectPools(PlanFixtures.pool("p", "192.0.2.2/32"), PlanFixtures.pool("q", "192.0.2.1/32")));
+        run(deletePool("p"), deletePool("q"), applyPool("p", "192.0.2.2/32"), pass(100));
+        run(applyPool("q", "192.0.2.1/32"), SETTLE);
+        assertIps("a=1");
     }
 
     @Test

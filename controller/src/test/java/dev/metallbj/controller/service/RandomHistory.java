@@ -1,7 +1,9 @@
 package dev.metallbj.controller.service;
 
+import dev.metallbj.config.Pool;
 import dev.metallbj.controller.service.FakeServiceStore.Spec;
 import dev.metallbj.controller.service.StoredStateSteps.Overwrite;
+import dev.metallbj.controller.service.plan.PlanFixtures;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -84,6 +86,29 @@ final class RandomHistory {
             steps.add(history.random.nextInt(steps.size()), step.shuffled(history.random.nextLong()));
         }
         return steps;
+    }
+
+    /** Adds changes of the pools in the chart values to a history of this seed. */
+    static List<Step> withChartValues(long seed, List<Step> plain) {
+        RandomHistory history = new RandomHistory(seed);
+        List<Step> steps = new ArrayList<>(plain);
+        for (int i = 0; i < plain.size() / 20; i++) {
+            steps.add(history.random.nextInt(steps.size()), history.editValues().shuffled(history.random.nextLong()));
+        }
+        return steps;
+    }
+
+    /** An entry defines a stored pool, gives its ranges to another name, or is a leftover that is never created. */
+    private Step editValues() {
+        List<Pool> entries = new ArrayList<>();
+        for (int index = 0; index < pools; index++) {
+            String name = oneOf(List.of(POOLS.get(index), pool(), "renamed", "leftover"));
+            if (random.nextInt(4) > 0
+                    && entries.stream().noneMatch(entry -> entry.name().equals(name))) {
+                entries.add(PlanFixtures.pool(name, ranges(index).toArray(String[]::new)));
+            }
+        }
+        return Step.expectPools(entries.toArray(Pool[]::new));
     }
 
     private void add(int weight, Supplier<Step> kind) {

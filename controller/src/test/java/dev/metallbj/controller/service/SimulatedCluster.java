@@ -65,7 +65,6 @@ final class SimulatedCluster {
     Optional<Announcers> announcers = nodes("a", "b");
     Optional<String> legacyConfigMap = Optional.empty();
     int legacyConfigChecks;
-    List<Pool> expectedPools = List.of();
     /** How long admission webhooks delay each write. */
     Duration admissionTime = Duration.ZERO;
 
@@ -77,6 +76,7 @@ final class SimulatedCluster {
     private final Deque<Boolean> unansweredWrites = new ArrayDeque<>();
     private ParsedConfig parsedPools = ConfigParser.parse(List.of(), List.of());
     private Consumer<ServiceKey> otherClient = _ -> {};
+    private List<Pool> expectedPools = List.of();
     private Random order = new Random(0);
     private SimulatedReplica leader;
     private SimulatedReplica standby;
@@ -156,6 +156,16 @@ final class SimulatedCluster {
     void deletePool(String name) {
         pools.remove(name);
         poolsStored();
+    }
+
+    /** Sets the pools that the chart values define. Other steps create them, or never do. */
+    void expectPools(List<Pool> expected) {
+        expectedPools = expected;
+        poolsStored();
+    }
+
+    List<Pool> expectedPools() {
+        return expectedPools;
     }
 
     private void poolsStored() {

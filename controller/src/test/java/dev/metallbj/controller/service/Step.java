@@ -1,5 +1,6 @@
 package dev.metallbj.controller.service;
 
+import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.service.FakeServiceStore.Spec;
 import dev.metallbj.crd.IPAddressPool;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * One step of a history. A step that does not apply, such as an edit of a missing Service, has no effect, so any part of
@@ -45,6 +47,12 @@ record Step(String text, Consumer<SimulatedCluster> action) {
 
     static Step deletePool(String name) {
         return new Step("delete pool " + name, cluster -> cluster.deletePool(name));
+    }
+
+    static Step expectPools(Pool... pools) {
+        List<String> texts =
+                Stream.of(pools).map(pool -> pool.name() + " " + pool.ranges()).toList();
+        return new Step("the chart values define the pools " + texts, cluster -> cluster.expectPools(List.of(pools)));
     }
 
     static Step createService(String name) {

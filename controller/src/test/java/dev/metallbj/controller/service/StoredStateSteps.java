@@ -2,7 +2,9 @@ package dev.metallbj.controller.service;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.metallbj.config.Config;
 import dev.metallbj.config.HomeNode;
+import dev.metallbj.config.IpAddress;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.service.FakeServiceStore.Spec;
 import dev.metallbj.controller.service.request.AssignedCondition;
@@ -182,8 +184,14 @@ final class StoredStateSteps {
                         .contains(",");
     }
 
+    /** A Service that waits for a pool from the chart values has an IP that no pool of the backup contains. */
     private static boolean isRestorable(SimulatedCluster cluster, Export export) {
-        return cluster.annotationCopies && export.isComplete() && !export.isEdited();
+        Config stored = cluster.configuration().config();
+        return cluster.annotationCopies
+                && export.isComplete()
+                && !export.isEdited()
+                && export.ips().stream()
+                        .allMatch(ip -> stored.poolOf(IpAddress.parse(ip)).isPresent());
     }
 
     private static void runInRandomOrder(SimulatedCluster cluster, List<Runnable> actions, Random random) {

@@ -262,7 +262,10 @@ final class PlanningPass {
         return waitUntil(
                 List.of(),
                 period.endForMissingPool(
-                        outside.get(), !allocator.hasPool(pool), grace.get().now()));
+                        outside.get(),
+                        pool,
+                        !allocator.hasPool(pool),
+                        grace.get().now()));
     }
 
     /** Starts a grace period for a Service without an IP if the pool of its last IP may be about to be restored. */

@@ -52,11 +52,15 @@ final class ReassignmentGracePeriod {
      * Returns until when a Service keeps an IP that is in no pool; empty if the period is over, or if the range was
      * removed from a pool that still exists.
      *
-     * @param mayBeDeleted whether the Service's pool may have been deleted before this controller saw it
+     * @param ownPool the name of the pool that assigned the IP
+     * @param mayBeDeleted whether that pool may have been deleted before this controller saw it
      */
-    OptionalLong endForMissingPool(IpAddress address, boolean mayBeDeleted, long now) {
-        // Admission webhooks can delay the second step of a rename in the chart values for any time.
-        if (expected.stream().anyMatch(pool -> pool.contains(address))) {
+    OptionalLong endForMissingPool(IpAddress address, String ownPool, boolean mayBeDeleted, long now) {
+        // Admission webhooks can delay the second step of a rename in the chart values for any time. But if the
+        // Service's pool exists and is not from the values, a user has removed the IP from it.
+        boolean followsValues =
+                mayBeDeleted || expected.stream().anyMatch(pool -> pool.name().equals(ownPool));
+        if (followsValues && expected.stream().anyMatch(pool -> pool.contains(address))) {
             return until(now - Math.floorMod(now, RESOLUTION_NANOS), limit.plusNanos(RESOLUTION_NANOS), now);
         }
         for (Deletion deletion : deletions.reversed()) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.metallbj.config.Pool;
 import dev.metallbj.controller.bootstrap.values.ObjectsPlan.Candidate;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,6 +67,23 @@ class ObjectsPlanTest {
             """)
     void anInvalidObjectLeavesOnlyAdditions(String stored, String values, String plan) {
         assertEquals(plan, plan(stored, values));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # Stored             | Values                  | Pools
+            a=0-9                | b=0-9                   | [b]
+            a=0-9@both           | b=0-4 c=5-9             | [b, c]
+            a=0-9@manifest       | a=20-29                 | []
+            a=5-9@manifest       | b=0-9 c=10-19           | [c]
+            ''                   | b=0-9 c=19-10           | [b]
+            """)
+    void servicesWaitOnlyForPoolsThatCanBeCreated(String stored, String values, String pools) {
+        List<DesiredObject> desired = objects(values)
+                .map(object -> new DesiredObject(object.name(), object.json()))
+                .toList();
+        ValuesScope scope = ValuesScope.of(desired, objects(stored).toList());
+        assertEquals(pools, scope.pools().stream().map(Pool::name).toList().toString());
     }
 
     private static String plan(String stored, String values) {
