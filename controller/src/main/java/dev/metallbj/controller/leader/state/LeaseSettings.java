@@ -42,9 +42,12 @@ public record LeaseSettings(Duration duration, Duration renewDeadline, Duration 
         return more.minus(less).compareTo(MIN_DIFFERENCE) >= 0;
     }
 
-    /** Returns the timeout of Lease requests, which leaves time for one retry before the renew deadline. */
+    /**
+     * Returns the timeout of Lease requests, as in client-go. Admission webhooks may delay every renewal for this long:
+     * a permit counts from the start of one renewal, and the next one must also end within it.
+     */
     public Duration requestLimit() {
-        return renewDeadline.minus(retryPeriod).dividedBy(2);
+        return renewDeadline.dividedBy(2);
     }
 
     /** Returns {@code leaseDurationSeconds}: the duration, rounded up. */

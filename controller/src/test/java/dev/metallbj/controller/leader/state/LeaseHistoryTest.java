@@ -70,6 +70,27 @@ class LeaseHistoryTest {
         }
     }
 
+    /** Gatekeeper's two webhooks fail open after 1 s and 3 s. */
+    @Test
+    void webhooksThatDelayEachWriteByFourSecondsNeitherEndATermNorElectTwoLeaders() {
+        for (long seed = 1; seed <= 50; seed++) {
+            begin(seed);
+            world.admissionTime = 4 * SECONDS;
+            assertOneLeaderThroughout(seed);
+            assertEquals(1, changes, "seed " + seed);
+            injectFaults(LENGTH, true);
+            heal();
+            assertOneLeaderThroughout(seed);
+        }
+    }
+
+    private void assertOneLeaderThroughout(long seed) {
+        for (int i = 0; i < 600; i++) {
+            world.runUntil(world.now() + 100 * MILLIS);
+            assertEquals(1, world.licensed(), "seed " + seed);
+        }
+    }
+
     /** Creates a fault-free simulation that has a leader. */
     private void begin(long seed) {
         busyUntil.clear();

@@ -12,11 +12,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LeaseSettingsTest {
 
     @ParameterizedTest
-    @CsvSource({"15000, 10000, 2000, 4000", "60000, 40000, 5000, 17500", "3000, 2000, 400, 800", "300, 200, 100, 50"})
+    @CsvSource({"15000, 10000, 2000, 5000", "60000, 40000, 5000, 20000", "3000, 2000, 400, 1000", "300, 200, 100, 100"})
     void requestTimeoutsEndBeforeAnotherReplicaCanLead(long duration, long deadline, long retry, long request) {
         LeaseSettings settings = settings(duration, deadline, retry);
         assertEquals(Duration.ofMillis(request), settings.requestLimit());
-        assertTrue(settings.requestLimit().toMillis() < deadline - retry);
+        assertTrue(retry + settings.requestLimit().toMillis() < duration);
+    }
+
+    @Test
+    void theDefaultsLeaveTimeToRepeatALostRenewal() {
+        LeaseSettings settings = LeaseSettings.DEFAULT;
+        Duration secondAttempt = settings.retryPeriod().plus(settings.requestLimit());
+        assertEquals(Duration.ofSeconds(3), settings.renewDeadline().minus(secondAttempt));
     }
 
     @ParameterizedTest

@@ -26,6 +26,8 @@ final class SimulatedApiServer {
     final List<SimulatedReplica> replicas = new ArrayList<>();
     /** From 0 (no faults) to 1. Above 0, messages can be lost or delayed by up to 30 s. */
     double trouble;
+    /** How long admission webhooks delay each write. */
+    long admissionTime;
 
     private final PriorityQueue<Event> agenda =
             new PriorityQueue<>(Comparator.comparingLong(Event::time).thenComparingLong(Event::number));
@@ -92,8 +94,16 @@ final class SimulatedApiServer {
         send(() -> response.accept(read));
     }
 
-    /** Writes the Lease if it is unchanged. An empty response means a conflict. */
+    /** Writes the Lease if it is still unchanged after admission. An empty response means a conflict. */
     void write(Optional<ObservedLease> before, LeaseRecord record, Consumer<Optional<ObservedLease>> response) {
+        if (admissionTime == 0) {
+            store(before, record, response);
+        } else {
+            after(admissionTime, () -> store(before, record, response));
+        }
+    }
+
+    private void store(Optional<ObservedLease> before, LeaseRecord record, Consumer<Optional<ObservedLease>> response) {
         Optional<ObservedLease> after = Optional.empty();
         if (before.map(ObservedLease::resourceVersion).equals(lease.map(ObservedLease::resourceVersion))) {
             after = change(Optional.of(record));

@@ -29,7 +29,8 @@ public final class WatchPermissions implements AutoCloseable {
 
     private static final String REVIEWS = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews";
 
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
+    /** A review passes through admission webhooks, which may be as slow as for the controller's Lease. */
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
     /** Roles rarely change, so a long interval is acceptable. */
     private static final Duration RECHECK_INTERVAL = Duration.ofMinutes(10);
