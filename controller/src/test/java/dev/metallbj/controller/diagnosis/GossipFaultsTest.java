@@ -3,14 +3,19 @@ package dev.metallbj.controller.diagnosis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.metallbj.config.IpAddress;
 import dev.metallbj.controller.diagnosis.problem.Level;
 import dev.metallbj.controller.diagnosis.row.NodeRow;
+import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.NodeInfo;
+import dev.metallbj.election.NodeView;
 import dev.metallbj.text.ProblemFormats;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A broken gossip group is one problem, whatever symptoms the speakers report. */
 class GossipFaultsTest {
@@ -83,6 +88,29 @@ class GossipFaultsTest {
 
         cluster.reportProblem("a", true, "GossipBlocked", "c", "");
         assertEquals(List.of("error gossip-blocked"), cluster.problems());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, b", "b, a", "b, c"})
+    void aSharedInternalIpIsNamedWhicheverNodeReportsTheFailure(String reporter, String peer) {
+        giveAddressOfC("b");
+        cluster.reportProblem(reporter, true, "GossipPeerSilent", peer, "a firewall drops the packets");
+        assertEquals(List.of("error gossip-blocked"), cluster.problems());
+        cluster.run("/doctor").assertHas(1, "b and c, because they have the same InternalIP 192.0.2.3", "--node-ip");
+    }
+
+    @Test
+    void aSharedInternalIpIsNamedIfItsNodesDeclareAnotherOneDead() {
+        giveAddressOfC("b");
+        List.of("b", "c").forEach(node -> cluster.report(node).deadPeers.put("a", cluster.now));
+        cluster.report("a").heartbeatExpiry = Optional.of(cluster.now.plusSeconds(10));
+        cluster.run("/doctor").assertHas(1, "b and c, because they have the same InternalIP 192.0.2.3");
+    }
+
+    private void giveAddressOfC(String node) {
+        List<IpAddress> addresses = List.of(IpAddress.parse("192.0.2.3"));
+        cluster.nodes.put(
+                node, new NodeInfo(new NodeView(node, Map.of(), false, false, addresses), true, addresses, List.of()));
     }
 
     @Test

@@ -148,13 +148,20 @@ final class GossipChecks {
         if (!reportersByPeer.isEmpty()) {
             explained.addAll(reportersByPeer.keySet());
             context.addOn(
-                    reportersByPeer.keySet(),
-                    sharedAddress(reportersByPeer.keySet()).orElseGet(() -> blocked(reportersByPeer)));
+                    reportersByPeer.keySet(), sharedAddress(reportersByPeer).orElseGet(() -> blocked(reportersByPeer)));
         }
     }
 
-    /** Returns the cause if an unreachable node has the same address as another one, as behind VirtualBox's NAT. */
-    private Optional<Cause> sharedAddress(Set<String> unreachable) {
+    /**
+     * Returns the cause if a node has the same address as another one, as behind VirtualBox's NAT. Such a node gets no
+     * replies, so it can be the reporter as well as the node that is reported.
+     */
+    private Optional<Cause> sharedAddress(Map<String, Set<String>> reportersByPeer) {
+        Set<String> involved = new HashSet<>(reportersByPeer.keySet());
+        reportersByPeer.forEach((peer, reporters) -> {
+            involved.addAll(reporters);
+            involved.addAll(context.nodes.reportedDeadBy(peer));
+        });
         Map<IpAddress, Set<String>> nodesByAddress = new TreeMap<>();
         context.snapshot
                 .nodes()
@@ -168,7 +175,7 @@ final class GossipChecks {
                                         .filter(context.nodes.runningReports()::containsKey)
                                         .count()
                                 > 1
-                        && !Collections.disjoint(entry.getValue(), unreachable))
+                        && !Collections.disjoint(entry.getValue(), involved))
                 .findFirst()
                 .map(entry -> Cause.error(
                                 ProblemCode.GOSSIP_BLOCKED,
