@@ -7,20 +7,28 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import dev.metallbj.controller.Controller;
+import dev.metallbj.controller.bootstrap.secret.GossipSecretCreator;
+import dev.metallbj.runtime.kubernetes.Clients;
 import dev.metallbj.speaker.membership.config.GossipKeyDerivation;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.Config;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** Tests how the controller creates the Secret with the gossip key. Each test uses its own Secret. */
 @Tag("api")
@@ -105,6 +113,52 @@ class MemberlistSecretIT {
                 "one owner",
                 () -> awaitSecret("owned").getMetadata().getOwnerReferences().equals(other));
         assertEquals("earlier", key(awaitSecret("owned")));
+    }
+
+    @Test
+    void anOwnerThatTheControllerMayNotRemoveCausesAWarningWithTheManualFix() {
+        cluster.server().manifests().applyText("""
+                apiVersion: v1
+                kind: Secret
+                metadata:
+                  name: protected
+                  ownerReferences: [{apiVersion: apps/v1, kind: Deployment, name: controller, uid: a}]
+                stringData: {secretkey: earlier}
+                ---
+                apiVersion: rbac.authorization.k8s.io/v1
+                kind: Role
+                metadata: {name: secret-reader}
+                rules: [{apiGroups: [""], resources: [secrets], verbs: [get]}]
+                ---
+                apiVersion: rbac.authorization.k8s.io/v1
+                kind: RoleBinding
+                metadata: {name: secret-reader}
+                roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: secret-reader}
+                subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: secret-reader}]
+                """, SYSTEM, Map.of());
+        Config config = Config.fromKubeconfig(cluster.server().kubeconfig().toFile());
+        config.setImpersonateUsername("secret-reader");
+        List<String> messages = new CopyOnWriteArrayList<>();
+        AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent event) {
+                messages.add(event.getLevel() + " " + event.getFormattedMessage());
+            }
+        };
+        Logger logger = (Logger) LoggerFactory.getLogger(GossipSecretCreator.class);
+        appender.start();
+        logger.addAppender(appender);
+        try {
+            cluster.startControllerThrough(Clients.connect(config, "metallb-controller"), "--ml-secret-name=protected");
+            await(
+                    "the warning",
+                    () -> messages.contains("WARN the gossip key Secret will be deleted with the controller's"
+                            + " Deployment; remove its ownerReferences"));
+        } finally {
+            logger.detachAppender(appender);
+        }
+        assertEquals(
+                1, awaitSecret("protected").getMetadata().getOwnerReferences().size());
     }
 
     @Test

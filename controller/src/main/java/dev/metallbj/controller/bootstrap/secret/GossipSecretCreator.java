@@ -162,11 +162,12 @@ public final class GossipSecretCreator {
             if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
                 throw e;
             }
-            // Roles that were written for an earlier release lack this permission, and must keep working.
+            // Roles that were written for an earlier release lack this permission, and must keep working. Granting it
+            // is not always enough: OpenShift also requires delete for a change of the owners.
             LOG.atWarn()
                     .addKeyValue("secret", namespace + "/" + name)
                     .log("the gossip key Secret will be deleted with the controller's Deployment; remove its"
-                            + " ownerReferences, or allow the controller to patch it and restart the controller");
+                            + " ownerReferences");
         }
     }
 
