@@ -80,9 +80,9 @@ public final class Controller implements AutoCloseable {
     private final HttpPort metricsPort;
     private final EventRecorder events;
     private final ServiceReconciler reconciler;
-    private final WatchPermissions rights;
+    private final WatchPermissions permissions;
     private final SpeakerWatch speakers;
-    private final UnsupportedNodeReporter withoutImage;
+    private final UnsupportedNodeReporter unsupportedNodes;
     private final NodeAddresses nodes;
     private final EndpointWatch endpoints;
     private final AssignedIpMetrics assignedIps;
@@ -127,7 +127,7 @@ public final class Controller implements AutoCloseable {
         ConfigurationVerdicts verdicts = new ConfigurationVerdicts(reports);
         ConfigSource<Service> configuration = new ConfigSource<>(namespace, thread, clientMetrics, verdicts);
         valuesReconciler = newValuesReconciler(arguments, client, namespace, verdicts, configuration);
-        rights = new WatchPermissions(client);
+        permissions = new WatchPermissions(client);
         speakers = new SpeakerWatch(client, namespace);
         reconciler = new ServiceReconciler(
                 arguments.get(CommonFlags.LB_CLASS),
@@ -142,12 +142,12 @@ public final class Controller implements AutoCloseable {
                 metrics,
                 clientMetrics,
                 reports);
-        withoutImage = new UnsupportedNodeReporter(arguments.get(ControllerFlags.PROCESSORS), events);
+        unsupportedNodes = new UnsupportedNodeReporter(arguments.get(ControllerFlags.PROCESSORS), events);
         nodes = new NodeAddresses(
                 client,
                 change -> {
                     speakers.nodeChanged(change);
-                    withoutImage.nodeChanged(change);
+                    unsupportedNodes.nodeChanged(change);
                 },
                 reconciler::nodes);
         ConflictGuard conflictGuard =
@@ -186,7 +186,7 @@ public final class Controller implements AutoCloseable {
         endpoints = new EndpointWatch(client);
         assignedIps = new AssignedIpMetrics(
                 endpoints,
-                rights,
+                permissions,
                 arguments.get(CommonFlags.LB_CLASS),
                 reconciler::services,
                 configuration::effectiveConfig);
@@ -202,7 +202,7 @@ public final class Controller implements AutoCloseable {
                         client,
                         collector,
                         endpoints,
-                        rights,
+                        permissions,
                         replicaIdentity(arguments, namespace),
                         timers.statusPageLinger()));
     }
@@ -240,14 +240,14 @@ public final class Controller implements AutoCloseable {
             @Override
             public void onTermStarted(Term term, Optional<String> lastWrite) {
                 valuesReconciler.ifPresent(values -> values.onTermStarted(term, lastWrite));
-                withoutImage.begun();
+                unsupportedNodes.begun();
                 conflictGuard.onTermStarted(term, lastWrite);
             }
 
             @Override
             public void onTermEnded(Term term) {
                 valuesReconciler.ifPresent(values -> values.onTermEnded(term));
-                withoutImage.ended();
+                unsupportedNodes.ended();
                 conflictGuard.onTermEnded(term);
             }
         };
@@ -331,12 +331,12 @@ public final class Controller implements AutoCloseable {
     /** Starts the watches and returns without waiting for the API server. */
     public void start() {
         webhooks.ifPresent(WebhookServer::start);
-        nodes.start(rights);
+        nodes.start(permissions);
         if (webhookOnlyServices.isPresent()) {
             webhookOnlyServices.get().start(cachesSynced::holds);
             return;
         }
-        speakers.start(rights, reconciler::speakerChanged);
+        speakers.start(permissions, reconciler::speakerChanged);
         Health.Loop loop = health.loop("reconciler");
         HeapAfterBurst heap = new HeapAfterBurst();
         thread.every(HEARTBEAT_INTERVAL, () -> {
@@ -382,7 +382,7 @@ public final class Controller implements AutoCloseable {
     public void close() {
         cachesSynced.fails("stopping");
         statusPage.ifPresent(StatusPageServer::close);
-        rights.close();
+        permissions.close();
         endpoints.close();
         nodes.close();
         speakers.close();

@@ -84,11 +84,6 @@ public record ServiceView(
                 namespace, name, labels, trafficPolicy, sharesIp, ips, endpoints, other, assignedFrom, sharedIp);
     }
 
-    /** Returns a copy with the name of the pool that assigned the IPs. */
-    public ServiceView withAssignedFrom(String pool) {
-        return new ServiceView(namespace, name, labels, trafficPolicy, sharesIp, ips, endpoints, home, pool, sharedIp);
-    }
-
     /** Returns the view of this Service alone, with other endpoints. */
     public ServiceView withEndpoints(Endpoints other) {
         return new ServiceView(

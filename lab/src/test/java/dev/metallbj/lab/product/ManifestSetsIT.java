@@ -129,7 +129,7 @@ class ManifestSetsIT {
     }
 
     @Test
-    void anInvalidPoolLeavesTheLastValidConfigurationInEffect() {
+    void anInvalidPoolIsReportedAndTheValidPoolStillAssignsIps() {
         product.apply(OPERATOR, "gitops/default/ipaddresspool.yaml");
         product.apply("default", "gitops/default/service.yaml");
         product.awaitAddress("default", "my-service", "192.0.2.200");

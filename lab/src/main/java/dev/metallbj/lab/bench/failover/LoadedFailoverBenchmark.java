@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Measures failover like {@link FailoverBenchmark}, under load: each speaker is limited to 100m and 100Mi, and there
- * are 1,300 Services and an ARP storm. Also checks that no live speaker is declared dead.
+ * Measures a client's outage when the announcing node is unplugged under load: each speaker is limited to 100m and
+ * 100Mi, and there are 1,300 Services and an ARP storm. Also checks that no live speaker is declared dead.
  */
 public final class LoadedFailoverBenchmark implements Measurement {
     private static final int SERVICES = 1_300;

@@ -60,7 +60,7 @@ public final class HomeController {
                 .map(node -> new HomeNode(node, state.revision()));
     }
 
-    /** Observes the reported Services, as {@code HomeCorrections} does. */
+    /** Observes the reported Services, as {@code HomeMoveScheduler} does. */
     private void observe() {
         ApiServer api = cluster.api();
         long now = cluster.scheduler().now();

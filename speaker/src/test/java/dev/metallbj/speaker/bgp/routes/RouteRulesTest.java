@@ -267,10 +267,12 @@ class RouteRulesTest {
                 policy,
                 false,
                 Stream.of(ips).map(IpAddress::parse).toList(),
-                endpoints);
+                endpoints,
+                Optional.empty(),
+                "lan",
+                Optional.empty());
         RouteRules rules = new RouteRules(pools, parsed.config(), node, ignoreExcludeLabel);
-        RouteDecision decision =
-                rules.decide(service, rules.place(service.withAssignedFrom("lan")), _ -> hasAvailableNode);
+        RouteDecision decision = rules.decide(service, rules.place(service), _ -> hasAvailableNode);
         uncarried =
                 decision instanceof RouteDecision.Announce announce ? rules.uncarriedIp(announce) : Optional.empty();
         table.configure(parsed.config());
