@@ -37,7 +37,7 @@ final class StatusPageServer implements AutoCloseable {
             KubernetesClient client,
             SnapshotCollector collector,
             EndpointWatch endpoints,
-            WatchPermissions rights,
+            WatchPermissions permissions,
             ConflictGuard.ControllerIdentity own,
             Duration linger) {
         int number = arguments.get(ControllerFlags.STATUS_PAGE_PORT);
@@ -51,7 +51,11 @@ final class StatusPageServer implements AutoCloseable {
                 client,
                 collector,
                 () -> new OnDemandWatches(
-                        client, own.namespace(), rights, new InstallationPoller(client, own, webhookCa), endpoints),
+                        client,
+                        own.namespace(),
+                        permissions,
+                        new InstallationPoller(client, own, webhookCa),
+                        endpoints),
                 portForwardCommand(own, number),
                 linger);
         port = open(number, new StatusHandler(status));

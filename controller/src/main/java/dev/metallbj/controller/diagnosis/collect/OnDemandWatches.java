@@ -73,18 +73,18 @@ public final class OnDemandWatches implements AutoCloseable {
     public OnDemandWatches(
             KubernetesClient client,
             String namespace,
-            WatchPermissions rights,
+            WatchPermissions permissions,
             InstallationPoller poller,
             EndpointWatch endpoints) {
         this.client = client;
         this.poller = poller;
         this.endpoints = endpoints;
         poller.start(changes::incrementAndGet);
-        review(rights, "watch", Selection.everywhere(Node.class), Topic.NODES);
-        review(rights, "watch", Selection.in(namespace, Pod.class), Topic.NODES);
-        review(rights, "watch", Selection.in(namespace, L2Advertisement.class), Topic.ADVERTISEMENTS);
-        review(rights, "watch", Selection.in(namespace, ConfigurationState.class), Topic.SPEAKER_REPORTS);
-        review(rights, "list", EndpointWatch.SLICES, Topic.ENDPOINTS);
+        review(permissions, "watch", Selection.everywhere(Node.class), Topic.NODES);
+        review(permissions, "watch", Selection.in(namespace, Pod.class), Topic.NODES);
+        review(permissions, "watch", Selection.in(namespace, L2Advertisement.class), Topic.ADVERTISEMENTS);
+        review(permissions, "watch", Selection.in(namespace, ConfigurationState.class), Topic.SPEAKER_REPORTS);
+        review(permissions, "list", EndpointWatch.SLICES, Topic.ENDPOINTS);
         watch(Selection.in(namespace, BGPAdvertisement.class), advertisements, Topic.BGP);
         watch(Selection.in(namespace, BGPPeer.class), peers, Topic.BGP);
         watch(Selection.in(namespace, BGPSessionState.class), sessions, Topic.BGP);
@@ -103,10 +103,10 @@ public final class OnDemandWatches implements AutoCloseable {
         listed.countDown();
     }
 
-    private void review(WatchPermissions rights, String verb, Selection<?> selection, Topic topic) {
+    private void review(WatchPermissions permissions, String verb, Selection<?> selection, Topic topic) {
         thread.execute(() -> {
             try {
-                if (!rights.isAllowed(verb, selection)) {
+                if (!permissions.isAllowed(verb, selection)) {
                     denied.add(new DataGap(topic, verb + " " + WatchPermissions.describe(selection)));
                 }
             } catch (IOException | KubernetesClientException e) {
