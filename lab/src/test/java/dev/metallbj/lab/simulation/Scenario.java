@@ -99,9 +99,7 @@ enum Scenario {
             "nodes=3 TWO_NETWORKS; 14.818..32 DEAF n3 eth0", Limits.DEFAULT, losesTheClusterNetworkAt(15)),
     DEAD_GOSSIP_INTERFACE_BESIDE_SECOND_NIC("nodes=3 SECOND_NIC; 15..32 DEAD_PORT n3 eth0"),
     GOSSIP_CARRIER_RETURNS_BEFORE_ITS_PORT_FORWARDS(
-            "nodes=2 TWO_NETWORKS; 15..20 CABLE n2 eth0; 16..45 DEAD_PORT n2 eth0",
-            Limits.DEFAULT,
-            losesTheClusterNetworkAt(15)),
+            "nodes=2 TWO_NETWORKS; 15..20 CABLE n2 eth0; 16..45 DEAD_PORT n2 eth0", Limits.DEFAULT, noMovesUntil(60)),
     CABLE_RETURNS_TO_DEAD_PORT("nodes=2 TWO_NETWORKS NAMED_INTERFACE; 19..23 CABLE n2 eth1; 20..45 DEAD_PORT n2 eth1"),
     SUCCESSOR_FREEZES("nodes=3 TWO_NETWORKS; 15..26 DEAD_PORT n3 eth1; 28..44 FREEZE n1"),
     SPEAKER_STARTS_DURING_SWITCH_STALL(
@@ -174,11 +172,9 @@ enum Scenario {
             isAnnouncingAt(40)),
     NODE_LOSES_THE_CLUSTER_NETWORK(
             "nodes=3 TWO_NETWORKS NAMED_INTERFACE; 15..45 CABLE n1 eth0", Limits.DEFAULT, losesTheClusterNetworkAt(15)),
-    ONE_OF_TWO_NODES_LOSES_THE_CLUSTER_NETWORK(
-            "nodes=2 TWO_NETWORKS; 15..45 DEAD_PORT n1 eth0", Limits.DEFAULT, losesTheClusterNetworkAt(15)),
     /** Both sides have a Pod of every Service, and neither can tell whose port has failed. */
-    ONE_OF_TWO_IDLE_NODES_LOSES_THE_CLUSTER_NETWORK(
-            "nodes=2 TWO_NETWORKS IDLE; 15..45 DEAD_PORT n1 eth0", Limits.DEFAULT, noMovesUntil(60)),
+    ONE_OF_TWO_NODES_LOSES_THE_CLUSTER_NETWORK(
+            "nodes=2 TWO_NETWORKS; 15..45 DEAD_PORT n1 eth0", Limits.DEFAULT, noMovesUntil(60)),
     NODE_LOSES_THE_VPN(
             "nodes=3 TWO_NETWORKS VPN IDLE; 15..45 DEAD_PORT n1 eth0", Limits.DEFAULT, losesTheClusterNetworkAt(15)),
     VPN_STALLS("nodes=3 local=3 TWO_NETWORKS VPN; 15..19 DEAD_PORT n1 eth0", Limits.DEFAULT, noMovesUntil(40)),
@@ -201,6 +197,16 @@ enum Scenario {
             "nodes=3 TWO_NETWORKS NODE_WITHOUT_SPEAKER; 15..45 CABLE n1 eth0",
             Limits.DEFAULT,
             losesTheClusterNetworkAt(15)),
+    CONTROL_PLANE_NODE_OF_TWO_SPEAKERS_LOSES_THE_NODE_WITH_THE_PODS(
+            "nodes=3 TWO_NETWORKS API_ON_NODE NODE_WITHOUT_SPEAKER; 15..110 CABLE n1 eth0",
+            Limits.DEFAULT,
+            losesTheClusterNetworkAt(15)),
+    CLUSTER_SWITCH_RESTARTS(
+            "nodes=3 local=3 TWO_NETWORKS API_ON_NODE; 15..35 SWITCH_STALL eth0", Limits.DEFAULT, noMovesUntil(60)),
+    WATCH_RECONNECTS_WHILE_GOSSIP_IS_BLOCKED_ON_A_VPN(
+            "nodes=2 TWO_NETWORKS VPN; 15..60 GOSSIP_BLOCKED n1; 40..43.5 API_BLOCKED n2",
+            Limits.DEFAULT,
+            noMovesUntil(60)),
     GOSSIP_BLOCKED_ON_AN_UNADVERTISED_INTERFACE(
             "nodes=3 TWO_NETWORKS NAMED_INTERFACE FEW_PODS; 15..45 GOSSIP_BLOCKED n1",
             Limits.DEFAULT,

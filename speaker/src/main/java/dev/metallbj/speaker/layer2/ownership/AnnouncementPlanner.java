@@ -133,10 +133,11 @@ public final class AnnouncementPlanner {
             }
             network = current;
             context.group = group;
+            context.isGossipInterfaceClosed = !current.closedInterface().isEmpty();
             context.reconnects.follow(context.open, current.open(), current.links(), now);
             context.open = current.open();
             context.segments.follow(group, current.open(), current.links());
-            boolean isCutOff = !current.closedInterface().isEmpty() && !context.segments.leadsToNodes();
+            boolean isCutOff = context.isGossipInterfaceClosed && !context.segments.leadsToNodes();
             context.isolation.follow(before, group, predecessors, isCutOff, now);
             context.sync.follow(group);
 

@@ -37,6 +37,9 @@ public final class PlanningContext {
     /** False while this speaker is joining the group. It then takes no IPs. */
     boolean mayTakeOver = true;
 
+    /** See {@link AnnouncementPlanner.Network#closedInterface}. */
+    boolean isGossipInterfaceClosed;
+
     Situation.Exit exit = Situation.Exit.NONE;
 
     /**

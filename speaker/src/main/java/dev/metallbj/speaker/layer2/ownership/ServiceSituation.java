@@ -68,7 +68,11 @@ final class ServiceSituation implements Situation {
             return counted.sharedIp().get().services().stream().anyMatch(this::hasEndpointOnOwnSide);
         }
         Set<String> nodes = counted.endpoints().servingNodes();
-        return nodes.isEmpty() || !nodes.stream().allMatch(context.proofs::isOutOfReach);
+        return nodes.isEmpty() || !nodes.stream().allMatch(this::isOutOfReach);
+    }
+
+    private boolean isOutOfReach(String node) {
+        return context.isGossipInterfaceClosed ? !node.equals(self()) : context.proofs.isOutOfReach(node);
     }
 
     private Decision electWithProofs(Decision ownSide) {

@@ -38,10 +38,11 @@ record Sides(Set<String> better, Set<String> equal) {
 
     /**
      * A side that cannot serve outranks no other, because that one's report may be about another IP. A group that is cut
-     * off may be most of the cluster, so only a single node ranks lower for that. Otherwise the side that reads the
-     * API ranks higher, because only its kube-proxy will learn which Pods are out of reach.
+     * off may be most of the cluster, so only a single node ranks lower for that. Of two groups, the one that reads the
+     * API ranks higher, because only its kube-proxy will learn which Pods are out of reach. For a single node, reading the
+     * API shows nothing: it may be a control plane node that has lost all others.
      */
     private static int rank(boolean serves, Side side, boolean hasReadMore) {
-        return !serves ? 0 : (side == Side.CUT_OFF_ALONE ? 1 : 3) + (hasReadMore ? 1 : 0);
+        return !serves ? 0 : side == Side.CUT_OFF_ALONE ? 1 : hasReadMore ? 3 : 2;
     }
 }
