@@ -135,6 +135,7 @@ class SplitClusterNetworkIT {
 
         lab.segment().blockIpBetweenNodes(first.host());
         lab.segment().cutFromControlPlane(first.host());
+        assertStayHome(ipsOf(others.getLast()), WATCH_PERIOD);
         makeUnrelatedChange();
         cluster.await("the client reaches a Pod", ips, REACTION_TIME, this::reachesPod);
         markNotReady(List.of(first));
@@ -150,7 +151,6 @@ class SplitClusterNetworkIT {
         assertStayHome(ipsOf(first), WATCH_PERIOD);
 
         first.host().port(INTERNAL.interfaceName).unplug();
-        makeUnrelatedChange();
         cluster.await("the client reaches a Pod", ips, REACTION_TIME, this::reachesPod);
         assertReachPods();
     }
