@@ -18,7 +18,7 @@ import java.util.Set;
 record Sides(Set<String> better, Set<String> equal) {
     /** @param servesOwn whether this speaker's side has a candidate and an endpoint for the Service with this first IP */
     static Sides of(ProofTracker proofs, Set<String> proven, IpAddress ip, boolean servesOwn) {
-        if (proven.isEmpty() || proofs.side() == Side.CONNECTED) {
+        if (proven.isEmpty()) {
             return new Sides(Set.of(), proven);
         }
         Set<String> better = new HashSet<>();

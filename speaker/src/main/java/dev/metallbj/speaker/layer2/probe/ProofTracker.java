@@ -379,9 +379,12 @@ public final class ProofTracker {
         return !speaker.isProvenAnywhere() || isBeyondSplit(node);
     }
 
-    /** Returns whether a split separates this node from a {@link #proven} speaker. Others may only have blocked gossip. */
+    /**
+     * Returns whether a split separates this node from a {@link #proven} speaker; others may only have blocked gossip. A
+     * group's report is enough, because a node that cannot send still hears the members respond to each other.
+     */
     public boolean isBeyondSplit(String node) {
-        return beyondSplit.contains(node);
+        return beyondSplit.contains(node) || reach(node).side() == Side.CUT_OFF_TOGETHER;
     }
 
     /**
