@@ -1,6 +1,7 @@
 package dev.metallbj.lab.product;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -102,7 +103,7 @@ class StartConditionsIT {
     }
 
     @Test
-    void theMinimumMemoryLimitIsSufficient() {
+    void theSmallestAcceptedLimitIsSufficientWithCachedFiles() {
         needsCgroups();
         if (!ProjectFiles.isNative()) {
             needsCaches();
@@ -116,10 +117,30 @@ class StartConditionsIT {
         controller.awaitReady(TIMEOUT);
         speaker.awaitReady(TIMEOUT);
 
+        assertEquals(!ProjectFiles.isNative(), warnsOfTheMemoryLimit(controller));
+        assertEquals(!ProjectFiles.isNative(), warnsOfTheMemoryLimit(speaker));
         assertEquals(0, ofController.oomKills());
         assertEquals(0, ofSpeaker.oomKills());
         assertEquals(0, controller.stop());
         assertEquals(0, speaker.stop());
+    }
+
+    @Test
+    @Tag("jvm")
+    void theMinimumOfTheJvmImageCausesNoWarning() {
+        needsCgroups();
+        Cgroup limits = Cgroup.create(lab.run(), "least-jvm", ONE_CPU_MILLIS, 90L << 20);
+        ComponentProcess controller = lab.startController(List.of("--help"), Map.of(), Optional.of(limits));
+
+        assertEquals(0, controller.process().awaitExit(TIMEOUT).orElseThrow());
+        assertFalse(warnsOfTheMemoryLimit(controller));
+    }
+
+    private static boolean warnsOfTheMemoryLimit(ComponentProcess component) {
+        return component.log().stream()
+                .map(LogLine::text)
+                .anyMatch(line -> line.contains("warning: the memory limit is too small for the JVM image")
+                        && line.contains("resources.limits.memory"));
     }
 
     @Test
