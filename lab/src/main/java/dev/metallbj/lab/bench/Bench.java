@@ -46,11 +46,11 @@ public final class Bench {
                     new StartupBenchmark()),
             new BenchmarkDefinition(
                     "limits",
-                    "startup in a typical and a ten times larger cluster, limited to 100m and 100Mi",
+                    "startup with uncached files, 100m and the documented memory, with up to 10,000 Services",
                     new ResourceLimitsBenchmark(1)),
             new BenchmarkDefinition(
                     "limits-nodes",
-                    "startup with 10,000 Services and 1,000 nodes, limited to 100m and 100Mi",
+                    "the same as limits, but with 1,000 nodes in the largest cluster",
                     new ResourceLimitsBenchmark(10)),
             new BenchmarkDefinition(
                     "rest", "idle CPU and memory of one controller and three speakers", new IdleBenchmark()),

@@ -125,6 +125,11 @@ public final class Cgroup {
                 : number("memory", "memory.usage_in_bytes") - line("memory", "memory.stat", "total_inactive_file ");
     }
 
+    /** Returns how often a process has had to wait for a page from the disk. */
+    public long majorPageFaults() {
+        return line("memory", "memory.stat", "pgmajfault ");
+    }
+
     /** Returns the CPU time that the cgroup has used. */
     public Duration cpuTime() {
         return v2

@@ -25,6 +25,10 @@ final class ComponentFootprint {
     private static final Duration SETTLE_PERIOD = Duration.ofSeconds(7);
 
     private static final Duration IDLE_PERIOD = Duration.ofSeconds(5);
+
+    /** A start reads each file once, with a few hundred faults. Many more show that the limit cannot hold the files. */
+    private static final int MAX_MAJOR_FAULTS = 2_000;
+
     private static final double MIB = 1 << 20;
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -60,6 +64,8 @@ final class ComponentFootprint {
         measures.addAll(memory());
         measures.add(Measure.of("CPU at rest", idlePerMinute(), "s/min"));
         measures.add(Measure.of("cgroup peak", limits.memoryPeak() / MIB, "MiB"));
+        measures.add(Measure.of("major faults", (double) limits.majorPageFaults(), "")
+                .below(MAX_MAJOR_FAULTS));
         measures.add(Measure.of("OOM kills", (double) limits.oomKills(), "").below(1));
         return measures;
     }

@@ -2,6 +2,7 @@ package dev.metallbj.lab.bench.resources;
 
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.bench.fixture.BenchLab;
+import dev.metallbj.lab.bench.fixture.Build;
 import dev.metallbj.lab.bench.measure.Effort;
 import dev.metallbj.lab.bench.measure.Measure;
 import dev.metallbj.lab.bench.measure.Measurement;
@@ -22,14 +23,20 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Starts both components, limited to 100m and 100Mi, in a large typical cluster, and in one with ten times the Services,
- * endpoints and pools. CPU time must grow at most linearly.
+ * Starts both components of each image as after a reboot, with a CPU limit of 100m and the memory that the manual names:
+ * in a small cluster, in a large typical one, and in one with ten times its Services, endpoints and pools. CPU time must
+ * grow at most linearly.
  */
 public final class ResourceLimitsBenchmark implements Measurement {
+    /** A cluster, and the memory limit of each image in it. */
+    private record Scenario(ClusterSize size, int jvmMiB, int nativeMiB) {}
+
     static final ClusterSize TYPICAL_SIZE = new ClusterSize(1_000, 10, 100, 100);
+    private static final ClusterSize SMALL_SIZE = new ClusterSize(20, 10, 10, 2);
     private static final int SCALE_FACTOR = 10;
     private static final String CPU = "CPU time";
-    private static final Set<String> COLUMNS = Set.of("ready", "settled", "anonymous", "cgroup peak", "OOM kills");
+    private static final Set<String> COLUMNS =
+            Set.of("ready", "settled", "anonymous", "cgroup peak", "major faults", "OOM kills");
 
     /** The API server's webhook timeout. */
     private static final int WEBHOOK_SECONDS = 10;
@@ -41,7 +48,7 @@ public final class ResourceLimitsBenchmark implements Measurement {
 
     private final int nodeFactor;
 
-    /** @param nodeFactor how many times as many nodes the second cluster has */
+    /** @param nodeFactor how many times as many nodes the largest cluster has */
     public ResourceLimitsBenchmark(int nodeFactor) {
         this.nodeFactor = nodeFactor;
     }
@@ -53,16 +60,20 @@ public final class ResourceLimitsBenchmark implements Measurement {
         });
         try (Lab lab = BenchLab.startWithoutPools(1, progress)) {
             SizedCluster cluster = new SizedCluster(lab, progress);
-            Map<String, Double> typicalCpu = new HashMap<>();
-            ClusterSize many = TYPICAL_SIZE.times(SCALE_FACTOR);
-            for (ClusterSize size : List.of(TYPICAL_SIZE, many.timesNodes(nodeFactor))) {
+            Map<String, Double> previousCpu = new HashMap<>();
+            for (Scenario scenario : List.of(
+                    new Scenario(SMALL_SIZE, 90, 64),
+                    new Scenario(TYPICAL_SIZE, 100, 100),
+                    new Scenario(TYPICAL_SIZE.times(SCALE_FACTOR).timesNodes(nodeFactor), 150, 100))) {
+                ClusterSize size = scenario.size();
                 cluster.grow(size);
-                // QUICK is enough, because the "rest" benchmark measures idle CPU usage.
-                FootprintRuns runs = new FootprintRuns(lab, cluster.nodes(), progress);
-                Row controller = runs.controller(size.toString(), size.services());
-                rows.accept(compared("controller", controller, typicalCpu));
-                Row speaker = runs.speaker(size.toString());
-                rows.accept(compared("speaker", speaker, typicalCpu));
+                for (Build build : Build.images(effort)) {
+                    int memoryMiB = build.isJvmImage() ? scenario.jvmMiB() : scenario.nativeMiB();
+                    FootprintRuns runs = new FootprintRuns(lab, cluster.nodes(), build, memoryMiB, progress);
+                    Row controller = runs.controller(size.toString(), size.services());
+                    rows.accept(compared("controller " + build.name(), controller, previousCpu));
+                    rows.accept(compared("speaker " + build.name(), runs.speaker(size.toString()), previousCpu));
+                }
                 if (size.equals(TYPICAL_SIZE)) {
                     progress.step("applying one more pool");
                     rows.accept(measureAdmission(lab, cluster, size, effort));
@@ -71,12 +82,12 @@ public final class ResourceLimitsBenchmark implements Measurement {
         }
     }
 
-    /** Selects the columns to show, and limits CPU time to a multiple of that in the typical cluster. */
-    private static Row compared(String component, Row row, Map<String, Double> typicalCpu) {
+    /** Selects the columns to show, and limits CPU time to a multiple of that in the previous cluster. */
+    private static Row compared(String component, Row row, Map<String, Double> previousCpu) {
         List<Measure> measures = new ArrayList<>();
         for (Measure measure : row.measures()) {
             if (measure.name().equals(CPU)) {
-                Double before = typicalCpu.putIfAbsent(component, measure.value());
+                Double before = previousCpu.put(component, measure.value());
                 measures.add(before == null ? measure : measure.below(SCALE_FACTOR * before));
             } else if (COLUMNS.contains(measure.name())) {
                 measures.add(measure);

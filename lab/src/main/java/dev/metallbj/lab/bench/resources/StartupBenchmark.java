@@ -16,7 +16,9 @@ import dev.metallbj.lab.bench.measure.Row;
 import dev.metallbj.lab.bench.measure.Samples;
 import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.node.LabNode;
+import dev.metallbj.lab.probe.PacketCapture;
 import dev.metallbj.lab.process.Cgroup;
+import dev.metallbj.lab.run.Await;
 import dev.metallbj.lab.webhook.LoopbackWebhook;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,13 +31,14 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Restarts the one of three speakers that announces all IPs, and the controller, with and without a 100m CPU limit. A speaker is timed until its
- * first announcement, and the controller until it has assigned an IP to a new Service. The {@link Build#compared}
- * builds start alternately in the same lab.
+ * Restarts the one of three speakers that announces all IPs, and the controller, with and without a 100m CPU limit. A
+ * speaker is timed until it announces all IPs, and the controller until it has assigned an IP to a new Service. The
+ * {@link Build#compared} builds start alternately in the same lab.
  */
 public final class StartupBenchmark implements Measurement {
     private static final List<Integer> SIZES = List.of(20, 1_300);
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
@@ -62,7 +65,7 @@ public final class StartupBenchmark implements Measurement {
     /**
      * One start.
      *
-     * @param working the time until the first announcement or assignment
+     * @param working the time until all IPs are announced, or the new one is assigned
      * @param cpu the CPU time until then
      * @param ready the time until the component is both working and ready
      */
@@ -108,13 +111,20 @@ public final class StartupBenchmark implements Measurement {
                 }
             }
             return starts.entrySet().stream()
-                    .map(each -> Row.of(
-                            subject + ", " + each.getKey().name(),
-                            Measure.of("CPU", median(each.getValue(), Start::cpu), "s"),
-                            Measure.of("working", median(each.getValue(), Start::working), "s"),
-                            Measure.of("ready", median(each.getValue(), Start::ready), "s"),
-                            Measure.of("runs", rounds, "")))
+                    .map(each -> row(subject, each.getKey(), each.getValue()))
                     .toList();
+        }
+
+        private static Row row(String subject, Build build, List<Start> starts) {
+            List<Measure> measures = new ArrayList<>(List.of(
+                    Measure.of("CPU", median(starts, Start::cpu), "s"),
+                    Measure.of("working", median(starts, Start::working), "s")));
+            // MetalLB's readiness endpoint succeeds as soon as it listens.
+            if (!build.isMetalLb()) {
+                measures.add(Measure.of("ready", median(starts, Start::ready), "s"));
+            }
+            measures.add(Measure.of("runs", starts.size(), ""));
+            return new Row(subject + ", " + build.name(), measures);
         }
 
         private static double median(List<Start> starts, Function<Start, Duration> value) {
@@ -132,9 +142,19 @@ public final class StartupBenchmark implements Measurement {
 
         Start speaker(Build build, Cgroup cgroup) {
             LabNode node = lab.nodes().getFirst();
-            ComponentProcess speaker = lab.startSpeaker(build.dist(), node, List.of(), Map.of(), Optional.of(cgroup));
-            return time(
-                    speaker, cgroup, () -> speaker.awaitLog(line -> line.event().equals("serviceAnnounced"), TIMEOUT));
+            try (PacketCapture capture = lab.client().capture("arp")) {
+                ComponentProcess speaker =
+                        lab.startSpeaker(build.dist(), node, List.of(), Map.of(), Optional.of(cgroup));
+                AnnouncedIps announced = new AnnouncedIps(capture, speaker);
+                return time(
+                        speaker,
+                        cgroup,
+                        () -> Await.require(
+                                POLL_INTERVAL,
+                                TIMEOUT,
+                                () -> announced.count() == services.count(),
+                                () -> announced.count() + " of " + services.count() + " IPs are announced"));
+            }
         }
 
         Start controller(Build build, Cgroup cgroup) {
