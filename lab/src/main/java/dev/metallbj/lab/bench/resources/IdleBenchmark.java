@@ -11,7 +11,6 @@ import dev.metallbj.lab.bench.measure.Measurement;
 import dev.metallbj.lab.bench.measure.Progress;
 import dev.metallbj.lab.bench.measure.Row;
 import dev.metallbj.lab.component.ComponentProcess;
-import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.process.Cgroup;
 import dev.metallbj.lab.process.ProcessUsage;
@@ -110,21 +109,7 @@ public final class IdleBenchmark implements Measurement {
         Lab lab = BenchLab.startGossiping(Lab.builder().nodes(NODES).dist(build.dist()), progress);
         run.onClose(lab);
         LoopbackWebhook.withCertificate(lab);
-        // Evict the files from the page cache, as on a node with a new image. A page is charged to the cgroup that
-        // reads it first.
-        Commands.run(
-                "find",
-                "-L",
-                build.dist().toString(),
-                "-type",
-                "f",
-                "-exec",
-                "dd",
-                "if={}",
-                "iflag=nocache",
-                "count=0",
-                "status=none",
-                ";");
+        build.evictFromPageCache();
         List<MeasuredComponent> components = new ArrayList<>();
         Cgroup group = Cgroup.create(lab.run(), "controller", MILLI_CPU, BenchLab.USERS_MEMORY);
         components.add(new MeasuredComponent(
