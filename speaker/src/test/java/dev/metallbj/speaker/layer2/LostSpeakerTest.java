@@ -278,6 +278,7 @@ class LostSpeakerTest {
         bench.serviceChanged("theirs");
         loseGossip();
 
+        third.status(Status.ALIVE);
         splitClusterNetwork();
         reach = new Reach(Side.CUT_OFF_ALONE, Set.of(slot(THEIRS)));
         bench.advance(Duration.ofSeconds(7));
