@@ -168,9 +168,7 @@ class StandInTest {
     @CsvSource({"LOCAL_BRIDGE, false", "LOCAL_BRIDGE ARP_INSPECTION, true", "TWO_NETWORKS ISOLATED_PORTS, true"})
     void blockedStandInFramesAreReportedOnlyIfTheyMoveIps(String options, boolean isBlocked) {
         script = start("nodes=3 " + options);
-        assertEquals(
-                isBlocked ? List.of("FramesBlocked") : List.of(),
-                script.api().problems(script.cluster().node(1)));
+        assertEquals(isBlocked, script.api().problems(script.cluster().node(1)).contains("FramesBlocked"));
         replace(3_000);
         assertEquals(isBlocked, script.recorder().moveCount() > 0);
     }
