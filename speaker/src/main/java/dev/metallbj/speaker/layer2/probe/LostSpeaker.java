@@ -121,14 +121,16 @@ final class LostSpeaker {
      * Records whether a response shows more than blocked gossip. A lost cable also stops the proofs on the gossip
      * interface. A firewall passes them, but keeps one side from reading the API. If the speaker already reports the
      * split, this side follows at once, so that both rank the sides alike.
+     *
+     * @param viewsFollowSides whether the views differ exactly where gossip fails
      */
-    void checkForSplit(String gossipInterface, long now) {
+    void checkForSplit(String gossipInterface, boolean viewsFollowSides, long now) {
         boolean passesArp = validUntil.containsKey(gossipInterface);
         if (passesArp && view == ApiView.SAME) {
             return;
         }
         long since = passesArp ? Math.max(provenSince, lag.orElseThrow().since) : provenSince;
-        if (now - since >= SPLIT_DELAY || reach.side() != Side.CONNECTED) {
+        if (now - since >= SPLIT_DELAY && (!passesArp || viewsFollowSides) || reach.side() != Side.CONNECTED) {
             splitSeenAt = now;
         }
     }

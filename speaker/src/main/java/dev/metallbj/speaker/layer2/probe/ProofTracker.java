@@ -259,9 +259,15 @@ public final class ProofTracker {
         speaker.reach = reach;
         changed |= (speaker.becomesLasting(now) || isProven || viewChanged || reachChanged) && isDead;
         if (isDead && content.responds()) {
-            speaker.checkForSplit(gossipInterface, now);
+            speaker.checkForSplit(gossipInterface, viewsFollowSides(), now);
         }
         reconnected |= isDead && (isProven || endsSilence && segments.group().hasLive());
+    }
+
+    /** If a lost speaker shares this one's view, or a member has a newer one, a single node has only lost the API server. */
+    private boolean viewsFollowSides() {
+        return lost.values().stream().noneMatch(other -> other.isProvenAnywhere() && other.view() == ApiView.SAME)
+                && overheard.values().stream().noneMatch(member -> member.view() == ApiView.NEWER);
     }
 
     /** Returns when any speaker last responded. */
