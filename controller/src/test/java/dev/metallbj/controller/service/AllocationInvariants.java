@@ -138,6 +138,20 @@ final class AllocationInvariants {
         }
     }
 
+    /**
+     * A dual-stack Service that shares each of its IPs with another Service gives them all one home node. The decision
+     * counts even if its write is never stored.
+     */
+    void sent(StatusChange change) {
+        List<String> ips = change.write().ingress();
+        List<ServiceView> holders = services.values().stream()
+                .filter(other -> !other.uid().equals(change.uid()) && !Collections.disjoint(other.ingress(), ips))
+                .toList();
+        if (ips.size() > 1 && holders.size() > 1) {
+            holders.forEach(holder -> undisturbed.remove(holder.uid()));
+        }
+    }
+
     /** Checks a write that was stored. */
     void written(StatusChange change, Progress known) {
         ServiceView service = Objects.requireNonNull(services.get(change.service()));

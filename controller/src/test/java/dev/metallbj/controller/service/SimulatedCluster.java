@@ -362,6 +362,7 @@ final class SimulatedCluster {
     }
 
     Outcome write(StatusChange change) {
+        invariants.sent(change);
         Boolean isStored = unansweredWrites.poll();
         if (isStored != null) {
             if (isStored) {
