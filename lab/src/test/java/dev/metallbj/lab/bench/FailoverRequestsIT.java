@@ -94,6 +94,12 @@ class FailoverRequestsIT {
                     Await.every(
                             POLL_INTERVAL, TIMEOUT, () -> speakerRequests(lab).count("create", "events") == STAYING),
                     "Events of the first announcements");
+            assertTrue(
+                    Await.every(
+                            POLL_INTERVAL,
+                            TIMEOUT,
+                            () -> speakerRequests(lab).count("patch", "configurationstates/status") > 0),
+                    "the first report of the speaker");
             RequestKinds before = speakerRequests(lab);
             crowd.cut(failing);
             speaker.awaitLog(line -> line.reportsDeathOf(failing.name()), TIMEOUT);
