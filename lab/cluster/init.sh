@@ -196,8 +196,12 @@ done
 import_images || { echo "images could not be imported:"; tail -n 5 images.log; } &
 keep_pod_logs &
 await_file kubelet.kubeconfig
-"$KUBERNETES_PROGRAMS/kubelet" --config=kubelet.yaml --kubeconfig=kubelet.kubeconfig --hostname-override="$NODE_NAME" --node-ip="$NODE_IP" \
-  --root-dir="$NODE_FOLDER/kubelet" --cert-dir="$NODE_FOLDER/pki" >>kubelet.log 2>&1 &
+# The kubelet starts again after SIGKILL, which a test sends to restart it.
+while
+  "$KUBERNETES_PROGRAMS/kubelet" --config=kubelet.yaml --kubeconfig=kubelet.kubeconfig --hostname-override="$NODE_NAME" --node-ip="$NODE_IP" \
+    --root-dir="$NODE_FOLDER/kubelet" --cert-dir="$NODE_FOLDER/pki" >>kubelet.log 2>&1
+  [ $? = 137 ]
+do :; done &
 programs+=($!)
 await_file kube-proxy.kubeconfig
 "$KUBERNETES_PROGRAMS/kube-proxy" --config=kube-proxy.yaml >>kube-proxy.log 2>&1 &

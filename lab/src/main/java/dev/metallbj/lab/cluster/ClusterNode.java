@@ -169,6 +169,11 @@ public final class ClusterNode {
         matches.forEach(process -> process.signal(signal));
     }
 
+    /** Kills the kubelet, which the node then starts again. The containers keep running. */
+    public void restartKubelet() {
+        signal("--config=kubelet.yaml", Signal.KILL);
+    }
+
     private static String commandLine(long pid) {
         try {
             return Files.readString(Path.of("/proc", Long.toString(pid), "cmdline"));
