@@ -47,7 +47,7 @@ class ControlPlaneOutageE2eIT {
                 long firstReadyAt = System.nanoTime();
                 Await.pause(LAST_NODE_DELAY);
                 cluster.segment().heal();
-                // Its backoff would add up to 70 s. A Node that returns 75 s after the others counts as failed.
+                // Its backoff would delay it by up to 70 s. A Node that returns 75 s late loses its IPs.
                 last.restartKubelet();
                 cluster.nodes().forEach(cluster::awaitReady);
                 System.out.println("the Nodes returned "
