@@ -1,5 +1,6 @@
 package dev.metallbj.lab.bench;
 
+import dev.metallbj.lab.bench.aging.AgingBenchmark;
 import dev.metallbj.lab.bench.assignment.BulkAssignmentBenchmark;
 import dev.metallbj.lab.bench.bgp.BgpOutageBenchmark;
 import dev.metallbj.lab.bench.failover.FailoverTimeBenchmark;
@@ -14,6 +15,7 @@ import dev.metallbj.lab.bench.measure.Progress;
 import dev.metallbj.lab.bench.measure.Row;
 import dev.metallbj.lab.bench.reply.ArpLatencyBenchmark;
 import dev.metallbj.lab.bench.resources.BurstBenchmark;
+import dev.metallbj.lab.bench.resources.ClusterStartupBenchmark;
 import dev.metallbj.lab.bench.resources.IdleBenchmark;
 import dev.metallbj.lab.bench.resources.ResourceLimitsBenchmark;
 import dev.metallbj.lab.bench.resources.RetainedHeapBenchmark;
@@ -45,6 +47,10 @@ public final class Bench {
                     "restarts with 20 and 1,300 Services, with and without a 100m limit",
                     new StartupBenchmark()),
             new BenchmarkDefinition(
+                    "startup-cluster",
+                    "a start of three speakers at once, with 1,000 Services and a 100m limit",
+                    new ClusterStartupBenchmark()),
+            new BenchmarkDefinition(
                     "limits",
                     "startup with uncached files, 100m and the documented memory, with up to 10,000 Services",
                     new ResourceLimitsBenchmark(1)),
@@ -54,6 +60,12 @@ public final class Bench {
                     new ResourceLimitsBenchmark(10)),
             new BenchmarkDefinition(
                     "rest", "idle CPU and memory of one controller and three speakers", new IdleBenchmark()),
+            new BenchmarkDefinition(
+                    "aged",
+                    "memory, CPU time and pauses after long use, with 40 and 1,000 Services",
+                    AgingBenchmark.withoutCpuLimit()),
+            new BenchmarkDefinition(
+                    "aged-throttled", "the same as aged, with BGP and a 100m limit", AgingBenchmark.withCpuLimit()),
             new BenchmarkDefinition(
                     "burst",
                     "CPU time and memory with 10,000 announced Services within 100Mi, and after deleting them",

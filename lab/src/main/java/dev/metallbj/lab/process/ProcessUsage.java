@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The resource usage of a process, as the kernel reports it (proc(5)).
@@ -45,6 +46,15 @@ public record ProcessUsage(long residentBytes, long anonymousBytes, long peakRes
             return Libc.cpuTime(pid);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Counts the open file descriptors, including sockets. */
+    public static int openFiles(long pid) {
+        try (Stream<Path> files = Files.list(Path.of("/proc", Long.toString(pid), "fd"))) {
+            return (int) files.count();
+        } catch (IOException e) {
+            throw new UncheckedIOException("the files of " + pid + " could not be listed; has the process exited?", e);
         }
     }
 
