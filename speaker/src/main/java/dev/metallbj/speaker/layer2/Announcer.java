@@ -67,6 +67,8 @@ public final class Announcer {
     /** Counted from the initial announcements. A speaker that is always throttled must not block a rollout. */
     private static final long MAX_THROTTLED_STARTUP = Duration.ofSeconds(15).toNanos();
 
+    private static final String ARP_NOT_OPEN = "interfaces not yet listening for ARP: ";
+
     private final AnnouncerDependencies dependencies;
     private final Set<String> thisNode;
     private final boolean sendsProbes;
@@ -221,7 +223,7 @@ public final class Announcer {
             publisher.apply(result, due, inputs, written);
             // Sent after the publication, so that a speaker that hands over an IP stops only when this one replies.
             planner.reportHoldings(
-                    started && inputs.mayTakeOver() && due.isEmpty(), written, dependencies.gossip()::send);
+                    inputs.mayTakeOver() && due.isPassComplete(), due.isEmpty(), written, dependencies.gossip()::send);
         }
         // A fenced speaker sends nothing, because other nodes may have taken over its IPs. Its changes stay in the
         // table until the fence opens.
@@ -308,7 +310,9 @@ public final class Announcer {
                         inputs.links(), inputs.open(), inputs.closedInterface(), carrier.interfaceName(), gateways),
                 inputs.mayTakeOver(),
                 inputs.now());
-        nodesChanged |= inputs.mayTakeOver() != before.mayTakeOver();
+        if (inputs.mayTakeOver() != before.mayTakeOver()) {
+            membersChanged();
+        }
         if (!inputs.group().equals(before.group())) {
             macs.follow(inputs.group());
             GroupChange change = new GroupChange(before.group(), inputs.group());
@@ -316,10 +320,16 @@ public final class Announcer {
                 planner.speakersReturned(inputs.now());
             }
             change.lost().ifPresent(nodes -> {
-                nodesChanged = true;
+                membersChanged();
                 planner.forEachInvolving(nodes, due::addUrgent, due::add);
             });
         }
+    }
+
+    /** Readiness and holding reports wait until each Service has been evaluated with the new members. */
+    private void membersChanged() {
+        nodesChanged = true;
+        due.restartPass();
     }
 
     /** Returns when the evaluation began; empty if no Service was due. */
@@ -330,10 +340,10 @@ public final class Announcer {
         queueChangedServices(before);
         boolean isAny = due.nextDue(inputs.now()) <= inputs.now();
         long begun = isAny ? dependencies.nanoTime().getAsLong() : 0;
-        if (due.takeFullSync(inputs.now())) {
-            dependencies.cluster().forEachService(due::add);
-            planner.forEachService(due::add);
-        }
+        due.syncIfDue(inputs.now(), queue -> {
+            dependencies.cluster().forEachService(queue);
+            planner.forEachService(queue);
+        });
         // A late reply delays another speaker's takeover. Changes stay in batches, as joining IPv6 groups is slow.
         due.take(this::decide, () -> dependencies.inbox().hasUpdates() && !table.hasChanges());
         planner.tick(inputs.now(), due::add);
@@ -387,7 +397,7 @@ public final class Announcer {
         }
 
         reportSilentInterfaces();
-        boolean isEvaluated = started && due.isEmpty();
+        boolean isEvaluated = due.isPassComplete();
         if (!initialSyncDone && isEvaluated && inputs.mayTakeOver() && planner.isSettled()) {
             initialSyncDone = true;
             startupEndsBy = now + MAX_THROTTLED_STARTUP;
@@ -405,9 +415,7 @@ public final class Announcer {
                 planner.servicesFirst(),
                 planner.gatewaysInPools(),
                 now);
-        boolean listens = !dependencies.open().open(IpFamily.IPV4).isEmpty()
-                || inputs.links().usable(IpFamily.IPV4).isEmpty();
-        if (isEvaluated && !withdrawn && listens) {
+        if (isEvaluated && !withdrawn && isListening()) {
             // A MetalLB speaker stops replying when it sees this member, so the slow first evaluation precedes the
             // join. So does the metadata: with the old one, this node would rank last, and its stand-in would take
             // over.
@@ -421,6 +429,11 @@ public final class Announcer {
             log.idle(table.addresses());
         }
         unreadyReason = findUnreadyReason();
+    }
+
+    private boolean isListening() {
+        return !dependencies.open().open(IpFamily.IPV4).isEmpty()
+                || inputs.links().usable(IpFamily.IPV4).isEmpty();
     }
 
     private void reportSilentInterfaces() {
@@ -443,13 +456,16 @@ public final class Announcer {
         if (!started) {
             return "caches are not synced yet";
         }
+        if (!initialSyncDone && !due.isPassComplete()) {
+            return "Services not processed yet: " + due.describePass();
+        }
         if (inputs.group().phase() == Phase.STARTING) {
-            return "waiting to reach another speaker, or to confirm that there is none";
+            return isListening()
+                    ? "waiting to reach another speaker, or to confirm that there is none"
+                    : ARP_NOT_OPEN + countClosed(IpFamily.IPV4);
         }
         if (!initialSyncDone) {
-            return due.isEmpty()
-                    ? "checking whether other nodes announce the IPs"
-                    : "Services not processed yet: " + due;
+            return "checking whether other nodes announce the IPs";
         }
         if (failoverTime.isStarting()) {
             return "announcing, but startup is still throttled by the CPU limit";
@@ -457,7 +473,7 @@ public final class Announcer {
         int arp = countClosed(IpFamily.IPV4);
         int ndp = filter.needsIpv6() ? countClosed(IpFamily.IPV6) : 0;
         if (arp > 0) {
-            return "interfaces not yet listening for ARP: " + arp;
+            return ARP_NOT_OPEN + arp;
         }
         return ndp > 0 ? "interfaces not yet listening for NDP: " + ndp : "";
     }

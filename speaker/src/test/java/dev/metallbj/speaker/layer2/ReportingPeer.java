@@ -61,6 +61,11 @@ final class ReportingPeer {
         send();
     }
 
+    /** Returns whether the fixture's announcer has reported a holding of the IP to the peer. */
+    boolean knowsHolderOf(String ip) {
+        return !sync.holders(IpAddress.parse(ip)).isEmpty();
+    }
+
     private void send() {
         sync.send(true, true, bench.now, (_, report) -> bench.inbox.received(report));
     }

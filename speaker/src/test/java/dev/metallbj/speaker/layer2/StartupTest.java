@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.metallbj.election.NodeView;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import dev.metallbj.speaker.membership.meta.MemberMeta.Takeovers;
@@ -28,12 +29,76 @@ class StartupTest {
         bench.iterate();
     }
 
-    @Test
-    void joinsOnlyAfterEvaluatingAllServicesAndAsksForMoreTime() {
-        bench.gossip.phase(Phase.STARTING, 0);
+    private void addTwoBatchesOfServices() {
         for (int i = 0; i < 300; i++) {
             bench.cluster.service("web-" + i, (i < 250 ? "198.51.100." : "203.0.113.") + i % 250);
         }
+    }
+
+    /** Queues all Services again before each iteration, as a busy cluster does to a slow speaker. */
+    private void iterateWhileTheClusterChanges(int iterations) {
+        for (int i = 0; i < iterations; i++) {
+            bench.inbox.clusterChanged();
+            assertEquals(bench.now, bench.iterate(), "the queue is never empty");
+        }
+    }
+
+    @Test
+    void joinsAndBecomesReadyAlthoughItsQueueIsNeverEmpty() {
+        bench.gossip.phase(Phase.STARTING, 0);
+        addTwoBatchesOfServices();
+        iterateWhileTheClusterChanges(1);
+        assertFalse(bench.gossip.opened);
+        assertEquals("Services not processed yet: 44", bench.announcer.unreadyReason());
+
+        iterateWhileTheClusterChanges(1);
+        assertTrue(bench.gossip.opened);
+        assertEquals(
+                "waiting to reach another speaker, or to confirm that there is none", bench.announcer.unreadyReason());
+
+        bench.gossip.phase(Phase.ALONE, 0);
+        iterateWhileTheClusterChanges(1);
+        assertEquals("Services not processed yet: 44", bench.announcer.unreadyReason(), "now with the members");
+
+        iterateWhileTheClusterChanges(1);
+        assertEquals("", bench.announcer.unreadyReason());
+        assertTrue(bench.announces("198.51.100.249"));
+    }
+
+    /** A new speaker waits for this report before it announces anything. */
+    @Test
+    void reportsItsHoldingsToANewSpeakerAlthoughItsQueueIsNeverEmpty() {
+        bench.gossip.phase(Phase.ALONE, 0);
+        addTwoBatchesOfServices();
+        bench.advance(Duration.ofSeconds(1));
+        bench.cluster.node("node-2", Map.of(NodeView.EXCLUDE_LABEL, ""));
+        bench.gossip.phase(Phase.JOINED, 0);
+        ReportingPeer peer = new ReportingPeer(bench, 2);
+
+        for (int i = 0; i < 20; i++) {
+            bench.now += Duration.ofMillis(10).toNanos();
+            bench.gossip.pauseDetector().recordLoopRun(bench.now);
+            iterateWhileTheClusterChanges(1);
+        }
+
+        assertTrue(peer.knowsHolderOf("198.51.100.249"));
+    }
+
+    @Test
+    void namesTheInterfacesThatKeepItFromJoining() {
+        bench.gossip.phase(Phase.STARTING, 0);
+        bench.canOpenInterfaces = false;
+
+        bench.iterate();
+
+        assertFalse(bench.gossip.opened);
+        assertEquals("interfaces not yet listening for ARP: 1", bench.announcer.unreadyReason());
+    }
+
+    @Test
+    void joinsOnlyAfterEvaluatingAllServicesAndAsksForMoreTime() {
+        bench.gossip.phase(Phase.STARTING, 0);
+        addTwoBatchesOfServices();
         bench.iterate();
         assertFalse(bench.gossip.opened, "256 Services per iteration");
 

@@ -236,9 +236,10 @@ public final class AnnouncementPlanner {
      * Passes on the holding reports that are due, each with its receiver.
      *
      * @param isEvaluated whether every Service has been evaluated with the current members
+     * @param isIdle whether no Service is queued
      */
-    public void reportHoldings(boolean isEvaluated, long now, BiConsumer<String, HoldingReport> out) {
-        context.sync.send(isEvaluated, isEvaluated && isSettled(), now, out);
+    public void reportHoldings(boolean isEvaluated, boolean isIdle, long now, BiConsumer<String, HoldingReport> out) {
+        context.sync.send(isEvaluated, isEvaluated && isIdle && isSettled(), now, out);
     }
 
     /** Returns whether the speaker's holdings are neither known nor expected. */
