@@ -92,7 +92,7 @@ groups:
       severity: warning
     annotations:
       summary: Gossip is failing between speakers that are running
-      message: '{{ $labels.pod }} did not take over an IP because a node that gossip declared dead still sends signed proof frames. Check that the gossip port (7946 by default) is open for TCP and UDP between the nodes.'
+      message: '{{ $labels.pod }} did not take over an IP because a node that gossip declared dead still sends signed proof frames. Check the cable or the VPN between the nodes, and that the gossip port (7946 by default) is open for TCP and UDP.'
   - alert: MetalLBStaleCache
     expr: metallb_k8s_client_cache_stale_bool == 1
     for: 2m

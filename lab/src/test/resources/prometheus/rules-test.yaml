@@ -177,7 +177,7 @@ tests:
     - exp_labels: {severity: warning, pod: speaker-1}
       exp_annotations:
         summary: Gossip is failing between speakers that are running
-        message: speaker-1 did not take over an IP because a node that gossip declared dead still sends signed proof frames. Check that the gossip port (7946 by default) is open for TCP and UDP between the nodes.
+        message: speaker-1 did not take over an IP because a node that gossip declared dead still sends signed proof frames. Check the cable or the VPN between the nodes, and that the gossip port (7946 by default) is open for TCP and UDP.
   - {eval_time: 20m, alertname: MetalLBSplitBrainAvoided, exp_alerts: []}
 
 - name: the last speaker is gone; a controller alone is not enough

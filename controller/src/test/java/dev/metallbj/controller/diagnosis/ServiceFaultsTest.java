@@ -123,6 +123,7 @@ class ServiceFaultsTest {
                         1,
                         "shop/s0 is not announced.",
                         "b, which is down",
+                        "a node without access to the API server may be announcing the IP",
                         "a and c cannot reach b on 192.0.2.2:7946 (TCP and UDP)");
         cluster.run("/nodes").assertHas(0, "b Down 0");
     }
@@ -204,7 +205,11 @@ class ServiceFaultsTest {
         Map.of("a", "b", "b", "c", "c", "a")
                 .forEach((node, peer) -> cluster.reportProblem(node, true, "GossipPeerSilent", peer, silent));
         assertEveryView("error gossip-blocked", 0, "a, b and c cannot reach each other on port 7946");
-        cluster.run("/doctor").assertHas(1, "Fix: allow TCP and UDP port 7946 between all nodes in the firewall.");
+        cluster.run("/doctor")
+                .assertHas(
+                        1,
+                        "Fix: allow TCP and UDP port 7946 between all nodes in the firewall.",
+                        "the cable or the VPN");
     }
 
     @ParameterizedTest
@@ -326,6 +331,22 @@ class ServiceFaultsTest {
                 "error not-announced/b", 1, "node b wins the election, but its speaker reports no announcement");
         cluster.service("s1").announcements = List.of(new OnDemandState.Announcement("b", List.of(), cluster.now));
         assertEquals(List.of(), cluster.problems(), "the speaker is still writing statuses");
+    }
+
+    @Test
+    void aMissingStatusIsNoProofOfAnOutageWhileASpeakerIsLost() {
+        cluster.service("s0").home = "b";
+        assertEquals(Level.UNKNOWN, cluster.overview("").health().level());
+        cluster.waitForGracePeriod();
+        cluster.run("/doctor").assertHas(1, "1 Service is not announced");
+
+        kill("c");
+
+        assertEquals(List.of("error not-announced/b", "warning node-down/c"), cluster.problems());
+        String remark = "a node without access to the API server may be announcing the IP";
+        cluster.run("/doctor").assertHas(1, "1 Service is in an unknown state: node b wins the election", remark);
+        cluster.run("/why?service=shop/s0").assertHas(1, "shop/s0 has an unknown state", remark);
+        cluster.run("/services").assertHas(0, "Unknown");
     }
 
     @Test

@@ -2,6 +2,8 @@ package dev.metallbj.lab.product;
 
 import static dev.metallbj.lab.product.TwoNetworkCluster.Network.INTERNAL;
 import static dev.metallbj.lab.product.TwoNetworkCluster.Network.PUBLIC;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.lab.Alone;
 import dev.metallbj.lab.GossipSetup;
@@ -13,12 +15,14 @@ import dev.metallbj.lab.node.ServiceEndpoint;
 import dev.metallbj.lab.product.TwoNetworkCluster.Observation;
 import dev.metallbj.lab.product.TwoNetworkCluster.ServiceIp;
 import dev.metallbj.lab.project.Release;
+import dev.metallbj.lab.run.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -45,6 +49,9 @@ class SplitClusterNetworkIT {
 
     /** Long enough for the speakers to read a change, and for a wrong withdrawal to show. */
     private static final Duration WATCH_PERIOD = Duration.ofSeconds(3);
+
+    /** Covers the controller's grace period for a missing status. */
+    private static final Duration DIAGNOSIS_TIME = Duration.ofSeconds(60);
 
     @AutoClose
     private TwoNetworkCluster cluster;
@@ -180,8 +187,23 @@ class SplitClusterNetworkIT {
         others.forEach(node -> lab.segment().cutFromControlPlane(node.host()));
         assertStayHome(ipsOf(others.getFirst()), WATCH_PERIOD);
         cluster.await("the client reaches a Pod", ips, REACTION_TIME, this::reachesPod);
+        assertDoctorAllowsForTheSplit();
         markNotReady(others);
         assertReachPods();
+    }
+
+    /** The nodes that announce the IPs cannot write their statuses. */
+    private void assertDoctorAllowsForTheSplit() {
+        Supplier<String> doctor =
+                () -> ProductFixture.statusPage(lab, "/doctor").replaceAll("\\s+", " ");
+        assertTrue(
+                Await.until(
+                        DIAGNOSIS_TIME,
+                        () -> doctor.get().contains("a node without access to the API server may be announcing")),
+                doctor);
+        String text = doctor.get();
+        assertTrue(text.contains("ERROR") && text.contains("VPN"), text);
+        assertFalse(text.contains("not announced"), text);
     }
 
     @Test

@@ -150,9 +150,11 @@ final class CheckContext {
             textsDiffer |= !cause.text().equals(example.text());
             blocked += isReason ? 1 : 0;
             if (isReason) {
-                outcome = status.state() == ServiceStatus.State.WAITING
-                        ? " pending"
-                        : status.isPartlyAnnounced() ? " not fully announced" : " not announced";
+                outcome = switch (status.state()) {
+                    case WAITING -> " pending";
+                    case UNKNOWN -> " in an unknown state";
+                    case SILENT, ANNOUNCED -> status.isPartlyAnnounced() ? " not fully announced" : " not announced";
+                };
             }
             if (services.size() < MAX_NAMED_SERVICES) {
                 services.add(last.toString());

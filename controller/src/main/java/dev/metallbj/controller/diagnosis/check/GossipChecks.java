@@ -217,7 +217,8 @@ final class GossipChecks {
                     + " (TCP and UDP), although they are up";
         }
         return Cause.error(ProblemCode.GOSSIP_BLOCKED, ObjectName.nodes(peers), "Gossip is blocked: " + text)
-                .fix("allow TCP and UDP port " + port + " between all nodes in the firewall")
+                .fix("allow TCP and UDP port " + port + " between all nodes in the firewall. If it is open, check"
+                        + " the cable or the VPN between the nodes")
                 .withValue(String.join(",", peers))
                 .groupedBy("");
     }

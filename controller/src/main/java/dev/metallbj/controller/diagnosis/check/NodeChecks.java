@@ -241,7 +241,7 @@ final class NodeChecks {
                     + ", so the connections that kube-proxy sends there fail until Kubernetes marks it NotReady";
         }
         Cause cause = Cause.warning(ProblemCode.NODE_DOWN, ObjectName.node(node), text)
-                .fix("check the node, its network link and its speaker: `kubectl describe node " + node + "`");
+                .fix("check the node, its cable or VPN, and its speaker: `kubectl describe node " + node + "`");
         context.add(cause);
         withEndpoints.forEach(service -> context.addFor(service, cause));
     }

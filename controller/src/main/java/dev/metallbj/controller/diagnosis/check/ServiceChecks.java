@@ -21,6 +21,7 @@ import dev.metallbj.election.SharedIp;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +37,13 @@ import java.util.stream.Stream;
  */
 final class ServiceChecks {
     private static final int MAX_NAMED_SHARERS = 5;
+
+    /** The causes that a working Service has if a node beyond a split announces it. */
+    private static final Set<ProblemCode> SPLIT_CODES =
+            EnumSet.of(ProblemCode.NOT_ANNOUNCED, ProblemCode.NO_ENDPOINTS, ProblemCode.NO_LOCAL_ENDPOINT);
+
+    private static final String SPLIT_REMARK =
+            "Gossip has lost a speaker, and a node without access to the API server may be announcing the IP";
 
     private final CheckContext context;
     private final ClusterSnapshot snapshot;
@@ -109,8 +117,8 @@ final class ServiceChecks {
                 reason = Optional.empty();
                 gaps.forEach(cause -> causes.add(cause.withLevel(Level.WARNING)));
             } else {
-                state = gaps.isEmpty() ? State.UNKNOWN : State.SILENT;
-                reason = gaps.stream().findFirst();
+                state = gaps.stream().allMatch(this::isOnlyUnreported) ? State.UNKNOWN : State.SILENT;
+                reason = gaps.stream().findFirst().map(this::allowForSplit);
                 causes.addAll(gaps);
             }
             causes.addAll(reachability.find(service, announcement.isPresent(), routes));
@@ -125,6 +133,15 @@ final class ServiceChecks {
         causes.replaceAll(cause -> interned.computeIfAbsent(cause, same -> ValuesAdvice.addTo(same, context.snapshot)));
         return new ServiceStatus(
                 service, state, announcement, routes, unannounced, List.copyOf(causes), reason.isPresent());
+    }
+
+    /** The side of a split without the API server cannot write a status, so a missing one proves nothing. */
+    private boolean isOnlyUnreported(Cause cause) {
+        return cause.code() == ProblemCode.NOT_ANNOUNCED && context.nodes.isAnyLost();
+    }
+
+    private Cause allowForSplit(Cause cause) {
+        return SPLIT_CODES.contains(cause.code()) && context.nodes.isAnyLost() ? cause.withRemark(SPLIT_REMARK) : cause;
     }
 
     /** A ServiceL2Status covers the whole Service, but its node may not reach the clients of each IP. */

@@ -145,6 +145,11 @@ public final class NodeHealth {
                         .isPresent();
     }
 
+    /** Returns whether any speaker reports another one as dead. That node may be down, or beyond a split. */
+    public boolean isAnyLost() {
+        return !deadReports.isEmpty();
+    }
+
     /** Returns when gossip declared the node dead, if it did. */
     public Optional<Instant> deadSince(String node) {
         return reportedDeadBy(node).stream()

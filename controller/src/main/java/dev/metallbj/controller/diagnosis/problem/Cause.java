@@ -46,6 +46,11 @@ public record Cause(
         return new Cause(id, code, level, about, value, text, other);
     }
 
+    /** Appends a sentence to the text. */
+    public Cause withRemark(String sentence) {
+        return new Cause(id, code, level, about, value, text + " " + sentence, remedy);
+    }
+
     public Cause withLevel(Level other) {
         return new Cause(id, code, other, about, value, text, remedy);
     }

@@ -237,7 +237,8 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
                 + target.interfaceName()
                 + ", so node \""
                 + node
-                + "\" does not take over its IPs; allow gossip (TCP and UDP) between the nodes";
+                + "\" does not take over its IPs; allow gossip (TCP and UDP) between the nodes, and check their"
+                + " cable or VPN";
         log.atWarn()
                 .addKeyValue("event", LogEvent.SPLIT_BRAIN_AVOIDED)
                 .addKeyValue("service", avoided.service())
