@@ -12,8 +12,11 @@ import java.time.Duration;
 /** Authenticates a token with a TokenReview, and authorizes its user with a SubjectAccessReview. Thread-safe. */
 final class ApiReviewer implements Reviewer {
 
-    /** Applies to each of the two requests. A scrape times out after 10 s, and other scrapes may wait behind it. */
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
+    /**
+     * Applies to each of the two requests, because a scrape times out after 10 s. An unreachable admission webhook, such
+     * as Gatekeeper's, delays a review by up to 4 s.
+     */
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
     private static final String TOKEN_REVIEWS = "/apis/authentication.k8s.io/v1/tokenreviews";
     private static final String ACCESS_REVIEWS = "/apis/authorization.k8s.io/v1/subjectaccessreviews";
