@@ -30,7 +30,7 @@ import dev.metallbj.runtime.http.Health;
 import dev.metallbj.runtime.http.HealthHttp;
 import dev.metallbj.runtime.http.HttpPort;
 import dev.metallbj.runtime.http.MetricsHttp;
-import dev.metallbj.runtime.jvm.HeapAfterBurst;
+import dev.metallbj.runtime.jvm.HeapTrimmer;
 import dev.metallbj.runtime.jvm.JvmSetup;
 import dev.metallbj.runtime.kubernetes.Clients;
 import dev.metallbj.runtime.kubernetes.events.EventRecorder;
@@ -49,6 +49,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -303,8 +304,11 @@ public final class Controller implements AutoCloseable {
                         "shutdown"));
         logStart(arguments);
         controller.start();
+        HeapTrimmer heap = new HeapTrimmer(() -> controller.services().size(), System::gc);
         try {
-            terminated.await();
+            while (!terminated.await(HeapTrimmer.CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+                heap.trimIfNeeded();
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -338,11 +342,7 @@ public final class Controller implements AutoCloseable {
         }
         speakers.start(permissions, reconciler::speakerChanged);
         Health.Loop loop = health.loop("reconciler");
-        HeapAfterBurst heap = new HeapAfterBurst();
-        thread.every(HEARTBEAT_INTERVAL, () -> {
-            loop.heartbeat();
-            heap.collectIfBurstEnded();
-        });
+        thread.every(HEARTBEAT_INTERVAL, loop::heartbeat);
         operator.start(() -> reconciler.begin(() -> {
             assignedIps.start();
             cachesSynced.holds();

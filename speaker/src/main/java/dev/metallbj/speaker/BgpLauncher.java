@@ -8,6 +8,7 @@ import dev.metallbj.speaker.bgp.BgpAnnouncer;
 import dev.metallbj.speaker.bgp.BgpSettings;
 import dev.metallbj.speaker.cluster.BgpPeerName;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -54,6 +55,12 @@ final class BgpLauncher {
     void linksChanged() {
         if (isRunning()) {
             announcer.orElseThrow().linksChanged();
+        }
+    }
+
+    void expectPause(Duration pause) {
+        if (isRunning()) {
+            announcer.orElseThrow().expectPause(pause);
         }
     }
 

@@ -11,7 +11,7 @@ import dev.metallbj.runtime.cli.UsageException;
 import dev.metallbj.runtime.http.Health;
 import dev.metallbj.runtime.http.HealthHttp;
 import dev.metallbj.runtime.http.MetricsHttp;
-import dev.metallbj.runtime.jvm.HeapAfterDeletions;
+import dev.metallbj.runtime.jvm.HeapTrimmer;
 import dev.metallbj.runtime.jvm.JvmSetup;
 import dev.metallbj.runtime.kubernetes.Clients;
 import dev.metallbj.runtime.kubernetes.events.EventRecorder;
@@ -51,7 +51,6 @@ import dev.metallbj.speaker.status.GossipReporter;
 import dev.metallbj.speaker.status.StatusReporter;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -65,7 +64,6 @@ import org.slf4j.LoggerFactory;
 /** The speaker's entry point. It parses the flags, connects the components and runs them until SIGTERM. */
 public final class Speaker {
     private static final Logger LOG = LoggerFactory.getLogger(Speaker.class);
-    private static final Duration HEAP_CHECK_INTERVAL = Duration.ofSeconds(30);
     private static final String COMPONENT = "metallb-speaker";
 
     /**
@@ -171,13 +169,16 @@ public final class Speaker {
         speaker.start();
         onTermination(speaker::close);
         try {
-            speaker.loop.awaitReady();
+            boolean isThrottled = speaker.loop.awaitReady();
             // The first election does not need the node checks, so they do not compete with it for CPU time.
             dataPath.start();
-            HeapAfterDeletions heap = new HeapAfterDeletions(System::gc);
+            // Created only now, so that the growth during startup causes no pause.
+            HeapTrimmer heap = new HeapTrimmer(
+                    speaker.cluster::countServices,
+                    new AnnouncedCollection(isThrottled, List.of(speaker.loop::expectPause, speaker.bgp::expectPause)));
             while (true) { // Runs until SIGTERM.
-                heap.collectIfShrunk(speaker.cluster.countServices());
-                Thread.sleep(HEAP_CHECK_INTERVAL);
+                Thread.sleep(HeapTrimmer.CHECK_INTERVAL);
+                heap.trimIfNeeded();
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

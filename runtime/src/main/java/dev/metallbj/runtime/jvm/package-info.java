@@ -1,5 +1,5 @@
 /**
- * Reports the JVM's heap size, flags and AOT cache, and releases heap memory after bursts.
+ * Reports the JVM's heap size, flags and AOT cache, and keeps the heap close to the live data.
  *
  * <p>This package reads management beans and /proc. It starts no threads and does not know the components.
  */

@@ -184,6 +184,11 @@ public final class BgpAnnouncer implements ClusterListener {
         sessions.ifPresent(SessionLoop::linksChanged);
     }
 
+    /** Asks the routers to tolerate a pause of this process in their BFD sessions. Zero ends the request. */
+    public void expectPause(Duration pause) {
+        sessions.ifPresent(loop -> loop.expectPause(pause));
+    }
+
     /**
      * Starts to close all sessions without losing traffic.
      *

@@ -1,6 +1,7 @@
 package dev.metallbj.speaker.layer2;
 
 import dev.metallbj.runtime.http.Health;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -56,12 +57,25 @@ public final class AnnouncerLoop {
         return ended.await(millis, TimeUnit.MILLISECONDS);
     }
 
-    /** Waits until the announcer is ready for the first time, and notifies it of CPU throttling meanwhile. */
-    public void awaitReady() throws InterruptedException {
+    /**
+     * Waits until the announcer is ready for the first time, and notifies it of CPU throttling meanwhile.
+     *
+     * @return whether the process was throttled at any time
+     */
+    public boolean awaitReady() throws InterruptedException {
         ThrottlingDetector throttling = new ThrottlingDetector(System.nanoTime());
+        boolean wasThrottled = false;
         while (!started.await(ThrottlingDetector.INTERVAL.toNanos(), TimeUnit.NANOSECONDS)) {
-            announcer.setThrottled(throttling.sample(System.nanoTime()));
+            boolean isThrottled = throttling.sample(System.nanoTime());
+            announcer.setThrottled(isThrottled);
+            wasThrottled |= isThrottled;
         }
+        return wasThrottled;
+    }
+
+    /** Asks the other speakers to tolerate a pause of this process. Zero ends the request. Thread-safe. */
+    public void expectPause(Duration pause) {
+        announcer.expectPause(pause);
     }
 
     private void run() {

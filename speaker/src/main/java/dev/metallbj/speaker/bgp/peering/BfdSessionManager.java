@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -150,6 +151,10 @@ final class BfdSessionManager {
         } finally {
             closeIfUnused(port);
         }
+    }
+
+    void slowDown(Duration silence) {
+        sessions.values().forEach(bfdSession -> bfdSession.session.slowDown(silence));
     }
 
     void tick(long now) {

@@ -84,6 +84,16 @@ public final class SessionLoop {
         execute(() -> drivers.values().forEach(driver -> driver.linksChanged(System.nanoTime())));
     }
 
+    /** Negotiates BFD intervals that tolerate this much silence, if the configured ones do not. Zero restores those. */
+    public void expectPause(Duration pause) {
+        execute(() -> {
+            // A graceful restart has its own intervals.
+            if (!ending) {
+                shared.bfd().slowDown(pause);
+            }
+        });
+    }
+
     /**
      * Closes all sessions without losing traffic, and then ends the loop.
      *

@@ -67,6 +67,22 @@ class BfdSessionTest {
     }
 
     @Test
+    void theRouterToleratesAnExpectedPauseAndThenDetectsFailuresAsBefore() {
+        run(1000, true);
+        ours.slowDown(Duration.ofSeconds(3));
+        run(5, true);
+        for (int i = 0; i < 2_000; i++) {
+            now += 1_000_000;
+            send(router, ours, true); // the socket buffers the packets
+        }
+        ours.slowDown(Duration.ZERO);
+        run(5, true);
+        assertEquals(0, ours.failures() + router.failures());
+        run(301, false);
+        assertEquals(1, router.failures());
+    }
+
+    @Test
     void theNextProcessResumesTheSession() {
         run(1000, true);
         ours.slowDown(Duration.ofSeconds(90));

@@ -1,0 +1,100 @@
+package dev.metallbj.lab.bench;
+
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.component.ComponentProcess;
+import dev.metallbj.lab.run.Await;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests that the heap of each component, with the flags of its start script, follows the live data while the cluster keeps
+ * changing. Large labels fill the old generation with as much garbage in seconds as a real cluster does in months.
+ */
+@NeedsLab
+@Tag("jvm")
+class HeapGrowthIT {
+    private static final int SERVICES = 40;
+    private static final int LABELS = 250;
+    private static final int ROUNDS = 16;
+
+    /** Limits the garbage between two checks of the heap, however fast the machine is. */
+    private static final Duration ROUND_PAUSE = Duration.ofMillis(700);
+
+    /** The tolerated garbage, the garbage between two checks, and the young generation. */
+    private static final double MAX_GROWTH_MIB = 12;
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+    @Test
+    void theHeapDoesNotGrowWhileServicesAreReplacedByEquallyLargeOnes() {
+        try (Lab lab = Lab.withSharedApiServer()
+                .nodes(1)
+                .withoutDataPath()
+                .withoutGossip()
+                .start()) {
+            updateServices(lab, 0);
+            List<ComponentProcess> components =
+                    List.of(lab.startController(), lab.startSpeaker(lab.nodes().getFirst()));
+            components.forEach(component -> component.awaitReady(TIMEOUT));
+            Map<ComponentProcess, Double> initial = new HashMap<>();
+            components.forEach(component -> initial.put(component, heapMiB(component)));
+
+            Map<ComponentProcess, Double> growth = new HashMap<>();
+            for (int round = 1; round <= ROUNDS; round++) {
+                updateServices(lab, round);
+                Await.pause(ROUND_PAUSE);
+                components.forEach(one -> growth.merge(one, heapMiB(one) - initial.get(one), Math::max));
+            }
+
+            System.out.println("growth of the heap in MiB: " + growth);
+            assertAll(components.stream()
+                    .map(one -> () -> assertTrue(
+                            growth.get(one) < MAX_GROWTH_MIB, one + " grew by " + growth.get(one) + " MiB")));
+        }
+    }
+
+    private static void updateServices(Lab lab, int round) {
+        for (int i = 0; i < SERVICES; i++) {
+            lab.kubernetes()
+                    .services()
+                    .inNamespace("default")
+                    .resource(service(i, round))
+                    .createOr(NonDeletingOperation::update);
+        }
+    }
+
+    private static Service service(int number, int round) {
+        Map<String, String> labels = new HashMap<>();
+        for (int i = 0; i < LABELS; i++) {
+            labels.put("label-" + i, "%d-%d-%d-%s".formatted(round, number, i, "x".repeat(50)));
+        }
+        return new ServiceBuilder()
+                .withNewMetadata()
+                .withName("large-" + number)
+                .withLabels(labels)
+                .endMetadata()
+                .withNewSpec()
+                .withType("LoadBalancer")
+                .withAllocateLoadBalancerNodePorts(false)
+                .addNewPort()
+                .withPort(80)
+                .endPort()
+                .endSpec()
+                .build();
+    }
+
+    private static double heapMiB(ComponentProcess component) {
+        return component.metrics().value("jvm_memory_used_bytes{area=\"heap\"}").orElseThrow() / (1 << 20);
+    }
+}
