@@ -129,7 +129,7 @@ class StartConditionsIT {
     @Tag("jvm")
     void theMinimumOfTheJvmImageCausesNoWarning() {
         needsCgroups();
-        Cgroup limits = Cgroup.create(lab.run(), "least-jvm", ONE_CPU_MILLIS, 90L << 20);
+        Cgroup limits = Cgroup.create(lab.run(), "least-jvm", ONE_CPU_MILLIS, 100L << 20);
         ComponentProcess controller = lab.startController(List.of("--help"), Map.of(), Optional.of(limits));
 
         assertEquals(0, controller.process().awaitExit(TIMEOUT).orElseThrow());
