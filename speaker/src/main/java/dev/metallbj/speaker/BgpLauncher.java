@@ -8,7 +8,6 @@ import dev.metallbj.speaker.bgp.BgpAnnouncer;
 import dev.metallbj.speaker.bgp.BgpSettings;
 import dev.metallbj.speaker.cluster.BgpPeerName;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -58,9 +57,12 @@ final class BgpLauncher {
         }
     }
 
-    void expectPause(Duration pause) {
+    /** Runs an action that pauses the process, without dropping a BFD session. */
+    void runPausing(Runnable action) {
         if (isRunning()) {
-            announcer.orElseThrow().expectPause(pause);
+            announcer.orElseThrow().runPausing(action);
+        } else {
+            action.run();
         }
     }
 

@@ -169,13 +169,12 @@ public final class Speaker {
         speaker.start();
         onTermination(speaker::close);
         try {
-            boolean isThrottled = speaker.loop.awaitReady();
+            speaker.loop.awaitReady();
             // The first election does not need the node checks, so they do not compete with it for CPU time.
             dataPath.start();
             // Created only now, so that the growth during startup causes no pause.
-            HeapTrimmer heap = new HeapTrimmer(
-                    speaker.cluster::countServices,
-                    new AnnouncedCollection(isThrottled, List.of(speaker.loop::expectPause, speaker.bgp::expectPause)));
+            HeapTrimmer heap =
+                    new HeapTrimmer(speaker.cluster::countServices, () -> speaker.bgp.runPausing(System::gc));
             while (true) { // Runs until SIGTERM.
                 Thread.sleep(HeapTrimmer.CHECK_INTERVAL);
                 heap.trimIfNeeded();

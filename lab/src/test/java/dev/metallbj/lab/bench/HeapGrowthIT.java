@@ -7,9 +7,6 @@ import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.run.Await;
-import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.ServiceBuilder;
-import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -19,13 +16,11 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests that the heap of each component, with the flags of its start script, follows the live data while the cluster keeps
- * changing. Large labels fill the old generation with as much garbage in seconds as a real cluster does in months.
+ * changing.
  */
 @NeedsLab
 @Tag("jvm")
 class HeapGrowthIT {
-    private static final int SERVICES = 40;
-    private static final int LABELS = 250;
     private static final int ROUNDS = 16;
 
     /** Limits the garbage between two checks of the heap, however fast the machine is. */
@@ -43,7 +38,7 @@ class HeapGrowthIT {
                 .withoutDataPath()
                 .withoutGossip()
                 .start()) {
-            updateServices(lab, 0);
+            LargeServices.create(lab);
             List<ComponentProcess> components =
                     List.of(lab.startController(), lab.startSpeaker(lab.nodes().getFirst()));
             components.forEach(component -> component.awaitReady(TIMEOUT));
@@ -52,7 +47,7 @@ class HeapGrowthIT {
 
             Map<ComponentProcess, Double> growth = new HashMap<>();
             for (int round = 1; round <= ROUNDS; round++) {
-                updateServices(lab, round);
+                LargeServices.update(lab, round);
                 Await.pause(ROUND_PAUSE);
                 components.forEach(one -> growth.merge(one, heapMiB(one) - initial.get(one), Math::max));
             }
@@ -62,36 +57,6 @@ class HeapGrowthIT {
                     .map(one -> () -> assertTrue(
                             growth.get(one) < MAX_GROWTH_MIB, one + " grew by " + growth.get(one) + " MiB")));
         }
-    }
-
-    private static void updateServices(Lab lab, int round) {
-        for (int i = 0; i < SERVICES; i++) {
-            lab.kubernetes()
-                    .services()
-                    .inNamespace("default")
-                    .resource(service(i, round))
-                    .createOr(NonDeletingOperation::update);
-        }
-    }
-
-    private static Service service(int number, int round) {
-        Map<String, String> labels = new HashMap<>();
-        for (int i = 0; i < LABELS; i++) {
-            labels.put("label-" + i, "%d-%d-%d-%s".formatted(round, number, i, "x".repeat(50)));
-        }
-        return new ServiceBuilder()
-                .withNewMetadata()
-                .withName("large-" + number)
-                .withLabels(labels)
-                .endMetadata()
-                .withNewSpec()
-                .withType("LoadBalancer")
-                .withAllocateLoadBalancerNodePorts(false)
-                .addNewPort()
-                .withPort(80)
-                .endPort()
-                .endSpec()
-                .build();
     }
 
     private static double heapMiB(ComponentProcess component) {

@@ -184,9 +184,9 @@ public final class BgpAnnouncer implements ClusterListener {
         sessions.ifPresent(SessionLoop::linksChanged);
     }
 
-    /** Asks the routers to tolerate a pause of this process in their BFD sessions. Zero ends the request. */
-    public void expectPause(Duration pause) {
-        sessions.ifPresent(loop -> loop.expectPause(pause));
+    /** See {@link SessionLoop#runPausing}. */
+    public void runPausing(Runnable action) {
+        sessions.ifPresentOrElse(loop -> loop.runPausing(action), action);
     }
 
     /**

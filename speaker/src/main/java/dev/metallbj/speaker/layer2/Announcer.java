@@ -104,7 +104,6 @@ public final class Announcer {
     private boolean initialSyncDone;
     private long startupEndsBy;
     private volatile boolean isThrottled;
-    private volatile Duration expectedPause = Duration.ZERO;
 
     private String unreadyReason = "not started";
     private Set<String> silentInterfaces = Set.of();
@@ -171,12 +170,6 @@ public final class Announcer {
             isThrottled = throttled;
             dependencies.inbox().wake();
         }
-    }
-
-    /** See {@link FailoverTime#expectPause}. Thread-safe. */
-    void expectPause(Duration pause) {
-        expectedPause = pause;
-        dependencies.inbox().wake();
     }
 
     /** Returns why this speaker is not ready, or the empty string if it is ready. */
@@ -415,7 +408,6 @@ public final class Announcer {
         if (initialSyncDone && failoverTime.isStarting() && !isBusy) {
             failoverTime.started(now);
         }
-        failoverTime.expectPause(expectedPause);
         ownMetadata.publish(
                 inputs.group(),
                 speakers.rulesInUse(),

@@ -1,7 +1,6 @@
 package dev.metallbj.speaker.layer2;
 
 import dev.metallbj.runtime.http.Health;
-import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -57,25 +56,12 @@ public final class AnnouncerLoop {
         return ended.await(millis, TimeUnit.MILLISECONDS);
     }
 
-    /**
-     * Waits until the announcer is ready for the first time, and notifies it of CPU throttling meanwhile.
-     *
-     * @return whether the process was throttled at any time
-     */
-    public boolean awaitReady() throws InterruptedException {
+    /** Waits until the announcer is ready for the first time, and notifies it of CPU throttling meanwhile. */
+    public void awaitReady() throws InterruptedException {
         ThrottlingDetector throttling = new ThrottlingDetector(System.nanoTime());
-        boolean wasThrottled = false;
         while (!started.await(ThrottlingDetector.INTERVAL.toNanos(), TimeUnit.NANOSECONDS)) {
-            boolean isThrottled = throttling.sample(System.nanoTime());
-            announcer.setThrottled(isThrottled);
-            wasThrottled |= isThrottled;
+            announcer.setThrottled(throttling.sample(System.nanoTime()));
         }
-        return wasThrottled;
-    }
-
-    /** Asks the other speakers to tolerate a pause of this process. Zero ends the request. Thread-safe. */
-    public void expectPause(Duration pause) {
-        announcer.expectPause(pause);
     }
 
     private void run() {

@@ -53,7 +53,6 @@ public final class FailoverTime {
     private Duration current;
     private long joiningAt;
     private boolean isStarting = true;
-    private Duration expectedPause = Duration.ZERO;
 
     /** @param configured from {@link #MIN} to {@link #MAX} */
     public FailoverTime(Duration configured, long now) {
@@ -92,13 +91,8 @@ public final class FailoverTime {
 
     /** Returns the value of {@link MemberMeta.Takeovers#failoverMillis} for this speaker. */
     public long gossiped() {
-        Duration requested = Collections.max(List.of(current, isStarting ? MAX_LEARNED : expectedPause));
+        Duration requested = isStarting ? Collections.max(List.of(current, MAX_LEARNED)) : current;
         return requested.equals(DEFAULT) ? 0 : requested.toMillis();
-    }
-
-    /** Asks for at least this much time, because the process is about to pause. Zero ends the request. */
-    public void expectPause(Duration pause) {
-        expectedPause = pause;
     }
 
     /** Returns whether {@link #started} has not been called yet. */

@@ -110,19 +110,6 @@ class StartupTest {
     }
 
     @Test
-    void aReadySpeakerAsksForMoreTimeOnlyWhileItExpectsAPause() {
-        startThrottledBesideAPeer();
-        bench.announcer.setThrottled(false);
-        bench.announcer.expectPause(Duration.ofMillis(600));
-        bench.iterate();
-        assertEquals(new Takeovers(false, 600, false, false), gossiped());
-
-        bench.announcer.expectPause(Duration.ZERO);
-        bench.iterate();
-        assertEquals(new Takeovers(false, 0, false, false), gossiped());
-    }
-
-    @Test
     void startupEndsWhenTheThrottlingDoes() {
         startThrottledBesideAPeer();
         assertEquals(THROTTLED, bench.announcer.unreadyReason());

@@ -157,6 +157,10 @@ final class BfdSessionManager {
         sessions.values().forEach(bfdSession -> bfdSession.session.slowDown(silence));
     }
 
+    boolean haveConfirmedIntervals() {
+        return sessions.values().stream().allMatch(bfdSession -> bfdSession.session.hasConfirmedIntervals());
+    }
+
     void tick(long now) {
         sessions.values().forEach(bfdSession -> bfdSession.tick(now));
     }

@@ -17,12 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
  * Runs this node's sessions from the first {@link #apply} until none is left. The methods are thread-safe, and only
- * {@link #awaitEnd} blocks.
+ * {@link #awaitEnd} and {@link #runPausing} block.
  */
 public final class SessionLoop {
     /**
@@ -34,12 +36,20 @@ public final class SessionLoop {
      */
     public record Plan(List<Peer> peers, Map<Cidr, Route> changes, boolean depreferred, int nodeIdentifier) {}
 
+    /** A full collection takes about 0.1 s of CPU time, which is a pause of a second with a 100m limit. */
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(3);
+
+    private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(1);
+
     private final Selector selector;
     private final SessionDriver.Shared shared;
     private final Thread thread;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final Map<String, SessionDriver> drivers = new HashMap<>();
     private boolean ending;
+
+    /** Opens when the routers have confirmed the intervals for a pause. */
+    private CountDownLatch bfdConfirmed = new CountDownLatch(0);
 
     /**
      * Starts the loop's thread.
@@ -84,14 +94,31 @@ public final class SessionLoop {
         execute(() -> drivers.values().forEach(driver -> driver.linksChanged(System.nanoTime())));
     }
 
-    /** Negotiates BFD intervals that tolerate this much silence, if the configured ones do not. Zero restores those. */
-    public void expectPause(Duration pause) {
+    /**
+     * Runs an action that pauses the whole process, such as a full garbage collection, on the calling thread. Meanwhile,
+     * the BFD sessions use intervals that tolerate the pause (RFC 5880 section 6.8.3).
+     */
+    public void runPausing(Runnable action) {
+        CountDownLatch confirmed = new CountDownLatch(1);
         execute(() -> {
-            // A graceful restart has its own intervals.
-            if (!ending) {
-                shared.bfd().slowDown(pause);
-            }
+            slowDownBfd(MAX_PAUSE);
+            bfdConfirmed = confirmed;
         });
+        try {
+            var _ = confirmed.await(CONFIRMATION_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            action.run();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } finally {
+            execute(() -> slowDownBfd(Duration.ZERO));
+        }
+    }
+
+    private void slowDownBfd(Duration silence) {
+        // A graceful restart has its own intervals.
+        if (!ending) {
+            shared.bfd().slowDown(silence);
+        }
     }
 
     /**
@@ -151,6 +178,9 @@ public final class SessionLoop {
                 long now = System.nanoTime();
                 selector.selectNow(key -> ((Runnable) key.attachment()).run());
                 shared.bfd().tick(now);
+                if (bfdConfirmed.getCount() > 0 && shared.bfd().haveConfirmedIntervals()) {
+                    bfdConfirmed.countDown();
+                }
                 drivers.values().removeIf(driver -> driver.process(now));
             }
         } catch (IOException e) {
