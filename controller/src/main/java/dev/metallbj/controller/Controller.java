@@ -307,7 +307,10 @@ public final class Controller implements AutoCloseable {
         HeapTrimmer heap = new HeapTrimmer(() -> controller.services().size(), System::gc);
         try {
             while (!terminated.await(HeapTrimmer.CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
-                heap.trimIfNeeded();
+                // A throttled start would pause several times while the caches fill.
+                if (controller.cachesSynced.isMet()) {
+                    heap.trimIfNeeded();
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -108,6 +108,10 @@ public final class Health {
             reason = "";
         }
 
+        public boolean isMet() {
+            return reason.isEmpty();
+        }
+
         /** Marks the condition as not met. The reason must not be empty. */
         public void fails(String why) {
             reason = why;
