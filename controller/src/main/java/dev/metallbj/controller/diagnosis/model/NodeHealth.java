@@ -145,9 +145,9 @@ public final class NodeHealth {
                         .isPresent();
     }
 
-    /** Returns whether any speaker reports another one as dead. That node may be down, or beyond a split. */
+    /** Returns whether any speaker reports that of an existing Node as dead. That node may be down, or beyond a split. */
     public boolean isAnyLost() {
-        return !deadReports.isEmpty();
+        return deadReports.keySet().stream().anyMatch(snapshot.nodes()::containsKey);
     }
 
     /** Returns when gossip declared the node dead, if it did. */
