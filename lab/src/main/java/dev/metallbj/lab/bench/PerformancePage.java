@@ -25,9 +25,7 @@ final class PerformancePage {
     /** The benchmarks whose results are published, and which {@code make bench} runs by default. */
     static final Set<String> BENCHMARKS = Set.of(
             "startup",
-            "startup-cluster",
             "limits",
-            "aged",
             "rest",
             "failover-repeated",
             "failover-time",

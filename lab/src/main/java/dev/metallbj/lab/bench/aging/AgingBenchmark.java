@@ -22,7 +22,7 @@ import java.util.function.ToDoubleFunction;
  * {@link Build#compared} builds. It fails if a component of one of our images exits or leaks a resource.
  */
 public final class AgingBenchmark implements Measurement {
-    private static final int MIN_CYCLES = 300;
+    private static final int MIN_CYCLES = 600;
     private static final int MAX_CYCLES = 6_000;
     private static final int SAMPLE_PERIOD = 5;
     private static final int SCRAPE_PERIOD = 20;

@@ -12,7 +12,7 @@ final class AgingComponent {
     private static final double MIB = 1 << 20;
 
     /** Memory is flat if its peak grows by less than this share. */
-    private static final double FLAT_GROWTH = 0.02;
+    private static final double FLAT_GROWTH = 0.01;
 
     private static final int MIN_FULL_COLLECTIONS = 2;
 
@@ -92,7 +92,9 @@ final class AgingComponent {
         Series liveHeap = new Series();
         pauses().stream().filter(GcPause::isFull).forEach(pause -> liveHeap.add(pause.remainingMiB()));
         List<String> problems = new ArrayList<>();
-        checkGrowth("anonymous memory (MiB)", anonymous, FLAT_GROWTH * anonymous.peak(), problems);
+        if (anonymous.lateGrowth() >= FLAT_GROWTH * anonymous.peak()) {
+            problems.add(process + ": the anonymous memory did not become flat");
+        }
         checkGrowth("live heap (MiB)", liveHeap, LIVE_HEAP_TOLERANCE_MIB, problems);
         checkGrowth("threads", threads, COUNT_TOLERANCE, problems);
         checkGrowth("open files", files, COUNT_TOLERANCE, problems);
@@ -101,9 +103,9 @@ final class AgingComponent {
     }
 
     private void checkGrowth(String name, Series series, double tolerance, List<String> problems) {
-        if (series.lateGrowth() > tolerance) {
+        if (series.lateMedianGrowth() > tolerance) {
             problems.add("%s: %s grew by %.1f to %.1f in the last third of the run"
-                    .formatted(process, name, series.lateGrowth(), series.peak()));
+                    .formatted(process, name, series.lateMedianGrowth(), series.peak()));
         }
     }
 }

@@ -21,6 +21,17 @@ final class Series {
         return peak() - peakOfFirst(values.size() - values.size() / 3);
     }
 
+    /** Returns by how much the median has risen from the second third to the last. Spikes and dips do not count. */
+    double lateMedianGrowth() {
+        int third = values.size() / 3;
+        int last = values.size() - third;
+        return third == 0 ? 0 : median(last, values.size()) - median(last - third, last);
+    }
+
+    private double median(int from, int to) {
+        return values.subList(from, to).stream().sorted().toList().get((to - from - 1) / 2);
+    }
+
     private double peakOfFirst(int count) {
         return values.stream().limit(count).mapToDouble(value -> value).max().orElse(0);
     }
