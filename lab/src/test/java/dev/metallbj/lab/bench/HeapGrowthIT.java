@@ -1,6 +1,5 @@
 package dev.metallbj.lab.bench;
 
-import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.lab.Lab;
@@ -8,6 +7,7 @@ import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.run.Await;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,13 +49,11 @@ class HeapGrowthIT {
             for (int round = 1; round <= ROUNDS; round++) {
                 LargeServices.update(lab, round);
                 Await.pause(ROUND_PAUSE);
-                components.forEach(one -> growth.merge(one, heapMiB(one) - initial.get(one), Math::max));
+                initial.forEach((one, before) -> growth.merge(one, heapMiB(one) - before, Math::max));
             }
 
             System.out.println("growth of the heap in MiB: " + growth);
-            assertAll(components.stream()
-                    .map(one -> () -> assertTrue(
-                            growth.get(one) < MAX_GROWTH_MIB, one + " grew by " + growth.get(one) + " MiB")));
+            assertTrue(Collections.max(growth.values()) < MAX_GROWTH_MIB, "growth in MiB: " + growth);
         }
     }
 

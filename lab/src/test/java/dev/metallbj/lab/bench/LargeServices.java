@@ -20,9 +20,6 @@ final class LargeServices {
             spec: {type: LoadBalancer, allocateLoadBalancerNodePorts: false, ports: [{port: 80}]}
             """;
 
-    /** Clears the managed fields, which would take most of the API server's time. */
-    private static final String PATCH = "{\"metadata\": {\"managedFields\": [{}], \"labels\": {%s}}}";
-
     private LargeServices() {}
 
     /** Creates the Services with the labels of round 0. */
@@ -40,11 +37,13 @@ final class LargeServices {
             String labels = IntStream.range(0, LABELS)
                     .mapToObj(label -> "\"label-" + label + "\": \"" + value + label + "\"")
                     .collect(Collectors.joining(","));
+            // This also clears the managed fields, which would take most of the API server's time.
+            String patch = "{\"metadata\": {\"managedFields\": [{}], \"labels\": {" + labels + "}}}";
             lab.kubernetes()
                     .services()
                     .inNamespace(NAMESPACE)
                     .withName(name(i))
-                    .patch(PatchContext.of(PatchType.JSON_MERGE), PATCH.formatted(labels));
+                    .patch(PatchContext.of(PatchType.JSON_MERGE), patch);
         }
     }
 

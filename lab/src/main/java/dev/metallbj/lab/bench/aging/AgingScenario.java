@@ -17,9 +17,9 @@ record AgingScenario(int services, boolean hasBgp, int jvmMiB, boolean isThrottl
         return build.isJvmImage() ? jvmMiB : 100;
     }
 
-    /** Returns the shortest duration of a cycle, with which the components just keep up on two cores. */
+    /** Returns the shortest duration of a cycle, so that a fast API server cannot outrun the components. */
     Duration cycleTime() {
-        return Duration.ofMillis((services > 100 ? 200 : 100) * (isThrottled ? 4 : 1));
+        return Duration.ofMillis(services > 100 ? 200 : 100).multipliedBy(isThrottled ? 4 : 1);
     }
 
     /** Returns the name of a build's rows. */
