@@ -304,7 +304,7 @@ public final class Controller implements AutoCloseable {
                         "shutdown"));
         logStart(arguments);
         controller.start();
-        HeapTrimmer heap = new HeapTrimmer(() -> controller.services().size(), System::gc);
+        HeapTrimmer heap = new HeapTrimmer(() -> controller.services().size(), System::gc, 0);
         try {
             while (!terminated.await(HeapTrimmer.CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
                 // A throttled start would pause several times while the caches fill.

@@ -64,6 +64,10 @@ import org.slf4j.LoggerFactory;
 /** The speaker's entry point. It parses the flags, connects the components and runs them until SIGTERM. */
 public final class Speaker {
     private static final Logger LOG = LoggerFactory.getLogger(Speaker.class);
+
+    /** A ready speaker still grows by a few MiB, just when a rollout needs it as a stand-in, which must not pause. */
+    private static final long WARM_UP_BYTES = 6 << 20;
+
     private static final String COMPONENT = "metallb-speaker";
 
     /**
@@ -173,8 +177,8 @@ public final class Speaker {
             // The first election does not need the node checks, so they do not compete with it for CPU time.
             dataPath.start();
             // Created only now, so that the growth during startup causes no pause.
-            HeapTrimmer heap =
-                    new HeapTrimmer(speaker.cluster::countServices, () -> speaker.bgp.runPausing(System::gc));
+            HeapTrimmer heap = new HeapTrimmer(
+                    speaker.cluster::countServices, () -> speaker.bgp.runPausing(System::gc), WARM_UP_BYTES);
             while (true) { // Runs until SIGTERM.
                 Thread.sleep(HeapTrimmer.CHECK_INTERVAL);
                 heap.trimIfNeeded();

@@ -44,6 +44,9 @@ public final class HeapTrimmer {
     /** The live data apart from the Services. */
     private long baseBytes;
 
+    /** The growth that causes no collection. It is zero after the first one. */
+    private long warmUpBytes;
+
     private long collections;
     private boolean wasBusy;
 
@@ -52,15 +55,18 @@ public final class HeapTrimmer {
      *
      * @param services returns the number of cached Services
      * @param fullCollection runs a full collection, as {@link System#gc} does
+     * @param warmUpBytes the growth to tolerate before the first collection, while the process still runs code for the
+     *     first time
      */
-    public HeapTrimmer(IntSupplier services, Runnable fullCollection) {
-        this(new ProcessHeap(), services, fullCollection);
+    public HeapTrimmer(IntSupplier services, Runnable fullCollection, long warmUpBytes) {
+        this(new ProcessHeap(), services, fullCollection, warmUpBytes);
     }
 
-    HeapTrimmer(Heap heap, IntSupplier services, Runnable fullCollection) {
-        this.fullCollection = fullCollection;
+    HeapTrimmer(Heap heap, IntSupplier services, Runnable fullCollection, long warmUpBytes) {
         this.heap = heap;
         this.services = services;
+        this.fullCollection = fullCollection;
+        this.warmUpBytes = warmUpBytes;
         this.baseBytes = heap.retainedBytes() - serviceBytes();
         this.collections = heap.collections();
     }
@@ -71,6 +77,7 @@ public final class HeapTrimmer {
         // Work that creates garbage also causes young collections.
         if ((isBusy || wasBusy) && hasTooMuchGarbage(isBusy ? BUSY_FACTOR : 1)) {
             fullCollection.run();
+            warmUpBytes = 0;
             baseBytes = heap.retainedBytes() - serviceBytes();
         }
         collections = heap.collections();
@@ -83,7 +90,7 @@ public final class HeapTrimmer {
         // The collector may have run a full collection of its own.
         baseBytes = Math.min(baseBytes, used - serviceBytes);
         long live = baseBytes + serviceBytes;
-        return used - live >= factor * Math.max(MIN_GARBAGE_BYTES, GARBAGE_SHARE * live);
+        return used - live >= Math.max(warmUpBytes, factor * Math.max(MIN_GARBAGE_BYTES, GARBAGE_SHARE * live));
     }
 
     private long serviceBytes() {

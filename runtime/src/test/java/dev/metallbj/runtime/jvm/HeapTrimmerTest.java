@@ -12,7 +12,7 @@ class HeapTrimmerTest {
     private static final long SERVICE_BYTES = 1_500;
 
     private final ModelHeap heap = new ModelHeap();
-    private final HeapTrimmer trimmer = new HeapTrimmer(heap, () -> heap.services, heap::collect);
+    private final HeapTrimmer trimmer = new HeapTrimmer(heap, () -> heap.services, heap::collect, 0);
 
     private static final class ModelHeap implements HeapTrimmer.Heap {
         int services;
@@ -74,6 +74,17 @@ class HeapTrimmerTest {
     }
 
     @Test
+    void toleratesTheWarmUpOnlyOnce() {
+        HeapTrimmer warming = new HeapTrimmer(heap, () -> heap.services, heap::collect, 6 * MIB);
+        for (int mib = 1; mib <= 8; mib++) {
+            heap.promote(MIB);
+            warming.trimIfNeeded();
+            warming.trimIfNeeded();
+            assertEquals(mib < 6 ? 0 : mib < 8 ? 1 : 2, heap.fullCollections, mib + " MiB");
+        }
+    }
+
+    @Test
     void boundsTheGarbageOfAProcessThatIsNeverIdle() {
         for (int i = 0; i < 400; i++) {
             heap.promote(MIB / 4);
@@ -108,7 +119,7 @@ class HeapTrimmerTest {
     @Test
     void followsAFullCollectionThatItDidNotRun() {
         heap.garbage = 20 * MIB;
-        HeapTrimmer late = new HeapTrimmer(heap, () -> heap.services, heap::collect);
+        HeapTrimmer late = new HeapTrimmer(heap, () -> heap.services, heap::collect, 0);
         heap.collect();
         late.trimIfNeeded();
 
