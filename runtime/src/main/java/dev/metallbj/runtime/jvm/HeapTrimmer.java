@@ -17,10 +17,10 @@ public final class HeapTrimmer {
     /** How often to call {@link #trimIfNeeded}. */
     public static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
-    /** An idle process tolerates this much garbage, or {@link #GARBAGE_SHARE} of the live data if that is more. */
+    /** An idle process tolerates this much garbage, or an eighth of the live data if that is more. */
     private static final long MIN_GARBAGE_BYTES = 2 << 20;
 
-    private static final double GARBAGE_SHARE = 0.125;
+    private static final int GARBAGE_DIVISOR = 8;
 
     /** A busy process tolerates this many times as much, so that a pause rarely delays a failover. */
     private static final int BUSY_FACTOR = 2;
@@ -90,7 +90,7 @@ public final class HeapTrimmer {
         // The collector may have run a full collection of its own.
         baseBytes = Math.min(baseBytes, used - serviceBytes);
         long live = baseBytes + serviceBytes;
-        return used - live >= Math.max(warmUpBytes, factor * Math.max(MIN_GARBAGE_BYTES, GARBAGE_SHARE * live));
+        return used - live >= Math.max(warmUpBytes, factor * Math.max(MIN_GARBAGE_BYTES, live / GARBAGE_DIVISOR));
     }
 
     private long serviceBytes() {
