@@ -55,6 +55,7 @@ public final class NodeHealth {
     private final Map<String, State> states = new HashMap<>();
     private final Map<String, SpeakerReport> runningReports = new TreeMap<>();
     private final boolean isAnyRestarting;
+    private final boolean isAnyLost;
     private final Set<String> withStandIn = new HashSet<>();
 
     public NodeHealth(ClusterSnapshot snapshot) {
@@ -88,6 +89,7 @@ public final class NodeHealth {
                         .isPresent())
                 .forEach(node -> states.replace(node, State.DOWN, State.SPEAKER_FAILED));
         isAnyRestarting = states.keySet().stream().anyMatch(this::isInTransition);
+        isAnyLost = deadReports.keySet().stream().anyMatch(snapshot.nodes()::containsKey);
     }
 
     private State classify(NodeInfo node, boolean repliesToProbes) {
@@ -145,9 +147,9 @@ public final class NodeHealth {
                         .isPresent();
     }
 
-    /** Returns whether any speaker reports that of an existing Node as dead. That node may be down, or beyond a split. */
+    /** Returns whether gossip has lost the speaker of an existing Node, which may be down or beyond a split. */
     public boolean isAnyLost() {
-        return deadReports.keySet().stream().anyMatch(snapshot.nodes()::containsKey);
+        return isAnyLost;
     }
 
     /** Returns when gossip declared the node dead, if it did. */
