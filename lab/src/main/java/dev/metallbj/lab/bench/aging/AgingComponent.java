@@ -11,8 +11,8 @@ import java.util.List;
 final class AgingComponent {
     private static final double MIB = 1 << 20;
 
-    /** Memory is flat if its peak grows by less than this share. */
-    private static final double FLAT_GROWTH = 0.01;
+    /** Memory is flat if its peak grows by less than this. */
+    private static final double FLAT_GROWTH_MIB = 1;
 
     private static final int MIN_FULL_COLLECTIONS = 2;
 
@@ -61,7 +61,7 @@ final class AgingComponent {
         // Before that, a JVM's memory can look flat while it is only halfway to its peak.
         boolean hasPeaked =
                 pauses.isEmpty() || pauses.stream().filter(GcPause::isFull).count() >= MIN_FULL_COLLECTIONS;
-        return hasPeaked && anonymous.lateGrowth() < FLAT_GROWTH * anonymous.peak();
+        return hasPeaked && anonymous.lateGrowth() < FLAT_GROWTH_MIB;
     }
 
     double peakAnonymousMiB() {
@@ -92,7 +92,7 @@ final class AgingComponent {
         Series liveHeap = new Series();
         pauses().stream().filter(GcPause::isFull).forEach(pause -> liveHeap.add(pause.remainingMiB()));
         List<String> problems = new ArrayList<>();
-        if (anonymous.lateGrowth() >= FLAT_GROWTH * anonymous.peak()) {
+        if (anonymous.lateGrowth() >= FLAT_GROWTH_MIB) {
             problems.add(process + ": the anonymous memory did not become flat");
         }
         checkGrowth("live heap (MiB)", liveHeap, LIVE_HEAP_TOLERANCE_MIB, problems);
