@@ -52,7 +52,7 @@ public final class Bench {
                     new ClusterStartupBenchmark()),
             new BenchmarkDefinition(
                     "limits",
-                    "startup with uncached files, 100m and the documented memory, with up to 10,000 Services",
+                    "startup with uncached files, 100m and tight memory limits, with up to 10,000 Services",
                     new ResourceLimitsBenchmark(1)),
             new BenchmarkDefinition(
                     "limits-nodes",

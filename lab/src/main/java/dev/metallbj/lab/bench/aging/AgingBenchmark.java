@@ -9,7 +9,6 @@ import dev.metallbj.lab.bench.measure.Measure;
 import dev.metallbj.lab.bench.measure.Measurement;
 import dev.metallbj.lab.bench.measure.Progress;
 import dev.metallbj.lab.bench.measure.Row;
-import dev.metallbj.lab.process.Cgroup;
 import dev.metallbj.lab.run.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,9 +52,7 @@ public final class AgingBenchmark implements Measurement {
 
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
-        Cgroup.unavailable().ifPresent(reason -> {
-            throw new IllegalStateException("cannot apply resource limits: " + reason);
-        });
+        BenchLab.requireLimits();
         List<String> problems = new ArrayList<>();
         for (AgingScenario scenario : scenarios.subList(0, effort.of(scenarios.size(), 1))) {
             for (Build build : Build.compared(effort)) {
@@ -71,7 +68,7 @@ public final class AgingBenchmark implements Measurement {
     }
 
     /** Measures one build in a new lab, and returns its problems. */
-    static List<String> measure(AgingScenario scenario, Build build, Progress progress, Consumer<Row> rows) {
+    private static List<String> measure(AgingScenario scenario, Build build, Progress progress, Consumer<Row> rows) {
         String subject = scenario.describe(build);
         progress.step(subject);
         try (Lab lab = BenchLab.startGossiping(Lab.builder(), progress)) {

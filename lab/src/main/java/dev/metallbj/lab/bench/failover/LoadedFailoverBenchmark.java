@@ -1,5 +1,6 @@
 package dev.metallbj.lab.bench.failover;
 
+import dev.metallbj.lab.bench.fixture.BenchLab;
 import dev.metallbj.lab.bench.fixture.ParallelWrites;
 import dev.metallbj.lab.bench.fixture.ProbedCluster;
 import dev.metallbj.lab.bench.measure.Effort;
@@ -10,11 +11,9 @@ import dev.metallbj.lab.bench.measure.Row;
 import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.probe.ArpStorm;
 import dev.metallbj.lab.probe.UdpProbe;
-import dev.metallbj.lab.process.Cgroup;
 import dev.metallbj.lab.run.Await;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -35,10 +34,7 @@ public final class LoadedFailoverBenchmark implements Measurement {
 
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
-        Optional<String> reason = Cgroup.unavailable();
-        if (reason.isPresent()) {
-            throw new IllegalStateException("cannot apply resource limits: " + reason.get());
-        }
+        BenchLab.requireLimits();
         try (ProbedCluster cluster = ProbedCluster.start(new ProbedCluster.Settings(SERVICES, MILLI_CPU), progress);
                 UdpProbe probe = cluster.probe()) {
             progress.step("waiting for the gratuitous ARP rounds to finish");

@@ -39,15 +39,13 @@ public final class ClusterStartupBenchmark implements Measurement {
 
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
-        Cgroup.unavailable().ifPresent(reason -> {
-            throw new IllegalStateException("cannot apply resource limits: " + reason);
-        });
+        BenchLab.requireLimits();
         for (Build build : Build.compared(effort)) {
             rows.accept(measure(build, progress));
         }
     }
 
-    static Row measure(Build build, Progress progress) {
+    private static Row measure(Build build, Progress progress) {
         try (Lab lab = BenchLab.startGossiping(Lab.builder(), progress)) {
             Set<IpAddress> sample = createServices(lab);
             List<Cgroup> limits = lab.nodes().stream()

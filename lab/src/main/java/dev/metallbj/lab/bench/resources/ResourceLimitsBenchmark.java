@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Starts both components of each image as after a reboot, with a CPU limit of 100m and the memory that the manual names:
+ * Starts both components of each image as after a reboot, with a CPU limit of 100m and a tight memory limit:
  * in a small cluster, in a large typical one, and in one with ten times its Services, endpoints and pools. CPU time must
  * grow at most linearly.
  */
@@ -55,9 +55,7 @@ public final class ResourceLimitsBenchmark implements Measurement {
 
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
-        Cgroup.unavailable().ifPresent(reason -> {
-            throw new IllegalStateException("cannot apply resource limits: " + reason);
-        });
+        BenchLab.requireLimits();
         try (Lab lab = BenchLab.startWithoutPools(1, progress)) {
             SizedCluster cluster = new SizedCluster(lab, progress);
             Map<String, Double> previousCpu = new HashMap<>();

@@ -42,9 +42,7 @@ public final class StartupBenchmark implements Measurement {
 
     @Override
     public void measure(Effort effort, Progress progress, Consumer<Row> rows) {
-        Cgroup.unavailable().ifPresent(reason -> {
-            throw new IllegalStateException("cannot apply resource limits: " + reason);
-        });
+        BenchLab.requireLimits();
         try (Lab lab = BenchLab.startGossiping(Lab.builder().nodes(3), progress)) {
             Starts starts = new Starts(lab, Build.compared(effort), progress);
             for (int size : SIZES.subList(0, effort.of(SIZES.size(), 1))) {
