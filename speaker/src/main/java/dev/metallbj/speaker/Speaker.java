@@ -112,6 +112,7 @@ public final class Speaker {
     private final LinkMonitor links;
     private final AnnounceMetrics announced;
     private final AnnouncerLoop loop;
+    private volatile boolean isClosing;
 
     /** Creates the parts and opens the health port. */
     private Speaker(Arguments flags, String node, String namespace) throws UsageException, StartupException {
@@ -181,7 +182,10 @@ public final class Speaker {
                     speaker.cluster::countServices, () -> speaker.bgp.runPausing(System::gc), WARM_UP_BYTES);
             while (true) { // Runs until SIGTERM.
                 Thread.sleep(HeapTrimmer.CHECK_INTERVAL);
-                heap.trimIfNeeded();
+                // A pause would interrupt the replies for a restarting speaker, or use up the time for a handover.
+                if (!speaker.reports.isStandingIn() && !speaker.isClosing) {
+                    heap.trimIfNeeded();
+                }
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -377,6 +381,7 @@ public final class Speaker {
 
     /** Hands over the IPs and routes, and leaves the group. */
     private void close() {
+        isClosing = true;
         boolean isReplaced =
                 (usesStandIns() || bgp.isRunning()) && cluster.awaitReplacement(REPLACEMENT_TIMEOUT_MILLIS);
         bgp.leave(isReplaced);

@@ -108,6 +108,10 @@ public final class GossipReporter {
         }
     }
 
+    boolean isStandingIn() {
+        return !standInFor.isEmpty();
+    }
+
     private void schedule() {
         if (scheduled.compareAndSet(false, true)) {
             machine.timer().after(REPORT_DELAY, () -> {

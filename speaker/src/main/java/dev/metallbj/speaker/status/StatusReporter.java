@@ -126,6 +126,11 @@ public final class StatusReporter implements AnnouncedServices {
         gossip.ifPresent(reporter -> reporter.standInChanged(peer, isActive));
     }
 
+    /** Returns whether this speaker stands in for another one. */
+    public boolean isStandingIn() {
+        return gossip.filter(GossipReporter::isStandingIn).isPresent();
+    }
+
     /** Reports the result of parsing the pools and L2Advertisements. */
     public void configParsed(ParsedConfig parsed) {
         machine.owner().execute(() -> {
