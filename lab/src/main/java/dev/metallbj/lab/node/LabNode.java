@@ -13,6 +13,8 @@ import io.fabric8.kubernetes.api.model.PodIP;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.RequestConfig;
+import io.fabric8.kubernetes.client.RequestConfigBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
@@ -241,7 +243,14 @@ public final class LabNode {
                 .withName(speakerPod())
                 .withGracePeriod(0)
                 .delete();
-        client.resources(ServiceBGPStatus.class)
+        // A busy API server needs more than the default 10 s for a thousand statuses.
+        RequestConfig patient = new RequestConfigBuilder(
+                        client.getConfiguration().getRequestConfig())
+                .withRequestTimeout(60_000)
+                .build();
+        client.newClient(patient)
+                .adapt(KubernetesClient.class)
+                .resources(ServiceBGPStatus.class)
                 .inNamespace(namespace)
                 .withLabel(ServiceBGPStatus.NODE_LABEL, name())
                 .delete();
