@@ -36,7 +36,7 @@ public final class AgingBenchmark implements Measurement {
         this.scenarios = List.of(scenarios);
     }
 
-    /** Returns the benchmark of a small and a large cluster, each with the smallest memory limit that the manual names. */
+    /** Returns the benchmark of a small and a large cluster, each with the smallest memory limit for the JVM image. */
     public static AgingBenchmark withoutCpuLimit() {
         return new AgingBenchmark(
                 new AgingScenario(40, false, 100, false),
@@ -112,7 +112,7 @@ public final class AgingBenchmark implements Measurement {
                 all.forEach(AgingComponent::scrape);
             }
             if (cycle % RESTART_PERIOD == 0) {
-                progress.step("cycle " + cycle + ", highest anonymous MiB: "
+                progress.step("cycle " + cycle + ", moved IPs: " + cluster.moves() + ", highest anonymous MiB: "
                         + all.stream()
                                 .map(component -> MarkdownTable.number(component.peakAnonymousMiB()))
                                 .toList());

@@ -110,7 +110,7 @@ final class AgingCluster {
         int milliCpu = scenario.isThrottled()
                 ? BenchLab.USERS_MILLI_CPU
                 : 1_000 * Runtime.getRuntime().availableProcessors();
-        Cgroup cgroup = Cgroup.create(lab.run(), name, milliCpu, (long) scenario.memoryMiB(build) << 20);
+        Cgroup cgroup = Cgroup.create(lab.run(), name, milliCpu, (long) scenario.memoryMiB() << 20);
         limits.put(starter.apply(copy.dist(), Optional.of(cgroup)), cgroup);
     }
 

@@ -9,14 +9,10 @@ import java.time.Duration;
  *
  * @param services the number of Services, including those that the workload replaces
  * @param hasBgp whether the IPs are advertised to a router, in addition to layer 2
- * @param jvmMiB the memory limit of the JVM image. The other builds get 100Mi
+ * @param memoryMiB the memory limit of each component
  * @param isThrottled whether the components have a CPU limit of 100m
  */
-record AgingScenario(int services, boolean hasBgp, int jvmMiB, boolean isThrottled) {
-    int memoryMiB(Build build) {
-        return build.isJvmImage() ? jvmMiB : 100;
-    }
-
+record AgingScenario(int services, boolean hasBgp, int memoryMiB, boolean isThrottled) {
     /** Returns the shortest duration of a cycle, so that a fast API server cannot outrun the components. */
     Duration cycleTime() {
         return Duration.ofMillis(services > 100 ? 200 : 100).multipliedBy(isThrottled ? 4 : 1);
@@ -29,7 +25,7 @@ record AgingScenario(int services, boolean hasBgp, int jvmMiB, boolean isThrottl
                         MarkdownTable.number(services),
                         hasBgp ? "BGP" : "layer 2",
                         isThrottled ? "100m, " : "",
-                        memoryMiB(build),
+                        memoryMiB,
                         build.name());
     }
 }
