@@ -110,7 +110,8 @@ class GossipFaultsTest {
     private void giveAddressOfC(String node) {
         List<IpAddress> addresses = List.of(IpAddress.parse("192.0.2.3"));
         cluster.nodes.put(
-                node, new NodeInfo(new NodeView(node, Map.of(), false, false, addresses), true, addresses, List.of()));
+                node,
+                new NodeInfo(new NodeView(node, Map.of(), false, false, addresses), true, addresses, List.of(), false));
     }
 
     @Test

@@ -148,6 +148,7 @@ final class TestCluster implements StatusSource {
         List<String> awaitedFinalizers = List.of();
         Optional<ServiceInfo.AllocationFailure> shortfall = Optional.empty();
         Set<String> endpoints = Set.of("a", "b", "c");
+        Set<String> unreadyEndpoints = Set.of();
         boolean hasPods = true;
         Set<String> endpointPorts = Set.of("");
         Map<IpFamily, Boolean> endpointFamilies = Map.of();
@@ -226,12 +227,23 @@ final class TestCluster implements StatusSource {
         List<IpAddress> addresses = List.of(IpAddress.parse("192.0.2." + (name.charAt(0) - 'a' + 1)));
         nodes.put(
                 name,
-                new NodeInfo(new NodeView(name, labels, false, isCordoned, addresses), isReady, addresses, List.of()));
+                new NodeInfo(
+                        new NodeView(name, labels, false, isCordoned, addresses),
+                        isReady,
+                        addresses,
+                        List.of(),
+                        false));
     }
 
     void taint(String name, String taint) {
         nodes.computeIfPresent(
-                name, (_, node) -> new NodeInfo(node.view(), node.isReady(), node.addresses(), List.of(taint)));
+                name, (_, node) -> new NodeInfo(node.view(), node.isReady(), node.addresses(), List.of(taint), false));
+    }
+
+    /** Sets the taint that declares the node's machine switched off. */
+    void markShutDown(String name) {
+        nodes.computeIfPresent(
+                name, (_, node) -> new NodeInfo(node.view(), node.isReady(), node.addresses(), node.taints(), true));
     }
 
     void crash(String node, String reason) {
@@ -331,6 +343,7 @@ final class TestCluster implements StatusSource {
                     key,
                     new EndpointInfo(
                             new Endpoints(!service.endpoints.isEmpty(), service.endpoints),
+                            service.unreadyEndpoints,
                             service.hasPods,
                             service.endpointPorts,
                             service.endpointFamilies));

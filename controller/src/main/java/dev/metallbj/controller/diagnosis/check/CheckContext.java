@@ -129,7 +129,7 @@ final class CheckContext {
 
     private static final class ProblemBuilder {
         private final List<String> services = new ArrayList<>();
-        private final Cause example;
+        private Cause example;
         private Level level = Level.OK;
         private @Nullable ServiceKey last;
         private int affected;
@@ -149,7 +149,11 @@ final class CheckContext {
             affected++;
             textsDiffer |= !cause.text().equals(example.text());
             blocked += isReason ? 1 : 0;
-            if (isReason) {
+            // A split may explain only some of the Services, and the others must not hide it.
+            if (SplitCheck.hasRemark(cause) && !SplitCheck.hasRemark(example)) {
+                example = cause;
+            }
+            if (isReason && (SplitCheck.hasRemark(cause) || !SplitCheck.hasRemark(example))) {
                 outcome = switch (status.state()) {
                     case WAITING -> " pending";
                     case UNKNOWN -> " in an unknown state";

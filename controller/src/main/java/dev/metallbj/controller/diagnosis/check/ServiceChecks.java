@@ -21,7 +21,6 @@ import dev.metallbj.election.SharedIp;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -38,13 +37,6 @@ import java.util.stream.Stream;
 final class ServiceChecks {
     private static final int MAX_NAMED_SHARERS = 5;
 
-    /** The causes that a working Service has if a node beyond a split announces it. */
-    private static final Set<ProblemCode> SPLIT_CODES =
-            EnumSet.of(ProblemCode.NOT_ANNOUNCED, ProblemCode.NO_ENDPOINTS, ProblemCode.NO_LOCAL_ENDPOINT);
-
-    private static final String SPLIT_REMARK =
-            "Gossip has lost a speaker, and a node without access to the API server may be announcing the IP";
-
     private final CheckContext context;
     private final ClusterSnapshot snapshot;
     private final boolean knowsAnnouncements;
@@ -52,6 +44,7 @@ final class ServiceChecks {
     private final ElectionModel standInElection;
     private final ReachabilityChecks reachability;
     private final InterfaceChecks interfaces;
+    private final SplitCheck split;
     private final long processed;
     private final Map<String, Instant> lastWriteByNode = new HashMap<>();
     private final Map<Announcement, Set<IpFamily>> repliedFamilies = new HashMap<>();
@@ -67,6 +60,7 @@ final class ServiceChecks {
         standInElection = context.election.withStandIns();
         reachability = new ReachabilityChecks(context, layer2);
         interfaces = new InterfaceChecks(context);
+        split = new SplitCheck(context);
         processed = snapshot.services().stream()
                 .filter(AllocationCauses::isProcessed)
                 .count();
@@ -117,8 +111,10 @@ final class ServiceChecks {
                 reason = Optional.empty();
                 gaps.forEach(cause -> causes.add(cause.withLevel(Level.WARNING)));
             } else {
-                state = gaps.stream().allMatch(this::isOnlyUnreported) ? State.UNKNOWN : State.SILENT;
-                reason = gaps.stream().findFirst().map(this::allowForSplit);
+                state = gaps.stream().allMatch(cause -> isOnlyUnreported(service, cause))
+                        ? State.UNKNOWN
+                        : State.SILENT;
+                reason = gaps.stream().findFirst().map(cause -> allowForSplit(service, cause));
                 causes.addAll(gaps);
             }
             causes.addAll(reachability.find(service, announcement.isPresent(), routes));
@@ -136,12 +132,12 @@ final class ServiceChecks {
     }
 
     /** The side of a split without the API server cannot write a status, so a missing one proves nothing. */
-    private boolean isOnlyUnreported(Cause cause) {
-        return cause.code() == ProblemCode.NOT_ANNOUNCED && context.nodes.isAnyLost();
+    private boolean isOnlyUnreported(ServiceInfo service, Cause cause) {
+        return cause.code() == ProblemCode.NOT_ANNOUNCED && split.canExplain(service, cause);
     }
 
-    private Cause allowForSplit(Cause cause) {
-        return SPLIT_CODES.contains(cause.code()) && context.nodes.isAnyLost() ? cause.withRemark(SPLIT_REMARK) : cause;
+    private Cause allowForSplit(ServiceInfo service, Cause cause) {
+        return split.canExplain(service, cause) ? cause.withRemark(SplitCheck.REMARK) : cause;
     }
 
     /** A ServiceL2Status covers the whole Service, but its node may not reach the clients of each IP. */

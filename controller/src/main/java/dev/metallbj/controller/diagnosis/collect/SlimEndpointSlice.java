@@ -40,6 +40,7 @@ public final class SlimEndpointSlice extends BriefObject implements Namespaced {
 
     private final EndpointSlice slice = new EndpointSlice();
     private Optional<IpFamily> family = Optional.empty();
+    private Set<String> unreadyNodes = Set.of();
     private boolean hasPods;
     private Set<String> portNames = Set.of();
 
@@ -51,6 +52,13 @@ public final class SlimEndpointSlice extends BriefObject implements Namespaced {
 
     void setEndpoints(@Nullable List<EndpointSlice.Endpoint> endpoints) {
         slice.setEndpoints(endpoints);
+        unreadyNodes = endpoints == null
+                ? Set.of()
+                : endpoints.stream()
+                        .filter(endpoint ->
+                                !endpoint.canServe() && !endpoint.nodeName().isEmpty())
+                        .map(EndpointSlice.Endpoint::nodeName)
+                        .collect(Collectors.toUnmodifiableSet());
         hasPods = endpoints != null
                 && endpoints.stream()
                         .anyMatch(endpoint ->
@@ -83,6 +91,7 @@ public final class SlimEndpointSlice extends BriefObject implements Namespaced {
         Endpoints serving = new Endpoints(slice.anyServing(), slice.servingNodes(), slice.readyNodes());
         return new EndpointInfo(
                 serving,
+                unreadyNodes,
                 hasPods,
                 slice.anyServing() ? portNames : Set.of(),
                 family.map(known -> Map.of(known, slice.anyServing())).orElse(Map.of()));

@@ -46,6 +46,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds snapshots from the controller's permanent caches. It makes no API request and keeps no copy. Any thread. */
 public final class SnapshotCollector {
+    /** An administrator or a cloud provider sets these on a Node whose machine is switched off. */
+    private static final Set<String> SHUTDOWN_TAINTS =
+            Set.of("node.kubernetes.io/out-of-service", "node.cloudprovider.kubernetes.io/shutdown");
+
     private final ControllerCaches caches;
     private final AtomicLong serviceChanges = new AtomicLong();
 
@@ -166,7 +170,9 @@ public final class SnapshotCollector {
                     .map(taint ->
                             taint.key() + (taint.value().isEmpty() ? "" : "=" + taint.value()) + ":" + taint.effect())
                     .toList();
-            nodes.put(name, new NodeInfo(view, node.isTrue("Ready"), addresses, taints));
+            boolean isShutDown =
+                    node.getSpec().taints().stream().anyMatch(taint -> SHUTDOWN_TAINTS.contains(taint.key()));
+            nodes.put(name, new NodeInfo(view, node.isTrue("Ready"), addresses, taints, isShutDown));
         });
         return nodes;
     }

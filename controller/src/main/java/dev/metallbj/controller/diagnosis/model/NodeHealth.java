@@ -55,7 +55,7 @@ public final class NodeHealth {
     private final Map<String, State> states = new HashMap<>();
     private final Map<String, SpeakerReport> runningReports = new TreeMap<>();
     private final boolean isAnyRestarting;
-    private final boolean isAnyLost;
+    private final Set<String> possiblyCutOff;
     private final Set<String> withStandIn = new HashSet<>();
 
     public NodeHealth(ClusterSnapshot snapshot) {
@@ -89,7 +89,33 @@ public final class NodeHealth {
                         .isPresent())
                 .forEach(node -> states.replace(node, State.DOWN, State.SPEAKER_FAILED));
         isAnyRestarting = states.keySet().stream().anyMatch(this::isInTransition);
-        isAnyLost = deadReports.keySet().stream().anyMatch(snapshot.nodes()::containsKey);
+        possiblyCutOff = snapshot.nodes().values().stream()
+                .filter(node -> mayBeCutOff(node, replying.contains(node.name())))
+                .map(NodeInfo::name)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /**
+     * A kubelet beyond a split cannot report a crash or a restart. Its speaker Pod stays ready until the Node becomes
+     * NotReady, so the node's state is DOWN, or RUNNING while its proof frames arrive.
+     */
+    private boolean mayBeCutOff(NodeInfo node, boolean repliesToProbes) {
+        String name = node.name();
+        SpeakerInfo speaker = snapshot.speakers().get(name);
+        if (speaker == null
+                || !deadReports.containsKey(name)
+                || node.isShutDown()
+                || withStandIn.contains(name)
+                || isIsolated(name)) {
+            return false;
+        }
+        return repliesToProbes || state(name) == State.DOWN || (state(name) == State.RUNNING && !isBack(speaker));
+    }
+
+    /** Returns whether the speaker has just become ready again, so that the reports of its death are outdated. */
+    private boolean isBack(SpeakerInfo speaker) {
+        return deadSince(speaker.node()).filter(speaker.since()::isAfter).isPresent()
+                && !snapshot.hasElapsed(speaker.since(), REPORT_DELAY);
     }
 
     private State classify(NodeInfo node, boolean repliesToProbes) {
@@ -98,10 +124,10 @@ public final class NodeHealth {
             return snapshot.knowsElectionInputs() && !snapshot.isOutdated() ? State.NO_SPEAKER : State.UNKNOWN;
         }
         if (speaker.isReady()) {
-            Optional<Instant> dead = deadSince(node.name());
-            boolean isBack = dead.filter(speaker.since()::isAfter).isPresent()
-                    && !snapshot.hasElapsed(speaker.since(), REPORT_DELAY);
-            return dead.isPresent() && !isBack && !repliesToProbes && !isIsolated(node.name())
+            return deadSince(node.name()).isPresent()
+                            && !isBack(speaker)
+                            && !repliesToProbes
+                            && !isIsolated(node.name())
                     ? State.DOWN
                     : State.RUNNING;
         }
@@ -147,9 +173,12 @@ public final class NodeHealth {
                         .isPresent();
     }
 
-    /** Returns whether gossip has lost the speaker of an existing Node, which may be down or beyond a split. */
-    public boolean isAnyLost() {
-        return isAnyLost;
+    /**
+     * Returns the nodes that gossip has lost, and whose speaker may still run without access to the API server. A node
+     * that has lost power usually cannot be distinguished from those.
+     */
+    public Set<String> possiblyCutOff() {
+        return possiblyCutOff;
     }
 
     /** Returns when gossip declared the node dead, if it did. */

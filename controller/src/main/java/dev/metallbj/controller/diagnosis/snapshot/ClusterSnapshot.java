@@ -67,8 +67,10 @@ public record ClusterSnapshot(
      * A Node, with all of its addresses.
      *
      * @param taints those that keep Pods away, such as {@code gpu=true:NoSchedule}, except for node conditions
+     * @param isShutDown whether a taint declares that the machine is switched off
      */
-    public record NodeInfo(NodeView view, boolean isReady, List<IpAddress> addresses, List<String> taints) {
+    public record NodeInfo(
+            NodeView view, boolean isReady, List<IpAddress> addresses, List<String> taints, boolean isShutDown) {
         public String name() {
             return view.name();
         }

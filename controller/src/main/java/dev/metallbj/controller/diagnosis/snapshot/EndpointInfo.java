@@ -11,12 +11,18 @@ import java.util.Set;
  * A summary of a Service's EndpointSlices.
  *
  * @param serving the endpoints that can serve traffic
+ * @param unreadyNodes the nodes with an endpoint that cannot serve traffic
  * @param hasPods whether any endpoint is not terminating, ready or not
  * @param ports the names of the ports that the serving endpoints have
  * @param families whether any endpoint serves, for each IP family that has an EndpointSlice
  */
-public record EndpointInfo(Endpoints serving, boolean hasPods, Set<String> ports, Map<IpFamily, Boolean> families) {
-    public static final EndpointInfo NONE = new EndpointInfo(Endpoints.NONE, false, Set.of(), Map.of());
+public record EndpointInfo(
+        Endpoints serving,
+        Set<String> unreadyNodes,
+        boolean hasPods,
+        Set<String> ports,
+        Map<IpFamily, Boolean> families) {
+    public static final EndpointInfo NONE = new EndpointInfo(Endpoints.NONE, Set.of(), false, Set.of(), Map.of());
 
     /** Returns the summary of both sets of endpoints. */
     public EndpointInfo merge(EndpointInfo other) {
@@ -27,6 +33,7 @@ public record EndpointInfo(Endpoints serving, boolean hasPods, Set<String> ports
                         serving.anyServing() || other.serving.anyServing(),
                         union(serving.servingNodes(), other.serving.servingNodes()),
                         union(serving.readyNodes(), other.serving.readyNodes())),
+                union(unreadyNodes, other.unreadyNodes),
                 hasPods || other.hasPods,
                 union(ports, other.ports),
                 Map.copyOf(merged));

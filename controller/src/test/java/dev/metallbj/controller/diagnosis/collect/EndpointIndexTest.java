@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.diagnosis.snapshot.EndpointInfo;
+import dev.metallbj.runtime.kubernetes.model.EndpointSlice.Endpoint;
+import dev.metallbj.runtime.kubernetes.model.EndpointSlice.EndpointConditions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +51,20 @@ class EndpointIndexTest {
         index.remove(slice("web", "web-1", "a"));
         index.remove(slice("web", "web-2", "c"));
         assertEquals(Optional.of(EndpointInfo.NONE), index.get(WEB));
+    }
+
+    @Test
+    void keepsTheNodesOfUnreadyEndpoints() {
+        EndpointConditions unready = new EndpointConditions(false, false, false);
+        SlimEndpointSlice first = slice("web", "web-1", "a");
+        first.setEndpoints(List.of(new Endpoint("a", EndpointConditions.UNKNOWN), new Endpoint("b", unready)));
+        SlimEndpointSlice second = slice("web", "web-2", "c");
+        second.setEndpoints(
+                List.of(new Endpoint("c", new EndpointConditions(false, false, true)), new Endpoint("", unready)));
+        list(first, second);
+
+        assertEquals(Set.of("a"), nodes());
+        assertEquals(Set.of("b", "c"), index.get(WEB).orElseThrow().unreadyNodes());
     }
 
     @Test
