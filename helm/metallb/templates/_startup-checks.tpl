@@ -22,11 +22,11 @@ extraArgs and the TLS settings themselves. Takes {root, component}.
 {{- $number := regexFind "^\\+?[0-9.]+([eE][+-]?[0-9]+)?" (trim .) -}}
 {{- $unit := trimPrefix $number (trim .) -}}
 {{- if not (hasKey $units $unit) -}}
-{{- fail (printf "%s.resources.limits.memory is %s, which is not a quantity. Use a value such as 100Mi" $.component .) -}}
+{{- fail (printf "%s.resources.limits.memory is %s, which is not a quantity. Use a value such as 128Mi" $.component .) -}}
 {{- end -}}
 {{- $bytes := mulf $number (get $units $unit) -}}
 {{- if and (gt $bytes 0.0) (lt $bytes (mulf 64 $units.Mi)) -}}
-{{- fail (printf "%s.resources.limits.memory is %s, but the %s needs at least 64Mi to start. Set it to 100Mi or more" $.component . $.component) -}}
+{{- fail (printf "%s.resources.limits.memory is %s, but the %s needs at least 64Mi to start. Set it to 128Mi or more" $.component . $.component) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}

@@ -35,10 +35,11 @@ class StartupChecksIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             speaker: {resources: {limits: {memory: 50Mi}}}          | speaker.resources.limits.memory is 50Mi, but the speaker needs at least 64Mi
+            speaker: {resources: {limits: {memory: 63Mi}}}          | Set it to 128Mi or more
             controller: {resources: {limits: {memory: 64M}}}        | controller.resources.limits.memory is 64M, but
             controller: {resources: {limits: {memory: 67108863}}}   | memory is 67108863, but
             controller: {resources: {limits: {memory: 100m}}}       | memory is 100m, but
-            controller: {resources: {limits: {memory: 100MB}}}      | memory is 100MB, which is not a quantity
+            controller: {resources: {limits: {memory: 100MB}}}      | memory is 100MB, which is not a quantity. Use a value such as 128Mi
             speaker: {securityContext: {runAsNonRoot: true}}        | speaker.securityContext.runAsNonRoot is true
             speaker: {failoverTime: 11s}                            | speaker.failoverTime is "11s", but must be a duration from 100ms to 10s
             speaker: {standIn: 30}                                  | at '/speaker/standIn'

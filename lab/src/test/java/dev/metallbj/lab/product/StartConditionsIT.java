@@ -233,7 +233,7 @@ class StartConditionsIT {
         assertEquals(1, log.strip().lines().count(), log);
         assertTrue(log.startsWith("metallb-" + name(kind) + ": the memory limit is too small: /sys/fs/cgroup/"), log);
         assertTrue(log.contains(part), log);
-        assertTrue(log.contains("resources.limits.memory"), log);
+        assertTrue(log.contains("set resources.limits.memory of the container to 128Mi or more"), log);
     }
 
     private static String name(ComponentProcess.Kind kind) {
