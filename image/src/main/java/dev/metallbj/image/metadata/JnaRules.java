@@ -71,6 +71,13 @@ final class JnaRules {
         }
     }
 
+    /** The speaker reads this field to reach the socket. Opening the whole class would add pcap4j's packet parsers. */
+    static void registerPcapPointer(Class<?> pcapHandle) {
+        Stream.of(pcapHandle.getDeclaredFields())
+                .filter(field -> field.getName().equals("handle"))
+                .forEach(RuntimeReflection::register);
+    }
+
     static void registerJdkMembers() {
         for (Class<?> type : JDK_CLASSES) {
             RuntimeReflection.register(type);

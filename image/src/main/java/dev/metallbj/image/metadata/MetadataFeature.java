@@ -79,6 +79,7 @@ public final class MetadataFeature implements Feature {
             access.registerSubtypeReachabilityHandler((_, type) -> reflection.registerContainer(type), container);
         }
         JnaRules.registerJdkMembers();
+        JnaRules.registerPcapPointer(access.findClassByName("org.pcap4j.core.PcapHandle"));
     }
 
     /** The JDK searches the class path for providers of its services, for example before it resolves a host name. */

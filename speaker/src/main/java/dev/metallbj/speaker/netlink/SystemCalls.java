@@ -35,6 +35,9 @@ public final class SystemCalls {
     /** getsockopt(2) for an int option. */
     public static native int getsockopt(int fd, int level, int option, int[] value, int[] length);
 
+    /** fcntl(2) with an int argument. */
+    public static native int fcntl(int fd, int command, int argument);
+
     /** sendto(2). */
     public static native long sendto(
             int fd, byte[] message, long length, int flags, ByteBuffer address, int addressLength);

@@ -67,6 +67,7 @@ final class Capture {
                 .bufferSize(BUFFER_BYTES)
                 .build();
         try {
+            NonBlockingSend.enable(handle);
             handle.setFilter(filter, BpfCompileMode.OPTIMIZE);
         } catch (PcapNativeException | NotOpenException e) {
             handle.close();
@@ -104,7 +105,7 @@ final class Capture {
     }
 
     /**
-     * Sends one frame. Safe to call while the capture thread runs.
+     * Sends one frame without blocking. Safe to call while the capture thread runs.
      *
      * @return whether the kernel accepted the frame
      */
