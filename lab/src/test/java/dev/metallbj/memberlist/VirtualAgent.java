@@ -1,14 +1,18 @@
 package dev.metallbj.memberlist;
 
+import dev.metallbj.memberlist.VirtualNetwork.Channel;
 import dev.metallbj.memberlist.state.Endpoint;
 import dev.metallbj.memberlist.wire.DatagramEncoder;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -143,11 +147,32 @@ public final class VirtualAgent {
 
         @Override
         public void send(Endpoint to, List<byte[]> parts, boolean crc) {
-            Packet packet = new Packet(local, encoder.encode(parts, crc, nonce));
+            Map<Long, List<byte[]>> byDelay = parts.stream()
+                    .collect(Collectors.groupingBy(
+                            part -> network.delay(channel(part), local.address(), to.address()),
+                            TreeMap::new,
+                            Collectors.toList()));
             network.send(
                     local.address(),
                     to.address(),
-                    () -> network.agentAt(to.address()).ifPresent(peer -> peer.arrive(packet)));
+                    () -> byDelay.forEach((delay, some) -> deliver(to, encoder.encode(some, crc, nonce), delay)));
+        }
+
+        private void deliver(Endpoint to, byte[] bytes, long delay) {
+            if (delay > 0) {
+                network.after(delay, () -> deliver(to, bytes, 0));
+            } else {
+                network.agentAt(to.address()).ifPresent(peer -> peer.arrive(new Packet(local, bytes)));
+            }
+        }
+
+        /** The first byte is the message type. */
+        private static Channel channel(byte[] message) {
+            return switch (message[0]) {
+                case 3, 4, 5 -> Channel.BROADCASTS; // suspect, alive and dead
+                case 8 -> Channel.MESSAGES;
+                default -> Channel.PROBES;
+            };
         }
 
         @Override

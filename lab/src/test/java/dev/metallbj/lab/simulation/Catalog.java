@@ -62,6 +62,10 @@ final class Catalog {
             "nodes=3 services=12 local=4 TWO_NETWORKS FEW_PODS API_ON_NODE",
             "nodes=4 services=16 local=4 TWO_NETWORKS FEW_PODS SHARED_IP");
 
+    private static final List<Fault> GOSSIP_DELAYS = Plan.parse(
+                    "nodes=1; always LATE_BROADCASTS 100; always LATE_MESSAGES 100")
+            .faults();
+
     /** These faults leave nodes with different views of which nodes are reachable. All others are clean. */
     private static final Set<FaultKind> PARTIAL =
             Set.of(FaultKind.DEAF, FaultKind.MUTE, FaultKind.PAIR_BLOCKED, FaultKind.PARTITION);
@@ -99,7 +103,8 @@ final class Catalog {
                         halfIdle(singleFaults(LONG)),
                         lastingFaults(),
                         lastingFaults().stream().map(Catalog::idle).toList(),
-                        halfIdle(cleanPairs()))
+                        halfIdle(cleanPairs()),
+                        halfIdle(reordered()))
                 .flatMap(List::stream)
                 .distinct()
                 .toList();
@@ -147,6 +152,17 @@ final class Catalog {
                 for (int j = i; j < second.size(); j++) {
                     plans.add(with(base, first.get(i), second.get(j)));
                 }
+            }
+        }
+        return plans;
+    }
+
+    /** Every clean fault of n1, while either the broadcasts or the direct messages of all nodes are late. */
+    private static List<Plan> reordered() {
+        List<Plan> plans = new ArrayList<>();
+        for (Plan base : PAIR_LAYOUTS) {
+            for (Fault delay : GOSSIP_DELAYS) {
+                clean(faults(base.layout(), 1, START, LONG)).forEach(fault -> plans.add(with(base, delay, fault)));
             }
         }
         return plans;

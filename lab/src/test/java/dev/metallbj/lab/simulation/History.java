@@ -8,6 +8,7 @@ import dev.metallbj.lab.simulation.check.Violation;
 import dev.metallbj.lab.simulation.cluster.Cluster;
 import dev.metallbj.lab.simulation.fault.FaultInjector;
 import dev.metallbj.lab.simulation.fault.Plan;
+import dev.metallbj.lab.simulation.fault.RolloutPlan;
 import dev.metallbj.lab.simulation.time.LogCapture;
 import dev.metallbj.lab.simulation.time.Scheduler;
 import dev.metallbj.lab.simulation.time.Timeline;
@@ -79,9 +80,25 @@ final class History {
         return isOutdated ? outcome.checkedOnlyFor(Set.of(Invariant.SETTLED, Invariant.NO_ERRORS)) : outcome;
     }
 
+    /** Runs a {@link RolloutPlan}, in which no IP may move once the rolling update has begun. */
+    static Outcome runRollout(Plan plan) {
+        Consumer<History> nothingMoves = history -> {
+            history.scheduler.runUntil(RolloutPlan.rolloutStart(plan).orElseThrow());
+            int before = history.monitor.moves();
+            history.scheduler.runUntil(plan.lastChange() + SETTLE_TIME);
+            history.expect(history.monitor.moves() == before, "the rolling update moves no IP");
+        };
+        return run(plan, Limits.DEFAULT, nothingMoves, comparison -> comparison.withWorstCase(0));
+    }
+
     /** Runs any plan as the whole property does. */
     static Outcome replay(Plan plan) {
-        return Catalog.all().contains(plan) ? runStrict(plan) : runRandom(plan);
+        if (Catalog.all().contains(plan)) {
+            return runStrict(plan);
+        }
+        return RolloutPlan.rolloutStart(plan).isPresent() && MoveLimit.hasStandIns(plan.layout())
+                ? runRollout(plan)
+                : runRandom(plan);
     }
 
     private static Outcome run(

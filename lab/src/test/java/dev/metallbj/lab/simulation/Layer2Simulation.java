@@ -4,6 +4,7 @@ import dev.metallbj.config.IpFamily;
 import dev.metallbj.lab.simulation.fault.FaultKind;
 import dev.metallbj.lab.simulation.fault.Plan;
 import dev.metallbj.lab.simulation.fault.RandomPlan;
+import dev.metallbj.lab.simulation.fault.RolloutPlan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,8 +19,9 @@ import java.util.stream.Stream;
  * are listed in docs/development/simulation.md.
  */
 public final class Layer2Simulation {
-    private static final List<String> PARTS = List.of("CATALOG", "RANDOM");
+    private static final List<String> PARTS = List.of("CATALOG", "ROLLOUTS", "RANDOM");
     private static final int SCENARIO_SEEDS = 5;
+    private static final int ROLLOUT_SEEDS = 200;
     private static final int PROGRESS_INTERVAL = 250;
 
     private Layer2Simulation() {}
@@ -35,6 +37,7 @@ public final class Layer2Simulation {
         } else {
             List<String> parts = parts();
             failures = (parts.contains("CATALOG") ? runCatalog() : 0)
+                    + (parts.contains("ROLLOUTS") ? runRollouts() : 0)
                     + (parts.contains("RANDOM") ? runRandomHistories() : 0);
         }
         System.exit(failures == 0 ? 0 : 1);
@@ -80,7 +83,7 @@ public final class Layer2Simulation {
         if (!PARTS.containsAll(parts)) {
             throw new IllegalArgumentException("simulation.parts: " + parts + " must be some of " + PARTS);
         }
-        boolean isExploring = Stream.of("minutes", "seconds", "faults", "without", "older")
+        boolean isExploring = Stream.of("minutes", "seconds", "faults", "without", "older", "reordered")
                 .anyMatch(name -> property(name).isPresent());
         return !parts.isEmpty() ? parts : isExploring ? List.of("RANDOM") : PARTS;
     }
@@ -100,6 +103,21 @@ public final class Layer2Simulation {
         }
         System.out.println(plans.size() + " plans in the catalog, " + (violating - failures) + " accepted failures, "
                 + failures + " new ones");
+        return failures;
+    }
+
+    private static long runRollouts() {
+        long first = number("first", 1);
+        long count = number("count", ROLLOUT_SEEDS);
+        long failures = 0;
+        for (long seed = first; seed - first < count; seed++) {
+            Outcome outcome = History.runRollout(RolloutPlan.of(seed));
+            if (outcome.violation().isPresent()) {
+                System.out.println("  " + outcome.headline());
+                failures++;
+            }
+        }
+        System.out.println(count + " rolling updates after a failover, " + failures + " failures");
         return failures;
     }
 

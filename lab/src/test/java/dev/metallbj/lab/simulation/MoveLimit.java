@@ -31,7 +31,9 @@ record MoveLimit(int extraMoves, Optional<String> reasonToStay) {
 
     /** A fault that recurs, such as a flapping cable, counts once. A user's API changes count each time. */
     static MoveLimit of(Plan plan) {
-        List<Fault> faults = plan.faults();
+        List<Fault> faults = plan.faults().stream()
+                .filter(fault -> !fault.kind().reordersGossip())
+                .toList();
         if (isStall(plan)) {
             return new MoveLimit(0, Optional.of("the cluster network only stalled"));
         }
@@ -65,7 +67,7 @@ record MoveLimit(int extraMoves, Optional<String> reasonToStay) {
                                 && fault.end() - fault.start() <= MAX_STALL);
     }
 
-    private static boolean hasStandIns(Layout layout) {
+    static boolean hasStandIns(Layout layout) {
         return layout.olderSpeakers() == 0
                 && !layout.has(Layout.Option.NO_STAND_IN)
                 && !layout.has(Layout.Option.ARP_INSPECTION)

@@ -44,6 +44,11 @@ final class GossipNetwork implements VirtualNetwork {
     }
 
     @Override
+    public long delay(Channel channel, InetAddress from, InetAddress to) {
+        return node(from).gossipDelay(channel, node(to));
+    }
+
+    @Override
     public Optional<VirtualAgent> agentAt(InetAddress address) {
         return node(address).speaker().map(SimulatedSpeaker::agent);
     }

@@ -9,6 +9,7 @@ import dev.metallbj.lab.simulation.network.Kernel;
 import dev.metallbj.lab.simulation.network.Network;
 import dev.metallbj.lab.simulation.network.Port;
 import dev.metallbj.lab.simulation.time.Scheduler;
+import dev.metallbj.memberlist.VirtualNetwork.Channel;
 import dev.metallbj.speaker.ethernet.MacAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,8 +40,11 @@ public final class Node {
         /** The kubelet and kube-proxy. */
         AGENTS_STOPPED,
         KERNEL_CHECKS_LOST,
+        GOSSIP_THREAD_STOPPED,
         NOT_READY
     }
+
+    private record GossipDelay(Channel channel, Node to, long nanos) {}
 
     private final Cluster cluster;
     private final int number;
@@ -51,6 +55,7 @@ public final class Node {
     private final Kernel kernel = new Kernel(ports);
     private final List<Condition> conditions = new ArrayList<>();
     private final List<WatchedKind> closedWatches = new ArrayList<>();
+    private final List<GossipDelay> gossipDelays = new ArrayList<>();
     private Optional<SimulatedSpeaker> speaker = Optional.empty();
     private int newestRules;
     private ApiState proxyView = ApiState.EMPTY;
@@ -60,6 +65,7 @@ public final class Node {
     private int speakerStarts;
     private long watchLag;
     private long writeLag;
+    private long leaseLag;
 
     Node(Cluster cluster, int number, int newestRules, SplittableRandom random) {
         this.cluster = cluster;
@@ -239,9 +245,37 @@ public final class Node {
         return has(Condition.KERNEL_CHECKS_LOST);
     }
 
+    /** Delays one kind of the speaker's gossip messages to another node. */
+    public Runnable delayGossip(Channel channel, Node to, long delay) {
+        GossipDelay added = new GossipDelay(channel, to, delay);
+        gossipDelays.add(added);
+        return () -> gossipDelays.remove(added);
+    }
+
+    long gossipDelay(Channel channel, Node to) {
+        long total = 0;
+        for (GossipDelay delay : gossipDelays) {
+            total += delay.channel == channel && delay.to.equals(to) ? delay.nanos : 0;
+        }
+        return total;
+    }
+
+    /** Stops only the speaker's gossip thread, as a CPU limit does when the other threads use up the quota. */
+    public Runnable stopGossipThread() {
+        return suspend(Condition.GOSSIP_THREAD_STOPPED);
+    }
+
+    boolean runsGossipThread() {
+        return !isPaused() && !has(Condition.GOSSIP_THREAD_STOPPED);
+    }
+
     /** SIGSTOP. */
     public Runnable pauseSpeaker() {
-        Runnable release = hold(Condition.PAUSED);
+        return suspend(Condition.PAUSED);
+    }
+
+    private Runnable suspend(Condition condition) {
+        Runnable release = hold(condition);
         return () -> {
             release.run();
             speaker.ifPresent(SimulatedSpeaker::resume);
@@ -273,6 +307,12 @@ public final class Node {
     public Runnable delayWrites(long delay) {
         writeLag += delay;
         return () -> writeLag -= delay;
+    }
+
+    /** Delays the responses to the speaker's requests for Leases. */
+    public Runnable delayLeases(long delay) {
+        leaseLag += delay;
+        return () -> leaseLag -= delay;
     }
 
     private Runnable hold(Condition condition) {
@@ -356,6 +396,10 @@ public final class Node {
 
     long watchLag() {
         return watchLag;
+    }
+
+    long leaseLag() {
+        return leaseLag;
     }
 
     long writeLag() {

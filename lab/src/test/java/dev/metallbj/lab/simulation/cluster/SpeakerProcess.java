@@ -330,7 +330,7 @@ final class SpeakerProcess implements SimulatedSpeaker {
     }
 
     private void stepGossip() {
-        if (!exited && !node.isPaused()) {
+        if (!exited && node.runsGossipThread()) {
             timeline.enter(node.name());
             gossipAlarm.ringBy(Math.max(agent.step(), scheduler.now() + 10_000));
         }

@@ -12,6 +12,7 @@ import dev.metallbj.lab.simulation.network.Port;
 import dev.metallbj.lab.simulation.network.Segment;
 import dev.metallbj.lab.simulation.network.Traffic;
 import dev.metallbj.lab.simulation.time.Scheduler;
+import dev.metallbj.memberlist.VirtualNetwork.Channel;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -146,7 +147,17 @@ public final class FaultInjector {
             case DROP, HIDE, PROXY, REWRITE -> addRule(fault, segment);
             case PROXY_ROUTER -> each(gateways(), Gateway::enableProxy);
             case KERNEL_REPLIES -> each(nodes(fault), one -> one.kernel().replyFor(cluster::isInPool));
+            case LATE_BROADCASTS -> delayGossip(fault, Channel.BROADCASTS, time);
+            case LATE_MESSAGES -> delayGossip(fault, Channel.MESSAGES, time);
         };
+    }
+
+    private Runnable delayGossip(Fault fault, Channel channel, long maxDelay) {
+        SplittableRandom random =
+                new SplittableRandom(plan.seed() + fault.describe().hashCode());
+        return each(
+                nodes(fault),
+                from -> each(cluster.nodes(), to -> from.delayGossip(channel, to, random.nextLong(maxDelay + 1))));
     }
 
     private List<Node> nodes(Fault fault) {

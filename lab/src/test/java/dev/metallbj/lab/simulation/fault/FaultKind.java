@@ -83,7 +83,12 @@ public enum FaultKind {
     /** The gateway replies to every request with its own MAC address. */
     PROXY_ROUTER(Target.CLUSTER),
     /** The kernel of the node, or of all nodes, replies for the pool. */
-    KERNEL_REPLIES(Target.NODE);
+    KERNEL_REPLIES(Target.NODE),
+
+    /** The gossip broadcasts of the node, or of all nodes, are late. Each receiver has its own delay, up to the value. */
+    LATE_BROADCASTS(Target.NODE),
+    /** The same for direct messages. */
+    LATE_MESSAGES(Target.NODE);
 
     /** What a fault applies to. */
     enum Target {
@@ -109,9 +114,14 @@ public enum FaultKind {
         return target == Target.PORT || target == Target.SEGMENT;
     }
 
-    /** Whether this changes only how ARP and NDP are handled. No IP may move because of it. */
+    /** Whether this changes only how ARP and NDP are handled, or the order of gossip. No IP may move because of it. */
     public boolean isNetworkProperty() {
         return compareTo(DROP) >= 0;
+    }
+
+    /** Whether this changes only the order in which broadcasts and direct messages arrive. */
+    public boolean reordersGossip() {
+        return this == LATE_BROADCASTS || this == LATE_MESSAGES;
     }
 
     /** Whether this changes an object that the election reads. */

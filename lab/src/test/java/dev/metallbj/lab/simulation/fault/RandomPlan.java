@@ -34,6 +34,7 @@ public final class RandomPlan {
 
     private static final double GENERATED_NETWORK_SHARE = 0.6;
     private static final boolean ALWAYS_MIXED = Boolean.getBoolean("simulation.older");
+    private static final boolean ALWAYS_REORDERED = Boolean.getBoolean("simulation.reordered");
 
     private static final List<List<Trait>> DIMENSIONS = List.of(
             List.of(REQUEST, REPLY, ANNOUNCEMENT),
@@ -67,10 +68,14 @@ public final class RandomPlan {
         RandomPlan plan = new RandomPlan(seed);
         long end = plan.addFaults(
                 kinds.stream().filter(kind -> !kind.isNetworkProperty()).toList());
-        List<FaultKind> properties =
-                kinds.stream().filter(FaultKind::isNetworkProperty).toList();
+        List<FaultKind> properties = kinds.stream()
+                .filter(kind -> kind.isNetworkProperty() && !kind.reordersGossip())
+                .toList();
         if (plan.chance(GENERATED_NETWORK_SHARE) && !properties.isEmpty()) {
             plan.addNetwork(properties, end);
+        }
+        if (ALWAYS_REORDERED) {
+            plan.faults.addAll(RolloutPlan.gossipDelays(plan.details));
         }
         return new Plan(seed, plan.layout, List.copyOf(plan.faults));
     }
