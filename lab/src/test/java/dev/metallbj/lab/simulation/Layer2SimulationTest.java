@@ -8,7 +8,9 @@ import dev.metallbj.config.IpFamily;
 import dev.metallbj.lab.simulation.fault.FaultKind;
 import dev.metallbj.lab.simulation.fault.Plan;
 import dev.metallbj.lab.simulation.fault.RandomPlan;
+import dev.metallbj.lab.simulation.fault.RolloutPlan;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class Layer2SimulationTest {
 
     private static final int RANDOM_SEEDS = 50;
+    private static final int ROLLOUT_SEEDS = 30;
     private static final List<FaultKind> ALL_KINDS = List.of(FaultKind.values());
 
     @ParameterizedTest
@@ -65,6 +68,19 @@ class Layer2SimulationTest {
             summary.add(History.runRandom(RandomPlan.of(seed, ALL_KINDS)));
         }
         assertEquals(List.of(), summary.failures(), summary::report);
+    }
+
+    @ParameterizedTest
+    @MethodSource("rolloutSample")
+    void aRollingUpdateAfterAFailoverMovesNoIp(Plan plan) {
+        Outcome outcome = History.runRollout(plan);
+        assertTrue(outcome.violation().isEmpty(), outcome::toString);
+    }
+
+    static List<Plan> rolloutSample() {
+        return LongStream.rangeClosed(1, ROLLOUT_SEEDS)
+                .mapToObj(RolloutPlan::of)
+                .toList();
     }
 
     @Test

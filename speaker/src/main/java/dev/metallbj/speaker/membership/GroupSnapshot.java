@@ -106,6 +106,12 @@ public record GroupSnapshot(Phase phase, long joinedAt, Map<String, Peer> peers,
         return peer != null && peer.isReplaced();
     }
 
+    /** Returns whether a node's speaker has reported that it is exiting. */
+    public boolean isExiting(String node) {
+        Peer peer = peers.get(node);
+        return peer != null && peer.isExiting();
+    }
+
     /** Returns whether any peer is live. */
     public boolean hasLive() {
         for (Peer peer : peers.values()) {

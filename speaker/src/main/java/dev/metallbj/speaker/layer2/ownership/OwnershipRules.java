@@ -145,7 +145,10 @@ final class OwnershipRules {
         return first.equals(self) ? idle.with(new Effect.Watch(holder.speaker())) : idle;
     }
 
-    /** A holder normally releases the IPs itself. It does not if its view of the API is outdated. */
+    /**
+     * A holder normally releases the IPs itself. It does not if its view of the API is outdated. A release alone moves
+     * nothing, because its reason arrives on another path, and may be a replacement that leaves the IPs on their node.
+     */
     private boolean mayTakeFrom(Holder holder) {
         Holding holding = holder.holding();
         boolean isHomeNewer = situation
@@ -153,10 +156,9 @@ final class OwnershipRules {
                 .filter(home -> home.revision() > holding.revision())
                 .isPresent();
         Tenure tenure = isHomeNewer && holding.tenure() == Tenure.FAILED_OVER ? Tenure.MOVED : holding.tenure();
-        // A holder may be releasing the IPs to another node if it has read more, or already counts a new endpoint.
-        boolean isSuccessor = situation.readUpTo() >= holding.revision() && !situation.lacksReadyEndpoint(self);
+        boolean needsAnotherStandIn = holding.isReleasing() && !situation.isMember(holder.node());
         boolean shouldMove = !situation.isMember(holder.speaker())
-                || holding.isReleasing() && isSuccessor
+                || needsAnotherStandIn
                 || (holding.isReleasing() || situation.revision() > holding.revision())
                         && !situation.keeps(holder.node(), tenure);
         return shouldMove && !situation.mayShareFailure(Owner.of(holder));
@@ -164,9 +166,21 @@ final class OwnershipRules {
 
     private Step takeUnowned(Waiting unowned) {
         Step waiting = Step.to(unowned, "another speaker may announce the IPs");
+        long deadline = unowned.since() + DELAY_PER_RANK;
+        if (now < deadline && unowned.previous().filter(this::isResuming).isPresent()) {
+            return waiting.until(deadline);
+        }
         return unowned.previous().isEmpty() && situation.isReportPending()
                 ? waiting
                 : take(unowned.previous(), waiting);
+    }
+
+    /** A stand-in's report that it has stopped may overtake the report of the speaker that has returned. */
+    private boolean isResuming(Owner owner) {
+        return !owner.speaker().equals(owner.node())
+                && situation.isMember(owner.node())
+                && situation.knowledge(owner.node()) != Knowledge.NONE
+                && situation.keeps(owner.node(), owner.tenure());
     }
 
     /** The higher-ranked nodes may have an outdated view. They are passed over once all confirm that they are idle. */
@@ -379,6 +393,9 @@ final class OwnershipRules {
         Holding before = held.holding();
         boolean isSame = new Holding(standing, tenure, before.revision(), standsInFor).equals(before)
                 && held.home().equals(situation.home());
-        return isSame ? before : new Holding(standing, tenure, situation.readUpTo(), standsInFor);
+        // Speakers up to 0.8.1 take a released IP for their own node once they have read up to its revision. This one
+        // makes them wait for the metadata, which asks for a stand-in.
+        long revision = situation.exit() == Situation.Exit.REPLACED ? Long.MAX_VALUE : situation.readUpTo();
+        return isSame ? before : new Holding(standing, tenure, revision, standsInFor);
     }
 }

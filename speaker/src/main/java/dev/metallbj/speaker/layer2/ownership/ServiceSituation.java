@@ -180,6 +180,8 @@ final class ServiceSituation implements Situation {
     public Optional<Holder> holder() {
         return service.decidedIps.stream()
                 .flatMap(ip -> context.sync.holders(ip).stream())
+                // The metadata of an exiting speaker may overtake its report that it is releasing the IPs.
+                .map(holder -> context.group.isExiting(holder.speaker()) ? holder.releasing() : holder)
                 .max(Holder.STRENGTH);
     }
 

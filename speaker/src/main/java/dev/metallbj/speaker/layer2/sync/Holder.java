@@ -17,4 +17,11 @@ public record Holder(String speaker, Holding holding) {
     public String node() {
         return holding.standsInFor().orElse(speaker);
     }
+
+    /** Returns this holder as it is once it releases the IP. */
+    public Holder releasing() {
+        return new Holder(
+                speaker,
+                new Holding(Holding.Standing.RELEASING, holding.tenure(), holding.revision(), holding.standsInFor()));
+    }
 }

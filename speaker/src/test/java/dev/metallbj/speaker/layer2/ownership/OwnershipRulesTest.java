@@ -84,6 +84,51 @@ final class OwnershipRulesTest {
         assertEquals(OWNED_BY_OTHER, step());
 
         situation.revision = 11;
+        situation.keeping.clear();
+        assertInstanceOf(Announcing.class, step());
+    }
+
+    /** Speakers up to 0.8.1 release the IPs with their current revision when they are replaced. */
+    @Test
+    void aReleaseThatOvertakesTheSignalOfAReplacementLeadsToAStandIn() {
+        otherHolds(Standing.RELEASING, 10);
+        situation.keeping.add(OTHER);
+        assertEquals(OWNED_BY_OTHER, step());
+
+        situation.lost.add(OTHER);
+        situation.standIn = Verdict.YES;
+        assertEquals(Optional.of(OTHER), stepToHolding().standsInFor());
+    }
+
+    @Test
+    void aReplacedSpeakerReleasesWithARevisionThatNoOlderSpeakerHasRead() {
+        step();
+        situation.ranking = List.of(OTHER);
+        situation.exit = Exit.REPLACED;
+
+        assertEquals(holding(Standing.RELEASING, Tenure.INITIAL, Long.MAX_VALUE), stepToHolding());
+    }
+
+    @Test
+    void aReleasedStandInIsContinuedUnlessTheSpeakerHasReturned() {
+        situation.holder = Optional.of(
+                new Holder("third", new Holding(Standing.RELEASING, Tenure.FAILED_OVER, 10, Optional.of(OTHER))));
+        situation.keeping.add(OTHER);
+        assertInstanceOf(Idle.class, step());
+
+        situation.lost.add(OTHER);
+        situation.standIn = Verdict.YES;
+        assertEquals(Optional.of(OTHER), stepToHolding().standsInFor());
+    }
+
+    @Test
+    void aReturnedSpeakerGetsALimitedTimeToReportTheIpsOfItsStandIn() {
+        state = new Idle(new Owner("third", OTHER, Tenure.FAILED_OVER));
+        situation.keeping.add(OTHER);
+        assertInstanceOf(Waiting.class, step());
+        assertEquals(Duration.ofMillis(1_500).toNanos(), last.dueAt());
+
+        situation.now = last.dueAt();
         assertInstanceOf(Announcing.class, step());
     }
 
