@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 
 /**
  * Holds other threads' requests to the gossip thread. Apart from messages and kernel checks, only the latest request of
@@ -163,9 +164,18 @@ final class AgentRequests {
         return confirm.getAndSet(OptionalLong.empty());
     }
 
-    List<String> takeKernelChecks() {
-        List<String> taken = new ArrayList<>();
-        kernelChecks.drainTo(taken);
-        return taken;
+    /** Passes on the node of each kernel check. A check stays queued until the action has returned. */
+    void takeKernelChecks(Consumer<String> action) {
+        for (int left = kernelChecks.size(); left > 0; left--) {
+            try {
+                action.accept(kernelChecks.element());
+            } finally {
+                kernelChecks.remove();
+            }
+        }
+    }
+
+    boolean isKernelCheckQueued(String node) {
+        return kernelChecks.contains(node);
     }
 }

@@ -281,12 +281,12 @@ final class GossipEngine {
             ifOpen(current -> current.setWatchedMembers(nodes));
         });
         requests.takeMessages().forEach(message -> ifOpen(current -> current.step(message)));
-        for (String node : requests.takeKernelChecks()) {
+        requests.takeKernelChecks(node -> {
             Member member = view().peers().get(node);
             if (member != null) {
                 ifOpen(current -> current.checkKernel(member));
             }
-        }
+        });
         if (requests.takeNodesChanged()) {
             readNodes();
         }

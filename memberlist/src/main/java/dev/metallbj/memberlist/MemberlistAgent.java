@@ -129,6 +129,14 @@ public final class MemberlistAgent implements AutoCloseable {
         host.wake();
     }
 
+    /**
+     * Returns whether the gossip thread has yet to open a connection that {@link #checkKernel} has requested. Until it
+     * has, a missing response shows nothing about the member.
+     */
+    public boolean isKernelCheckQueued(String node) {
+        return requests.isKernelCheckQueued(node);
+    }
+
     /** Sets the members from which this one would take over. They are probed more closely when they fall silent. */
     public void setWatchedMembers(Set<String> nodes) {
         requests.successions(nodes);

@@ -2,6 +2,7 @@ package dev.metallbj.memberlist;
 
 import static dev.metallbj.memberlist.TestGroup.SOON;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.metallbj.memberlist.wire.MemberStatus;
@@ -61,6 +62,19 @@ class KernelCheckTest {
         checker.agent.checkKernel("node-3");
 
         awaitResponses("node-3");
+    }
+
+    @Test
+    void aCheckIsQueuedUntilTheGossipThreadHasOpenedItsConnection() {
+        AgentRequests requests = new AgentRequests();
+        requests.checkKernel("node-2");
+        List<Boolean> whileOpening = new ArrayList<>();
+
+        assertFalse(requests.isKernelCheckQueued("node-3"));
+        requests.takeKernelChecks(node -> whileOpening.add(requests.isKernelCheckQueued(node)));
+
+        assertEquals(List.of(true), whileOpening);
+        assertFalse(requests.isKernelCheckQueued("node-2"));
     }
 
     /** The kernel ignores new connections to a port whose accept queue is full, like a machine that is off. */

@@ -29,6 +29,7 @@ final class NodeLeaseReader {
 
     private final KubernetesClient client;
     private final Map<String, NodeLease> leases = new ConcurrentHashMap<>();
+    private final Map<String, Long> endedAt = new ConcurrentHashMap<>();
 
     NodeLeaseReader(KubernetesClient client) {
         this.client = client;
@@ -44,9 +45,15 @@ final class NodeLeaseReader {
         return Optional.ofNullable(leases.get(node));
     }
 
+    /** Returns when a request last ended, or {@link Long#MIN_VALUE}. Its response is available by then. */
+    long requestEndedAt(String node) {
+        return endedAt.getOrDefault(node, Long.MIN_VALUE);
+    }
+
     /** Discards the response for a deleted Node. */
     void forget(String node) {
         leases.remove(node);
+        endedAt.remove(node);
     }
 
     private void send(String node) {
@@ -61,7 +68,8 @@ final class NodeLeaseReader {
                 .exceptionally(e -> {
                     LOG.atDebug().setCause(e).addKeyValue("for", node).log("cannot read the node's Lease");
                     return null;
-                });
+                })
+                .thenRun(() -> endedAt.put(node, System.nanoTime()));
     }
 
     private Optional<NodeLease.Renewal> renewal(HttpResponse<String> response) {

@@ -30,12 +30,20 @@ public interface Gossip {
     /** Connects to a node's gossip port. {@link GossipInbox#kernelResponded} follows if the node is running. */
     void checkKernel(String node);
 
+    /** Returns whether a connection that {@link #checkKernel} has requested has not been opened yet. */
+    default boolean isKernelCheckQueued(String node) {
+        return false;
+    }
+
     /** Returns the key for proof frames, which is derived from the gossip key. It is public if there is no such key. */
     default byte[] proofKey() {
         return new byte[1];
     }
 
-    /** Returns the total nanoseconds by which the gossip loop has been late, which also delays direct messages. */
+    /**
+     * Returns the total nanoseconds by which the gossip loop has been late, including a delay that is still going on.
+     * Direct messages are late by as much.
+     */
     default long stalledNanos() {
         return 0;
     }

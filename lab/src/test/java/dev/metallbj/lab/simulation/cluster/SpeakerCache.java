@@ -3,6 +3,7 @@ package dev.metallbj.lab.simulation.cluster;
 import dev.metallbj.config.Config;
 import dev.metallbj.election.Members;
 import dev.metallbj.election.NodeView;
+import dev.metallbj.lab.simulation.time.Scheduler;
 import dev.metallbj.speaker.layer2.Inbox;
 import dev.metallbj.speaker.layer2.ownership.ClusterView;
 import dev.metallbj.speaker.layer2.standin.NodeLease;
@@ -16,6 +17,9 @@ import java.util.function.Consumer;
 
 /** One speaker's informer caches. */
 final class SpeakerCache implements ClusterView {
+    /** As in the speaker. An API server that is down never refuses the connection here, which is the slower case. */
+    private static final long LEASE_TIMEOUT = 5 * Scheduler.SECOND;
+
     private final Cluster cluster;
     private final Node node;
     private final Inbox inbox;
@@ -23,6 +27,7 @@ final class SpeakerCache implements ClusterView {
     private final ApiWatch watch;
     private final Map<String, Long> speakerChangedAt = new HashMap<>();
     private final Map<String, NodeLease> leases = new HashMap<>();
+    private final Map<String, Long> leaseRequestEndedAt = new HashMap<>();
     private ApiState state = ApiState.EMPTY;
     private long listRevision;
     private boolean hasBeenReady;
@@ -93,12 +98,20 @@ final class SpeakerCache implements ClusterView {
 
     @Override
     public void requestLease(String name) {
-        if (node.reachesApi()) {
-            leases.put(
-                    name,
-                    new NodeLease(
-                            cluster.scheduler().now(), cluster.controlPlane().leaseRenewal(name)));
-        }
+        Scheduler scheduler = cluster.scheduler();
+        boolean responds = node.reachesApi() && node.leaseLag() < LEASE_TIMEOUT;
+        Optional<NodeLease.Renewal> renewal = cluster.controlPlane().leaseRenewal(name);
+        scheduler.after(responds ? node.leaseLag() : LEASE_TIMEOUT, () -> {
+            if (responds) {
+                leases.put(name, new NodeLease(scheduler.now(), renewal));
+            }
+            leaseRequestEndedAt.put(name, scheduler.now());
+        });
+    }
+
+    @Override
+    public long leaseRequestEndedAt(String name) {
+        return leaseRequestEndedAt.getOrDefault(name, Long.MIN_VALUE);
     }
 
     @Override

@@ -51,8 +51,13 @@ public final class ProbeRound {
             return false;
         }
         sent++;
-        dueAt = now + Duration.ofMillis(pace.intervalMillis).toNanos();
+        restartTimeout(now);
         return true;
+    }
+
+    /** Counts the timeout of the latest probe from now, for example because it has not left this process yet. */
+    public void restartTimeout(long now) {
+        dueAt = now + Duration.ofMillis(pace.intervalMillis).toNanos();
     }
 
     /** Returns whether the last probe has timed out. */

@@ -17,6 +17,13 @@ public interface KubeletView {
     /** Starts to read the node's Lease. If the API server responds, {@link #lease} returns the result. */
     void requestLease(String node);
 
+    /**
+     * Returns when a request for the node's Lease last ended, with a response, an error or its timeout.
+     *
+     * @return monotonic nanoseconds, or {@link Long#MIN_VALUE} if none has
+     */
+    long leaseRequestEndedAt(String node);
+
     /** Returns the latest result of {@link #requestLease}. */
     Optional<NodeLease> lease(String node);
 }

@@ -4,7 +4,6 @@ import dev.metallbj.speaker.layer2.probe.ProbeRound;
 import dev.metallbj.speaker.membership.FailoverTime;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 
 /** Checks repeatedly that a node whose speaker is down still responds. Times are monotonic nanoseconds. */
 final class NodeCheck {
@@ -21,8 +20,9 @@ final class NodeCheck {
     private final ProbeRound.Pace pace;
     private final long interval;
     private final boolean expectsResponse;
-    private final StallTracker stalls;
+    private final BooleanSupplier isProbeQueued;
     private State state = State.PENDING;
+    private boolean isCutShort;
     private ProbeRound round;
 
     private NodeCheck(
@@ -30,9 +30,9 @@ final class NodeCheck {
             ProbeRound.Pace later,
             Duration interval,
             boolean expectsResponse,
-            LongSupplier stalledNanos,
+            BooleanSupplier isProbeQueued,
             long now) {
-        this.stalls = new StallTracker(stalledNanos);
+        this.isProbeQueued = isProbeQueued;
         this.expectsResponse = expectsResponse;
         this.pace = later;
         this.interval = interval.toNanos();
@@ -42,9 +42,9 @@ final class NodeCheck {
     /**
      * Returns a check by TCP connections, which no proxy can answer.
      *
-     * @param stalledNanos returns the total time by which the gossip thread, which opens the connections, has been late
+     * @param isProbeQueued tests whether the gossip thread has yet to open the latest connection
      */
-    static NodeCheck ofKernel(Duration failoverTime, LongSupplier stalledNanos, long now) {
+    static NodeCheck ofKernel(Duration failoverTime, BooleanSupplier isProbeQueued, long now) {
         int interval =
                 (int) FailoverTime.scale(Duration.ofMillis(50), failoverTime).toMillis();
         return new NodeCheck(
@@ -52,7 +52,7 @@ final class NodeCheck {
                 lasting(failoverTime, 40),
                 Duration.ofMillis(100),
                 true,
-                stalledNanos,
+                isProbeQueued,
                 now);
     }
 
@@ -63,7 +63,7 @@ final class NodeCheck {
      */
     static NodeCheck ofInterface(Duration failoverTime, boolean expectsResponse, long now) {
         ProbeRound.Pace pace = lasting(failoverTime, 200);
-        return new NodeCheck(pace, pace, Duration.ofMillis(500), expectsResponse, () -> 0, now);
+        return new NodeCheck(pace, pace, Duration.ofMillis(500), expectsResponse, () -> false, now);
     }
 
     /** A user raises the failover time because nodes pause, so a shorter silence must not end a stand-in either. */
@@ -78,27 +78,33 @@ final class NodeCheck {
 
     /** Records a response. Returns whether the state changed. */
     boolean responded(long now) {
-        stalls.start(now);
         round = pace.startAt(now + interval);
         return moveTo(State.RESPONDING);
     }
 
     /** Ends a round that has timed out. Returns whether that shows a failure of the node. */
     boolean conclude(long now) {
-        if (!round.isOver(now)) {
-            return false;
-        }
         boolean hasResponded = state == State.RESPONDING;
-        if (hasResponded && stalls.shouldRepeat(now)) {
-            round = pace.startAt(now);
+        awaitQueuedProbe(now);
+        if (!round.isOver(now) && (hasResponded || !isCutShort)) {
             return false;
         }
         return moveTo(State.SILENT) && (expectsResponse || hasResponded);
     }
 
-    /** Ends the first round early if one of its probes has timed out. */
+    /** A probe counts only once it has been sent, so a late gossip thread makes the round longer. */
+    private void awaitQueuedProbe(long now) {
+        if (now >= round.nextDue() && round.probesSent() > 0 && isProbeQueued.getAsBoolean()) {
+            round.restartTimeout(now);
+        }
+    }
+
+    /**
+     * Makes {@link #conclude} end the first round early if one of its probes has timed out. A response that has arrived
+     * but has not been recorded yet still counts.
+     */
     void cutShort() {
-        state = state == State.PENDING && round.probesSent() > 1 ? State.SILENT : state;
+        isCutShort = round.probesSent() > 1;
     }
 
     private boolean moveTo(State next) {
@@ -109,6 +115,7 @@ final class NodeCheck {
 
     /** As {@link ProbeRound#takeProbe}. */
     boolean takeProbe(long now, BooleanSupplier budget) {
+        awaitQueuedProbe(now);
         return state != State.SILENT && round.takeProbe(now, budget);
     }
 

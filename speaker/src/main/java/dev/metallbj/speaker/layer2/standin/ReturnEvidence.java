@@ -14,7 +14,8 @@ import java.util.Optional;
  *       because it does not change during an image pull, a restart backoff or a slow start.
  * </ul>
  *
- * <p>Times are monotonic nanoseconds.
+ * <p>A reported restart does not expire before the first request for the Lease has ended, because a speaker with a CPU
+ * limit may need seconds for that request. Times are monotonic nanoseconds.
  */
 final class ReturnEvidence {
     /** A kubelet reports a crash within about 2 s. MetalLB would move the IPs after 5 s or more. */
@@ -25,8 +26,12 @@ final class ReturnEvidence {
 
     private static final long LEASE_POLL_INTERVAL = Duration.ofSeconds(1).toNanos();
 
+    private static final long NEVER = Long.MAX_VALUE;
+
     private long seenAt;
     private boolean isRestarting;
+    private boolean awaitsLease;
+    private long firstLeaseRequest = NEVER;
     private long nextLeaseRequest = Long.MIN_VALUE;
     private Optional<NodeLease.Renewal> renewal = Optional.empty();
     private long renewedAt;
@@ -49,6 +54,9 @@ final class ReturnEvidence {
     void follow(String node, Peer peer, KubeletView kubelets, boolean isStandingIn, long now) {
         long changedAt = kubelets.speakerChangedAt(node);
         isRestarting = peer.isReplaced() || changedAt > peer.heardAt() - EARLY_REPORT_TOLERANCE;
+        firstLeaseRequest = isStandingIn ? firstLeaseRequest : NEVER;
+        // Read before the Lease, so that the response of a request that has ended is not missed.
+        awaitsLease = isRestarting && kubelets.leaseRequestEndedAt(node) < firstLeaseRequest;
         if (isRestarting && !isStandingIn) {
             record(now);
         } else if (isRestarting) {
@@ -71,7 +79,10 @@ final class ReturnEvidence {
     /** Returns whether to request the Lease now. */
     boolean takeLeaseRequest(long now) {
         boolean isDue = isRestarting && now >= nextLeaseRequest;
-        nextLeaseRequest = isDue ? now + LEASE_POLL_INTERVAL : nextLeaseRequest;
+        if (isDue) {
+            firstLeaseRequest = Math.min(firstLeaseRequest, now);
+            nextLeaseRequest = now + LEASE_POLL_INTERVAL;
+        }
         return isDue;
     }
 
@@ -82,6 +93,6 @@ final class ReturnEvidence {
 
     /** Returns whether the latest evidence is too old. */
     boolean hasExpired(long now) {
-        return now - seenAt >= TIMEOUT;
+        return !awaitsLease && now - seenAt >= TIMEOUT;
     }
 }

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Decides whether to repeat a round of probes that got no response, because the gossip thread was late meanwhile, as it
- * is under a CPU limit. That thread may then not have sent the probes or read the responses. Times are monotonic
+ * Decides whether to repeat an anti-spoofing check that got no acknowledgement, because the gossip thread was late
+ * meanwhile, as it is under a CPU limit. That thread may then not have read the acknowledgement. Times are monotonic
  * nanoseconds.
  */
 final class StallTracker {
@@ -29,7 +29,7 @@ final class StallTracker {
         stalledBefore = stalledNanos.getAsLong();
     }
 
-    /** A stall in an earlier round counts too, because one that is still going on has not been recorded yet. */
+    /** A stall in an earlier round counts too. */
     boolean shouldRepeat(long now) {
         return stalledNanos.getAsLong() - stalledBefore > MAX_STALL && now - waitingSince < MAX_WAIT;
     }

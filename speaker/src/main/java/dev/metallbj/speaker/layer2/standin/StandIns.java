@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -90,7 +91,7 @@ public final class StandIns {
     private final Duration failoverTime;
     private final Segments segments;
     private final KubeletView kubelets;
-    private final LongSupplier stalledNanos;
+    private final Predicate<String> isKernelCheckQueued;
     private final SpoofChecker spoofChecker;
     private final Map<String, AbsentNode> absent = new HashMap<>();
     private final Map<String, List<Downtime>> downtimes = new HashMap<>();
@@ -101,10 +102,16 @@ public final class StandIns {
      * @param limit how long to stand in for a speaker; zero turns the feature off
      * @param failoverTime {@code --failover-time}
      * @param stalledNanos returns the total time by which the gossip thread has been late
+     * @param isKernelCheckQueued tests whether that thread has yet to open a TCP connection to a node
      */
     public StandIns(
-            Duration limit, Duration failoverTime, Segments segments, KubeletView kubelets, LongSupplier stalledNanos) {
-        this.stalledNanos = stalledNanos;
+            Duration limit,
+            Duration failoverTime,
+            Segments segments,
+            KubeletView kubelets,
+            LongSupplier stalledNanos,
+            Predicate<String> isKernelCheckQueued) {
+        this.isKernelCheckQueued = isKernelCheckQueued;
         this.spoofChecker = new SpoofChecker(stalledNanos);
         this.failoverTime = failoverTime;
         this.limit = limit.toNanos();
@@ -153,13 +160,13 @@ public final class StandIns {
                     || (watchesAll || watched.contains(name)) && before.status(name) != peer.status()) {
                 // Check now, so that the result is known when the IPs have to be taken over.
                 node.prepareUntil = now + PREPARE_DURATION;
-                checkKernel(node, now);
+                checkKernel(name, node, now);
             }
             if (replaced && peer.isLive() && !before.isReplaced(name) && watched.contains(name)) {
                 // That signal shows that the kernel runs, even if a check failed during an earlier suspicion.
                 node.prepareUntil = now + PREPARE_DURATION;
                 node.kernel = Optional.empty();
-                checkKernel(node, now).responded(now);
+                checkKernel(name, node, now).responded(now);
             }
         });
         spoofChecker.follow(segments.links().values(), liveSpeakers);
@@ -167,8 +174,9 @@ public final class StandIns {
     }
 
     /** Returns the check of the node's kernel, and starts one if necessary. */
-    private NodeCheck checkKernel(AbsentNode node, long now) {
-        NodeCheck check = node.kernel.orElseGet(() -> NodeCheck.ofKernel(failoverTime, stalledNanos, now));
+    private NodeCheck checkKernel(String name, AbsentNode node, long now) {
+        NodeCheck check = node.kernel.orElseGet(
+                () -> NodeCheck.ofKernel(failoverTime, () -> isKernelCheckQueued.test(name), now));
         node.kernel = Optional.of(check);
         return check;
     }
@@ -263,7 +271,7 @@ public final class StandIns {
     public void request(String service, Optional<IpAddress> ip, String name, Set<String> interfaces, long now) {
         AbsentNode node = Objects.requireNonNull(absent.get(name));
         node.services.add(service);
-        checkKernel(node, now);
+        checkKernel(name, node, now);
         Verdict verdict = verdict(name, interfaces, now);
         if (verdict == Verdict.NO || node.kernelState() != NodeCheck.State.RESPONDING) {
             return;

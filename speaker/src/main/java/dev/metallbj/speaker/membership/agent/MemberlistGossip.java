@@ -56,6 +56,7 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
     private final PauseDetector pauseDetector;
     private final MemberlistAgent agent;
     private final AtomicLong stalledNanos = new AtomicLong();
+    private volatile long lastHeartbeat = Long.MIN_VALUE;
     private volatile Snapshot snapshot;
     private volatile Optional<MemberMeta> ownMeta = Optional.empty();
     private volatile BiConsumer<MemberMeta, GroupSnapshot> observer = (_, _) -> {};
@@ -231,7 +232,12 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
 
     @Override
     public long stalledNanos() {
-        return stalledNanos.get();
+        return currentStall(nanoTime.getAsLong()) + stalledNanos.get();
+    }
+
+    /** Returns the time since the gossip thread was due or last ran, whichever is later. */
+    private long currentStall(long now) {
+        return now - Math.min(now, Math.max(lastHeartbeat, agent.dueAt()));
     }
 
     @Override
@@ -254,6 +260,11 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
     @Override
     public void checkKernel(String node) {
         agent.checkKernel(node);
+    }
+
+    @Override
+    public boolean isKernelCheckQueued(String node) {
+        return agent.isKernelCheckQueued(node);
     }
 
     @Override
@@ -294,7 +305,6 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
     /** The agent's callbacks, which run on its thread. */
     private final class AgentDelegate implements Delegate {
         private final MemberLog log = new MemberLog();
-        private long lastHeartbeat = Long.MIN_VALUE;
 
         /** Returns the Pod IPs in the family of the bind address. IPs of the other family are unreachable. */
         @Override
@@ -373,7 +383,7 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
         @Override
         public void heartbeat() {
             long now = nanoTime.getAsLong();
-            stalledNanos.addAndGet(now - Math.min(now, Math.max(lastHeartbeat, agent.dueAt())));
+            stalledNanos.addAndGet(currentStall(now));
             lastHeartbeat = now;
             if (pauseDetector.recordLoopRun(now)) {
                 // No replies are sent until the announcer has run.

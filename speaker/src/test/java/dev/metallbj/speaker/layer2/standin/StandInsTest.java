@@ -28,7 +28,7 @@ final class StandInsTest {
 
     private final Segments segments = new Segments("node-1", _ -> List.of());
     private final StandIns standIns =
-            new StandIns(Duration.ofMinutes(2), FailoverTime.DEFAULT, segments, new FakeCluster(), () -> 0);
+            new StandIns(Duration.ofMinutes(2), FailoverTime.DEFAULT, segments, new FakeCluster(), () -> 0, _ -> false);
 
     @Test
     void aSpeakerThatIsReplacedRightAfterASuspicionCanGetAStandIn() {
