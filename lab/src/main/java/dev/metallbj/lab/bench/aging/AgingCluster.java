@@ -7,6 +7,7 @@ import dev.metallbj.lab.bench.fixture.Build;
 import dev.metallbj.lab.bench.fixture.ManyServices;
 import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.node.LabNode;
+import dev.metallbj.lab.probe.MoveCounter;
 import dev.metallbj.lab.probe.PacketCapture;
 import dev.metallbj.lab.process.Cgroup;
 import dev.metallbj.lab.router.BgpManifests;

@@ -1,8 +1,5 @@
-package dev.metallbj.lab.bench.aging;
+package dev.metallbj.lab.probe;
 
-import dev.metallbj.lab.probe.CapturedFrame;
-import dev.metallbj.lab.probe.GratuitousArp;
-import dev.metallbj.lab.probe.PacketCapture;
 import dev.metallbj.speaker.ethernet.MacAddress;
 import java.util.HashMap;
 import java.util.List;
@@ -10,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Counts how often a gratuitous ARP packet points an IP to another node. Not thread-safe. */
-final class MoveCounter {
+public final class MoveCounter {
     private final PacketCapture capture;
     private final Set<String> ips;
     private final Map<String, MacAddress> owners = new HashMap<>();
@@ -21,7 +18,7 @@ final class MoveCounter {
      *
      * @param ips the IPs that have no reason to move
      */
-    MoveCounter(PacketCapture capture, Set<String> ips) {
+    public MoveCounter(PacketCapture capture, Set<String> ips) {
         this.capture = capture;
         this.ips = ips;
         update();
@@ -29,7 +26,7 @@ final class MoveCounter {
     }
 
     /** Reads and discards the captured frames. A frame that is lost in between is harmless, because claims repeat. */
-    void update() {
+    public void update() {
         List<CapturedFrame> frames = capture.frames();
         capture.clear();
         frames.stream().flatMap(frame -> GratuitousArp.of(frame).stream()).forEach(this::follow);
@@ -43,7 +40,7 @@ final class MoveCounter {
         }
     }
 
-    int moves() {
+    public int moves() {
         return moves;
     }
 }
