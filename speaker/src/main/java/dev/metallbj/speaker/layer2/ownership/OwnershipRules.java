@@ -178,6 +178,7 @@ final class OwnershipRules {
     /** A stand-in's report that it has stopped may overtake the report of the speaker that has returned. */
     private boolean isResuming(Owner owner) {
         return !owner.speaker().equals(owner.node())
+                && situation.isMember(owner.speaker())
                 && situation.isMember(owner.node())
                 && situation.knowledge(owner.node()) != Knowledge.NONE
                 && situation.keeps(owner.node(), owner.tenure());

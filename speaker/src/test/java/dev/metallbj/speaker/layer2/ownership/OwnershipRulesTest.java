@@ -122,6 +122,15 @@ final class OwnershipRulesTest {
     }
 
     @Test
+    void theFailoverFromADeadStandInDoesNotWaitForTheReturnedSpeaker() {
+        state = new Idle(new Owner("third", OTHER, Tenure.FAILED_OVER));
+        situation.keeping.add(OTHER);
+        situation.lost.add("third");
+
+        assertInstanceOf(Announcing.class, step());
+    }
+
+    @Test
     void aReturnedSpeakerGetsALimitedTimeToReportTheIpsOfItsStandIn() {
         state = new Idle(new Owner("third", OTHER, Tenure.FAILED_OVER));
         situation.keeping.add(OTHER);
