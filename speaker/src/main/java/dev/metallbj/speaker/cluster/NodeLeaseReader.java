@@ -56,20 +56,22 @@ final class NodeLeaseReader {
         endedAt.remove(node);
     }
 
+    /** Blocks until the request has ended, which the client's timeout ensures. */
     private void send(String node) {
-        HttpRequest request = client.getHttpClient()
-                .newHttpRequestBuilder()
-                .uri(URLUtils.join(client.getMasterUrl().toString(), LEASES, node))
-                .timeout(REQUEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .build();
-        var _ = client.getHttpClient()
-                .sendAsync(request, String.class)
-                .thenAccept(response -> leases.put(node, new NodeLease(System.nanoTime(), renewal(response))))
-                .exceptionally(e -> {
-                    LOG.atDebug().setCause(e).addKeyValue("for", node).log("cannot read the node's Lease");
-                    return null;
-                })
-                .thenRun(() -> endedAt.put(node, System.nanoTime()));
+        try {
+            HttpRequest request = client.getHttpClient()
+                    .newHttpRequestBuilder()
+                    .uri(URLUtils.join(client.getMasterUrl().toString(), LEASES, node))
+                    .timeout(REQUEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .build();
+            Optional<NodeLease.Renewal> renewal = renewal(
+                    client.getHttpClient().sendAsync(request, String.class).join());
+            leases.put(node, new NodeLease(System.nanoTime(), renewal));
+        } catch (RuntimeException e) {
+            LOG.atDebug().setCause(e).addKeyValue("for", node).log("cannot read the node's Lease");
+        } finally {
+            endedAt.put(node, System.nanoTime());
+        }
     }
 
     private Optional<NodeLease.Renewal> renewal(HttpResponse<String> response) {
