@@ -88,7 +88,7 @@ class StuckInterfaceIT {
                                 .count());
 
                 assertFalse(captures.send(stuck, frame, FRAME_LENGTH));
-                assertEquals(failed + 1, failedSends());
+                assertEquals(failed + 1, Math.round(failedSends()));
                 assertTrue(captures.send(working, frame, FRAME_LENGTH));
                 tc(node, "qdisc del dev eth1 root");
                 assertTrue(Await.until(TIMEOUT, () -> captures.send(stuck, frame, FRAME_LENGTH)));

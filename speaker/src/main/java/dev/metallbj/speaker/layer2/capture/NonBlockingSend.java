@@ -11,8 +11,8 @@ import org.pcap4j.core.PcapNativeException;
  * Makes a libpcap handle fail a send instead of waiting for room in the socket's buffer. That buffer fills up when the
  * transmit queue of a NIC hangs, and a waiting announcer would neglect all other interfaces.
  *
- * <p>libpcap's own non-blocking mode also stops it from waiting for frames, so the capture thread would spin. This class
- * changes only the socket, which pcap4j does not expose.
+ * <p>libpcap's own non-blocking mode also stops it from waiting for frames, so the capture thread would spin. This
+ * class changes only the socket, which pcap4j does not expose.
  */
 final class NonBlockingSend {
     private static final int F_SETFL = 4;

@@ -8,7 +8,8 @@ import java.util.Optional;
  *
  * @param standing how the speaker's own election regards its node
  * @param tenure how the IP came to the node that receives its traffic
- * @param revision the resourceVersion up to which the speaker had read the API when the other fields last changed
+ * @param revision the resourceVersion up to which the speaker had read the API when the other fields last changed,
+ *     or {@link Long#MAX_VALUE} while it is being replaced
  * @param standsInFor the node that receives the traffic, if it is not the speaker's own
  */
 public record Holding(Standing standing, Tenure tenure, long revision, Optional<String> standsInFor) {
