@@ -63,6 +63,11 @@ public final class VirtualAgent {
         return network.nanoTime() + Math.ceilDiv(Math.max(0, started.prepare()), MILLISECOND) * MILLISECOND;
     }
 
+    /** Returns whether the port has been opened. */
+    public boolean isOpen() {
+        return streams != null;
+    }
+
     /** Returns the TCP transport, once it is open. */
     Optional<VirtualStreams> streams() {
         return Optional.ofNullable(streams);

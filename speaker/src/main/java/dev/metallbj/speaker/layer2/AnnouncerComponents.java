@@ -65,7 +65,11 @@ record AnnouncerComponents(
         };
         // Session ids count up from here, and stay below the first one of a speaker that starts later.
         HoldingSync sync = new HoldingSync(
-                node, settings.newestRules() >= MemberMeta.FIRST_RULE_SET_WITH_HOLDINGS, wallMillis << 16, now);
+                node,
+                settings.newestRules() >= MemberMeta.FIRST_RULE_SET_WITH_HOLDINGS,
+                wallMillis << 16,
+                gossip::stalledNanos,
+                now);
         Duration standIn = settings.sendsProbes() ? settings.standIn() : Duration.ZERO;
         PlanningContext context = new PlanningContext(
                 node,

@@ -31,7 +31,7 @@ final class ReportingPeer {
         List<MemberMeta.Interface> interfaces = List.of(new MemberMeta.Interface("eth0", FakeGossip.mac(number)));
         this.meta =
                 Optional.of(new MemberMeta(RuleNegotiation.NEWEST, RuleNegotiation.NEWEST, false, interfaces, false));
-        this.sync = new HoldingSync(name, true, number, bench.now);
+        this.sync = new HoldingSync(name, true, number, () -> 0, bench.now);
         sync.follow(new GroupSnapshot(Phase.JOINED, 0, Map.of("node-1", new Peer(Status.ALIVE, meta, 0, 0)), 0, 0));
         bench.gossip.onSend = bench.gossip.onSend.andThen((to, message) -> {
             if (responds && to.equals(name) && message instanceof HoldingReport report) {

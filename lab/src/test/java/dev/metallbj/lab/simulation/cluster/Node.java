@@ -41,6 +41,7 @@ public final class Node {
         AGENTS_STOPPED,
         KERNEL_CHECKS_LOST,
         GOSSIP_THREAD_STOPPED,
+        ANNOUNCER_STOPPED,
         NOT_READY
     }
 
@@ -267,6 +268,15 @@ public final class Node {
 
     boolean runsGossipThread() {
         return !isPaused() && !has(Condition.GOSSIP_THREAD_STOPPED);
+    }
+
+    /** Stops only the speaker's announcer thread. */
+    public Runnable stopAnnouncer() {
+        return suspend(Condition.ANNOUNCER_STOPPED);
+    }
+
+    boolean runsAnnouncer() {
+        return !isPaused() && !has(Condition.ANNOUNCER_STOPPED);
     }
 
     /** SIGSTOP. */

@@ -349,7 +349,7 @@ final class SpeakerProcess implements SimulatedSpeaker {
     }
 
     private void turn() {
-        if (exited || announcerStopped || node.isPaused()) {
+        if (exited || announcerStopped || !node.runsAnnouncer()) {
             return;
         }
         timeline.enter(node.name());

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that a handover does not depend on whether broadcasts or direct messages arrive first (behaviour 7.1). In each
@@ -18,6 +19,9 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("long")
 class MessageOrderTest {
+    /** Less than the latency of a packet. */
+    private static final long STEP_NANOS = 20_000;
+
     private final Script script = new Script("nodes=3 services=24 IDLE; always CONTROLLER_DOWN");
 
     MessageOrderTest() {
@@ -74,6 +78,26 @@ class MessageOrderTest {
         script.assertNoMoves();
         script.assertOutageAtMost(0);
         script.assertConflictAtMost(0);
+    }
+
+    /** With a CPU limit, a speaker that has just joined needs seconds for its first report. */
+    @ParameterizedTest
+    @ValueSource(strings = {"n1", "n3"})
+    void aNewSpeakerThatIsSlowToReportMovesNoIp(String name) {
+        Node node = script.cluster().node(name);
+        script.during(3_000, "REPLACE " + name);
+        // The announcer opens the port, and the gossip thread then joins without it.
+        while (!node.speaker().orElseThrow().agent().isOpen()) {
+            script.cluster().scheduler().runUntil(script.cluster().scheduler().elapsed() + STEP_NANOS);
+        }
+
+        Runnable resume = node.stopAnnouncer();
+        script.run(7_000);
+        resume.run();
+        script.run(5_000);
+
+        script.assertNoMoves();
+        script.assertOutageAtMost(0);
     }
 
     private Runnable delay(Channel channel, long millis, String from, List<String> receivers) {

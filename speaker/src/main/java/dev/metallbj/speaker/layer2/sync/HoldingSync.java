@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * Sends this speaker's holdings to the live speakers, and keeps a copy of theirs (behaviour 7.1).
@@ -40,6 +41,7 @@ public final class HoldingSync {
 
     private final String self;
     private final boolean enabled;
+    private final LongSupplier stalledNanos;
     private final HoldingLog log = new HoldingLog();
     private final Map<String, Session> sessions = new TreeMap<>();
     private final Map<IpAddress, List<Holder>> holders = new HashMap<>();
@@ -56,8 +58,10 @@ public final class HoldingSync {
     /**
      * @param enabled false only for a speaker that emulates an older version in tests
      * @param firstSessionId must differ from the session ids of this node's earlier speakers
+     * @param stalledNanos returns the total time by which the gossip thread, which carries the reports, has been late
      */
-    public HoldingSync(String self, boolean enabled, long firstSessionId, long now) {
+    public HoldingSync(String self, boolean enabled, long firstSessionId, LongSupplier stalledNanos, long now) {
+        this.stalledNanos = stalledNanos;
         this.self = self;
         this.enabled = enabled;
         this.lastSessionId = firstSessionId;
@@ -77,8 +81,11 @@ public final class HoldingSync {
             }
         }
         for (String node : reporting) {
-            sessions.computeIfAbsent(node, _ -> new Session(node, ++lastSessionId)).isSuspect =
-                    group.status(node) == Status.SUSPECT;
+            Session session = sessions.computeIfAbsent(node, _ -> new Session(node, ++lastSessionId));
+            session.isSuspect = group.status(node) == Status.SUSPECT;
+            session.isStarting = group.meta(node)
+                    .filter(meta -> meta.takeovers().isBusyStarting())
+                    .isPresent();
         }
     }
 
@@ -97,9 +104,10 @@ public final class HoldingSync {
         return session == null ? Knowledge.NONE : session.knowledge;
     }
 
-    /** Returns whether any speaker's report is on the way. */
+    /** Returns whether any speaker's report is on the way. An overdue one delays only the IPs that involve its speaker. */
     public boolean isPending() {
-        return sessions.values().stream().anyMatch(session -> session.knowledge == Knowledge.PENDING);
+        return sessions.values().stream()
+                .anyMatch(session -> session.knowledge == Knowledge.PENDING && !session.isOverdue);
     }
 
     /** Returns whether every live speaker has confirmed since the given time that its holdings are complete. */
@@ -179,6 +187,7 @@ public final class HoldingSync {
                 session.heardAt == Session.LONG_AGO || report.page().end() > session.received ? now : session.changedAt;
         session.heardAt = now;
         session.unanswered = 0;
+        session.isOverdue = false;
         session.isPolled = false;
         session.acknowledged = Math.clamp(report.acknowledged(), 0, log.end());
         HoldingReport.Page page = report.page();
@@ -280,7 +289,15 @@ public final class HoldingSync {
     }
 
     private void request(Session session, boolean isSettled, long now, BiConsumer<String, HoldingReport> out) {
-        if (session.hasTimedOut(now)) {
+        long stalled = stalledNanos.getAsLong();
+        boolean hasTimedOut = session.hasTimedOut(now, stalled);
+        if (hasTimedOut && session.mayBeBusy(now)) {
+            // Without the session, the plain election would apply, and move the IPs that have failed over.
+            if (!session.isOverdue) {
+                changedNodes.add(session.node);
+            }
+            session.isOverdue = true;
+        } else if (hasTimedOut) {
             session.id = ++lastSessionId;
             session.rewind();
             setKnowledge(session, Knowledge.NONE);
@@ -295,7 +312,7 @@ public final class HoldingSync {
             position = page.to();
             out.accept(session.node, report(session, left == 0, isSettled, page));
         }
-        session.requested(now);
+        session.requested(now, stalled);
     }
 
     private HoldingReport.Page page(Session session, long position) {

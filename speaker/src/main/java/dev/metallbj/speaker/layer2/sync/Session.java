@@ -13,6 +13,11 @@ final class Session {
     /** A speaker that was paused itself has made too few attempts for the time to mean anything. */
     private static final int MIN_ATTEMPTS = 10;
 
+    /** Limits each extension of the timeout for a speaker that lacks CPU time. With 100m, a new one needs about 7 s. */
+    private static final long MAX_EXTENSION = Duration.ofSeconds(15).toNanos();
+
+    private static final long OVERDUE_RETRY_INTERVAL = Duration.ofMillis(500).toNanos();
+
     /** How long a speaker gets to respond after it was suspect. */
     private static final long RESUME_TIMEOUT = Duration.ofSeconds(1).toNanos();
 
@@ -46,6 +51,12 @@ final class Session {
     /** While it is, gossip decides how long the other speaker may be silent. */
     boolean isSuspect;
 
+    /** Whether the other speaker's metadata shows that it is not ready yet. */
+    boolean isStarting;
+
+    /** Whether the timeout has passed, and the session continues only because the other speaker is starting. */
+    boolean isOverdue;
+
     boolean isPolled;
     boolean owesReply;
     long heardAt = LONG_AGO;
@@ -59,6 +70,7 @@ final class Session {
     int unanswered;
 
     private long deadline;
+    private long stalledBefore;
     private FirstSuspicion suspicion = FirstSuspicion.NONE;
 
     Session(String node, long id) {
@@ -74,9 +86,14 @@ final class Session {
         settledAt = LONG_AGO;
     }
 
-    /** Records a request that asks for a reply. */
-    void requested(long now) {
+    /**
+     * Records a request that asks for a reply.
+     *
+     * @param stalled the total time by which this speaker's gossip thread has been late
+     */
+    void requested(long now, long stalled) {
         if (unanswered++ == 0) {
+            stalledBefore = stalled;
             deadline = now + TIMEOUT;
             suspicion = FirstSuspicion.NONE;
         }
@@ -89,9 +106,21 @@ final class Session {
         requestedAt = now;
     }
 
-    /** Returns whether the other speaker has not responded for so long that direct messages evidently fail. */
-    boolean hasTimedOut(long now) {
-        return unanswered >= MIN_ATTEMPTS && now >= deadline && !isSuspect && knowledge != Knowledge.NONE;
+    /**
+     * Returns whether the other speaker has not responded for so long that direct messages evidently fail.
+     *
+     * @param stalled as in {@link #requested}. This speaker's own delay does not count
+     */
+    boolean hasTimedOut(long now, long stalled) {
+        return unanswered >= MIN_ATTEMPTS
+                && now >= deadline + Math.clamp(stalled - stalledBefore, 0, MAX_EXTENSION)
+                && !isSuspect
+                && knowledge != Knowledge.NONE;
+    }
+
+    /** Returns whether a timeout may only show that the other speaker is still busy with its start. */
+    boolean mayBeBusy(long now) {
+        return isStarting && now < deadline + MAX_EXTENSION;
     }
 
     /**
@@ -102,7 +131,8 @@ final class Session {
      */
     long nextRequest(long end, boolean isWatched) {
         if (unanswered > 0) {
-            return requestedAt + (knowledge == Knowledge.NONE ? UNRESPONSIVE_RETRY_INTERVAL : RETRY_INTERVAL);
+            long interval = isOverdue ? OVERDUE_RETRY_INTERVAL : RETRY_INTERVAL;
+            return requestedAt + (knowledge == Knowledge.NONE ? UNRESPONSIVE_RETRY_INTERVAL : interval);
         }
         if (isPolled || sendsHoldings && acknowledged < end) {
             return requestedAt;

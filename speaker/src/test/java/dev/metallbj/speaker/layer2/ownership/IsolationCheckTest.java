@@ -31,8 +31,8 @@ final class IsolationCheckTest {
     private static final long SILENT_AT = 1_000 * MILLI;
     private static final long RESPONSE_AT = SILENT_AT + 275 * MILLI;
 
-    private final HoldingSync sync = new HoldingSync("self", true, 0, 0);
-    private final HoldingSync witness = new HoldingSync("witness", true, 0, 0);
+    private final HoldingSync sync = new HoldingSync("self", true, 0, () -> 0, 0);
+    private final HoldingSync witness = new HoldingSync("witness", true, 0, () -> 0, 0);
     private final Segments segments = new Segments("node-1", _ -> List.of());
     private long gossipStalled = 5_000 * MILLI;
     private final IsolationCheck check = new IsolationCheck(

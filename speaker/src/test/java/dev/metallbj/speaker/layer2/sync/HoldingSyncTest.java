@@ -22,6 +22,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the replication of holdings from speaker b to speaker a (behaviour 7.1). */
 final class HoldingSyncTest {
@@ -215,6 +218,45 @@ final class HoldingSyncTest {
 
         group.run(Duration.ofMillis(300));
         assertEquals(Knowledge.NONE, a.knowledge("b"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 5000", "60, 17000"})
+    void theTimeoutExcludesALimitedDelayOfTheOwnGossipThread(long stalledSeconds, long timeoutMillis) {
+        report(Optional.of(ELECTED));
+        group.network = _ -> List.of();
+        a.poll("b");
+        group.run(SECOND);
+        group.stalledNanos = Duration.ofSeconds(stalledSeconds).toNanos();
+
+        group.run(Duration.ofMillis(timeoutMillis - 1_100));
+        assertEquals(HELD_BY_B, a.holders(IP));
+        group.run(Duration.ofMillis(300));
+        assertEquals(Knowledge.NONE, a.knowledge("b"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aStartingSpeakerGetsMoreTimeButDelaysNoOtherDecision(boolean becomesReady) {
+        group.network = _ -> List.of();
+        group.restart("a");
+        HoldingSync sync = group.speaker("a");
+        sync.follow(SyncGroup.snapshot(Map.of("b", SyncGroup.startingPeer())));
+        group.run(SECOND);
+        assertTrue(sync.isPending());
+        sync.takeChangedNodes();
+
+        group.run(Duration.ofMillis(1_200));
+        assertFalse(sync.isPending());
+        assertEquals(Set.of("b"), sync.takeChangedNodes());
+        group.run(Duration.ofSeconds(becomesReady ? 1 : 14));
+        assertEquals(Knowledge.PENDING, sync.knowledge("b"));
+
+        if (becomesReady) {
+            group.setLive("a", List.of("b"));
+        }
+        group.run(Duration.ofMillis(1_500));
+        assertEquals(Knowledge.NONE, sync.knowledge("b"));
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -32,6 +33,7 @@ final class SyncGroup {
     final List<Message> sent = new ArrayList<>();
     boolean isEvaluated = true;
     boolean isSettled = true;
+    long stalledNanos;
     long now;
 
     private final List<String> nodes;
@@ -50,7 +52,7 @@ final class SyncGroup {
 
     /** Replaces a speaker so quickly that gossip does not notice. */
     void restart(String node) {
-        speakers.put(node, new HoldingSync(node, true, ++starts << 32, now));
+        speakers.put(node, new HoldingSync(node, true, ++starts << 32, () -> stalledNanos, now));
         setLive(node, nodes);
     }
 
@@ -64,6 +66,21 @@ final class SyncGroup {
 
     static Peer peer(int ruleSet) {
         MemberMeta meta = new MemberMeta(ruleSet, ruleSet, false, List.of(), false);
+        return new Peer(GroupSnapshot.Status.ALIVE, Optional.of(meta), 0, 0);
+    }
+
+    static Peer startingPeer() {
+        MemberMeta meta = new MemberMeta(
+                RuleNegotiation.NEWEST,
+                RuleNegotiation.NEWEST,
+                false,
+                List.of(),
+                false,
+                false,
+                Set.of(),
+                false,
+                new MemberMeta.Takeovers(false, 0, true, false),
+                MemberMeta.GatewayDigests.NONE);
         return new Peer(GroupSnapshot.Status.ALIVE, Optional.of(meta), 0, 0);
     }
 
