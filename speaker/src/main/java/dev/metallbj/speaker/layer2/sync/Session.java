@@ -16,6 +16,9 @@ final class Session {
     /** Limits each extension of the timeout for a speaker that lacks CPU time. With 100m, a new one needs about 7 s. */
     private static final long MAX_EXTENSION = Duration.ofSeconds(15).toNanos();
 
+    /** Even an idle gossip thread wakes slightly late each time. */
+    private static final long USUAL_DELAY = Duration.ofMillis(100).toNanos();
+
     private static final long OVERDUE_RETRY_INTERVAL = Duration.ofMillis(500).toNanos();
 
     /** How long a speaker gets to respond after it was suspect. */
@@ -112,8 +115,9 @@ final class Session {
      * @param stalled as in {@link #requested}. This speaker's own delay does not count
      */
     boolean hasTimedOut(long now, long stalled) {
+        long ownDelay = stalled - stalledBefore;
         return unanswered >= MIN_ATTEMPTS
-                && now >= deadline + Math.clamp(stalled - stalledBefore, 0, MAX_EXTENSION)
+                && now >= deadline + (ownDelay > USUAL_DELAY ? Math.min(ownDelay, MAX_EXTENSION) : 0)
                 && !isSuspect
                 && knowledge != Knowledge.NONE;
     }
