@@ -122,6 +122,12 @@ public final class Plugin implements AutoCloseable {
                 directory.resolve("bin").resolve(tool), Commands.find(tool).orElseThrow());
     }
 
+    /** Writes the kuberc file in the plugin's home directory, and returns its path. */
+    Path writeKuberc(String text) throws IOException {
+        return Files.writeString(
+                Files.createDirectories(directory.resolve(".kube")).resolve("kuberc"), text);
+    }
+
     /** Runs the script with BusyBox's shell and tools. Skips the test if BusyBox is missing. */
     void useBusyBox() throws IOException {
         Optional<Path> busybox = Commands.find("busybox");

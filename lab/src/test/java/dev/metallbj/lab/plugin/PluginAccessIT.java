@@ -1,11 +1,13 @@
 package dev.metallbj.lab.plugin;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import com.sun.net.httpserver.HttpServer;
 import dev.metallbj.lab.apiserver.Binaries;
 import dev.metallbj.lab.apiserver.LocalApiServer;
 import dev.metallbj.lab.apiserver.SharedApiServer;
@@ -17,6 +19,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
@@ -26,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the plugin's error messages and completion, which need kubectl and an API server but no kubelet. */
+/** Tests the plugin's error messages, completion and kuberc handling, which need an API server but no kubelet. */
 @Tag("api")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PluginAccessIT {
@@ -89,6 +92,34 @@ class PluginAccessIT {
               containers:
               - {name: speaker, image: unused, env: [{name: HTTPS_PROXY, value: "http://user:hunter9@proxy.example"}]}
             """.replace("LONG_KEY", "a".repeat(63) + ".example/" + "b".repeat(63));
+
+    private static final String KUBERC_HEADER = """
+            apiVersion: kubectl.config.k8s.io/v1beta1
+            kind: Preference
+            """;
+
+    private static final String KUBERC_DEFAULTS = KUBERC_HEADER + """
+            aliases: [{name: get, command: version}]
+            defaults:
+            - command: get
+              options:
+              - {name: output, default: wide}
+              - {name: all-namespaces, default: "true"}
+              - {name: namespace, default: lb-two}
+              - {name: selector, default: team=other}
+              - {name: field-selector, default: metadata.name=other}
+            - {command: annotate, options: [{name: dry-run, default: client}]}
+            - {command: config view, options: [{name: context, default: other}]}
+            - {command: port-forward, options: [{name: pod-running-timeout, default: 0s}]}
+            """;
+
+    private static final String ANNOUNCEMENT = """
+            apiVersion: metallb.io/v1beta1
+            kind: ServiceL2Status
+            metadata:
+              name: web
+              labels: {metallb.io/service-namespace: shop, metallb.io/service-name: web}
+            """;
 
     @AutoClose
     private SharedApiServer shared;
@@ -197,6 +228,98 @@ class PluginAccessIT {
         plugin.run("report --as guest --file " + archive).expect(0, "resources/bgppeers.yaml: ", "logs: ", "forbidden");
         String list = Commands.run("tar", "-xOzf", archive.toString(), "--wildcards", "*/not-collected.txt");
         assertTrue(list.contains("resources/bgppeers.yaml: "), list);
+    }
+
+    @Test
+    void kubercDefaultsDoNotChangeTheOutput() throws IOException {
+        try (Plugin configured = Plugin.with(kubectl)) {
+            Path kuberc = configured.writeKuberc(KUBERC_DEFAULTS);
+            assertEquals(List.of("web"), configured.complete("why -n shop w"));
+            for (String command : List.of("why web --installation lb-plain", "pools --installation lb-two")) {
+                Plugin.Result expected = plugin.run(command);
+                Plugin.Result actual = configured.run(command);
+                assertEquals(expected.err(), actual.err());
+                assertEquals(withoutAges(expected.out()), withoutAges(actual.out()));
+            }
+            plugin.run("pools --installation lb-two --kuberc " + kuberc).expectError(1, "does not respond", "Pending");
+        }
+    }
+
+    private static String withoutAges(String tables) {
+        return tables.replaceAll("\\b(\\d+[ms])+\\b", "").replaceAll(" +", " ");
+    }
+
+    @Test
+    void kubercDefaultsDoNotAffectAMove() throws IOException {
+        shared.server().manifests().createNamespace("metallb-system");
+        shared.server().manifests().applyText(ANNOUNCEMENT, "metallb-system", Map.of());
+        kubectl.run(
+                "patch",
+                "servicel2status/web",
+                "--namespace=metallb-system",
+                "--subresource=status",
+                "--type=merge",
+                "--patch={\"status\": {\"node\": \"node-b\"}}");
+        HttpServer statusPage = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        statusPage.createContext("/move", exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write("0\nshop/web 192.0.2.1 node-a node-b\n".getBytes(UTF_8));
+            }
+        });
+        statusPage.start();
+        try (Plugin configured = Plugin.forwardingTo(statusPage.getAddress().getPort(), kubectl.kubeconfig())) {
+            configured.writeKuberc(KUBERC_DEFAULTS);
+            configured.run("move shop/web node-b").expect(0, "1 Service moved.");
+        } finally {
+            statusPage.stop(0);
+        }
+        String service = kubectl.run("get", "service/web", "--namespace=shop", "--output=yaml");
+        assertTrue(service.contains("metallb.io/home: node-b"), service);
+    }
+
+    /** The lab's kubectl does not enforce the policy, so a credential plugin records the kuberc that kubectl uses. */
+    @Test
+    void theCredentialPluginPolicyRemainsInKuberc(@TempDir Path directory) throws IOException {
+        Path recorded = directory.resolve("recorded");
+        Path login = Files.writeString(directory.resolve("login"), """
+                #!/bin/sh
+                file=$(tr '\\0' '\\n' </proc/$PPID/cmdline | sed -n 's/^--kuberc=//p')
+                [ "$KUBERC" = off ] || cat "${file:-$HOME/.kube/kuberc}" >"${0%/*}/recorded"
+                """);
+        Files.setPosixFilePermissions(login, PosixFilePermissions.fromString("rwx------"));
+        // kubectl would shorten a command in the kubeconfig's own directory to a name, and search the PATH for it.
+        Path kubeconfig = Files.copy(
+                kubectl.kubeconfig(),
+                Files.createDirectory(directory.resolve("kube")).resolve("config"));
+        Kubectl withLogin = new Kubectl(kubectl.executable(), kubeconfig);
+        withLogin.run(
+                "config",
+                "set-credentials",
+                "login",
+                "--exec-command=" + login,
+                "--exec-api-version=client.authentication.k8s.io/v1beta1");
+        try (Plugin configured = Plugin.with(withLogin)) {
+            configured.writeKuberc(KUBERC_DEFAULTS
+                    + "credentialPluginPolicy: Allowlist\ncredentialPluginAllowlist: [{name: " + login + "}]\n"
+                    + "---\n" + KUBERC_HEADER + "credentialPluginPolicy: AllowAll\n");
+            configured.run("pools --user login").expectError(1, "authentication failed");
+        }
+        JsonNode kuberc = new YAMLMapper().readTree(recorded.toFile());
+        assertEquals("Allowlist", kuberc.path("credentialPluginPolicy").asText());
+        assertEquals(
+                login.toString(), kuberc.at("/credentialPluginAllowlist/0/name").asText());
+    }
+
+    @Test
+    void kubectlDecidesAboutAnUnusableKuberc() throws IOException {
+        try (Plugin configured = Plugin.with(kubectl)) {
+            for (String text : List.of("defaults: [", KUBERC_HEADER.replace("v1beta1", "v99"))) {
+                configured.writeKuberc(text);
+                configured.run("pools --installation shop").expectError(1, "no controller Pod found");
+            }
+            configured.run("pools --kuberc /nonexistent").expectError(1, "kuberc", "/nonexistent");
+        }
     }
 
     @Test
