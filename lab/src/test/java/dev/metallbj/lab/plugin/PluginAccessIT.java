@@ -109,7 +109,7 @@ class PluginAccessIT {
               - {name: selector, default: team=other}
               - {name: field-selector, default: metadata.name=other}
             - {command: annotate, options: [{name: dry-run, default: client}]}
-            - {command: config view, options: [{name: context, default: other}]}
+            - {command: config view, options: [{name: output, default: json}, {name: namespace, default: other}]}
             - {command: port-forward, options: [{name: pod-running-timeout, default: 0s}]}
             """;
 
@@ -242,6 +242,29 @@ class PluginAccessIT {
                 assertEquals(withoutAges(expected.out()), withoutAges(actual.out()));
             }
             plugin.run("pools --installation lb-two --kuberc " + kuberc).expectError(1, "does not respond", "Pending");
+        }
+    }
+
+    @Test
+    void kubercDefaultsForTheConnectionAndCredentialsApply() throws IOException {
+        String beta = KUBERC_HEADER + "defaults: [{command: get, options: [%s]}]\n";
+        String alpha = KUBERC_HEADER.replace("v1beta1", "v1alpha1") + "overrides: [{command: get, flags: [%s]}]\n";
+        String wide = "{name: output, default: wide}, {name: no-headers, default: 'true'}, ";
+        try (Plugin configured = Plugin.with(kubectl)) {
+            for (String format : List.of(beta, alpha)) {
+                configured.writeKuberc(format.formatted(wide + "{name: as, default: '007'}"));
+                configured.run("pools").expectError(1, "permission denied", "User \"007\"");
+
+                String context = "a\"b\\n ü😀 $HOME {{.}} %s: #";
+                configured.writeKuberc(format.formatted(wide + "{name: context, default: '" + context + "'}"));
+                configured.run("pools").expectError(1, "unknown kubeconfig context", context);
+
+                configured.writeKuberc(format.formatted(wide + "{name: token, default: expired}"));
+                configured.run("pools").expectError(1, "authentication failed");
+
+                configured.writeKuberc(format.formatted(wide + "{name: field-selector, default: metadata.name=other}"));
+                configured.run("pools --installation lb-two").expectError(1, "does not respond", "Pending");
+            }
         }
     }
 
