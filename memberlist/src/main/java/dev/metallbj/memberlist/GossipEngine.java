@@ -50,6 +50,7 @@ final class GossipEngine {
     private final JoinTracker joinTracker = new JoinTracker();
     private final ViewConfirmation confirmation = new ViewConfirmation();
     private final ReceptionTracker receptionTracker = new ReceptionTracker();
+    private final IndirectAckCounter indirectAcks = new IndirectAckCounter();
     private final PublishedPeers roster;
     private final Predicate<String> isLive;
     private final ProblemReporter problems;
@@ -98,6 +99,12 @@ final class GossipEngine {
     /** See {@link MemberlistAgent#dueAt}. */
     long dueAt() {
         return dueAt;
+    }
+
+    /** See {@link MemberlistAgent#isUdpBlocked}. */
+    boolean isUdpBlocked(String node) {
+        Member member = view.peers().get(node);
+        return member != null && indirectAcks.isUdpBlocked(member.endpoint());
     }
 
     boolean awaitLeft(long millis) throws InterruptedException {
@@ -239,6 +246,7 @@ final class GossipEngine {
                             joinTracker,
                             confirmation,
                             receptionTracker,
+                            indirectAcks,
                             roster),
                     meta,
                     host);
@@ -379,6 +387,9 @@ final class GossipEngine {
         }
         seenRevision = current.state().revision();
         roster.update(current.state().members(), now);
+        if (forget) {
+            indirectAcks.retain(roster.peers().values());
+        }
         meter.members(roster.counts());
         return !PublishedPeers.areEquivalent(roster.peers(), view.peers());
     }

@@ -137,6 +137,14 @@ public final class MemberlistAgent implements AutoCloseable {
         return requests.isKernelCheckQueued(node);
     }
 
+    /**
+     * Returns whether a member has acked its last two probes only over TCP or through other members. UDP is then blocked
+     * in at least one direction, so a {@link #sendMessage message} gets no response.
+     */
+    public boolean isUdpBlocked(String node) {
+        return engine.isUdpBlocked(node);
+    }
+
     /** Sets the members from which this one would take over. They are probed more closely when they fall silent. */
     public void setWatchedMembers(Set<String> nodes) {
         requests.successions(nodes);

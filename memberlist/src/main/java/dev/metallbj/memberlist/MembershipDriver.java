@@ -59,6 +59,7 @@ final class MembershipDriver implements AutoCloseable {
     private final JoinTracker joinTracker;
     private final ViewConfirmation confirmation;
     private final ReceptionTracker receptionTracker;
+    private final IndirectAckCounter indirectAcks;
     private final PublishedPeers roster;
     private final RandomGenerator random;
     private final DatagramDecoder decoder;
@@ -86,6 +87,7 @@ final class MembershipDriver implements AutoCloseable {
             JoinTracker joinTracker,
             ViewConfirmation confirmation,
             ReceptionTracker receptionTracker,
+            IndirectAckCounter indirectAcks,
             PublishedPeers roster) {}
 
     /**
@@ -106,6 +108,7 @@ final class MembershipDriver implements AutoCloseable {
         this.joinTracker = context.joinTracker();
         this.confirmation = context.confirmation();
         this.receptionTracker = context.receptionTracker();
+        this.indirectAcks = context.indirectAcks();
         this.roster = context.roster();
         this.meta = meta;
         this.decoder = new DatagramDecoder(settings.encryption());
@@ -178,6 +181,7 @@ final class MembershipDriver implements AutoCloseable {
     private void dispatch(Input.Received input) {
         if (input.message() instanceof Message.Ack) {
             blockedPorts.recordUdpAck(input.from());
+            indirectAcks.recordUdpAck(input.from());
         }
         if (!(input.message() instanceof Message.News)) {
             step(input);
@@ -295,6 +299,10 @@ final class MembershipDriver implements AutoCloseable {
 
     private void handleAck(String node, long nanos, Output.Way way) {
         meter.probeAcked(nanos);
+        Member member = roster.peers().get(node);
+        if (member != null) {
+            indirectAcks.recordAck(member.endpoint(), way);
+        }
         Endpoint endpoint = joinTracker.peers().get(node);
         if (endpoint != null) {
             blockedPorts.recordAck(node, endpoint, way, clock.now());

@@ -109,6 +109,7 @@ class RefusedPingTest {
                         new JoinTracker(),
                         new ViewConfirmation(),
                         new ReceptionTracker(),
+                        new IndirectAckCounter(),
                         new PublishedPeers(settings.node(), clock)),
                 TestAgent.META,
                 new GossipLoop());

@@ -65,11 +65,7 @@ record AnnouncerComponents(
         };
         // Session ids count up from here, and stay below the first one of a speaker that starts later.
         HoldingSync sync = new HoldingSync(
-                node,
-                settings.newestRules() >= MemberMeta.FIRST_RULE_SET_WITH_HOLDINGS,
-                wallMillis << 16,
-                gossip::stalledNanos,
-                now);
+                node, settings.newestRules() >= MemberMeta.FIRST_RULE_SET_WITH_HOLDINGS, wallMillis << 16, gossip, now);
         Duration standIn = settings.sendsProbes() ? settings.standIn() : Duration.ZERO;
         PlanningContext context = new PlanningContext(
                 node,

@@ -8,7 +8,7 @@ import java.util.Set;
  * The announcer's interface to gossip. All methods except {@link #group} are called on the announcer's loop thread.
  * None blocks, and repeated calls are harmless.
  */
-public interface Gossip {
+public interface Gossip extends GossipHealth {
     /** Returns the latest snapshot with one volatile read, on any thread. The announcer is woken when it changes. */
     GroupSnapshot group();
 
@@ -30,22 +30,9 @@ public interface Gossip {
     /** Connects to a node's gossip port. {@link GossipInbox#kernelResponded} follows if the node is running. */
     void checkKernel(String node);
 
-    /** Returns whether a connection that {@link #checkKernel} has requested has not been opened yet. */
-    default boolean isKernelCheckQueued(String node) {
-        return false;
-    }
-
     /** Returns the key for proof frames, which is derived from the gossip key. It is public if there is no such key. */
     default byte[] proofKey() {
         return new byte[1];
-    }
-
-    /**
-     * Returns the total nanoseconds by which the gossip loop has been late, including a delay that is still going on.
-     * Direct messages are late by as much.
-     */
-    default long stalledNanos() {
-        return 0;
     }
 
     /** Sets the nodes from which this one would take over an IP. They are probed more closely when they fall silent. */

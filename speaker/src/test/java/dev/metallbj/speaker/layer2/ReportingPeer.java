@@ -3,6 +3,7 @@ package dev.metallbj.speaker.layer2;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.speaker.layer2.sync.HoldingSync;
+import dev.metallbj.speaker.membership.Gossip;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
@@ -31,7 +32,7 @@ final class ReportingPeer {
         List<MemberMeta.Interface> interfaces = List.of(new MemberMeta.Interface("eth0", FakeGossip.mac(number)));
         this.meta =
                 Optional.of(new MemberMeta(RuleNegotiation.NEWEST, RuleNegotiation.NEWEST, false, interfaces, false));
-        this.sync = new HoldingSync(name, true, number, () -> 0, bench.now);
+        this.sync = new HoldingSync(name, true, number, Gossip.OFF, bench.now);
         sync.follow(new GroupSnapshot(Phase.JOINED, 0, Map.of("node-1", new Peer(Status.ALIVE, meta, 0, 0)), 0, 0));
         bench.gossip.onSend = bench.gossip.onSend.andThen((to, message) -> {
             if (responds && to.equals(name) && message instanceof HoldingReport report) {

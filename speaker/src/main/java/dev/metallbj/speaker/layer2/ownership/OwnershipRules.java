@@ -109,7 +109,7 @@ final class OwnershipRules {
     /** A proven speaker with another view of the API is not a member, and only keeps what it has. */
     private boolean stillAnnounces(Owner owner) {
         String speaker = owner.speaker();
-        return situation.isMember(speaker) ? situation.knowledge(speaker) == Knowledge.PENDING : keepsByProof(owner);
+        return situation.isMember(speaker) ? situation.knowledge(speaker).isAwaited() : keepsByProof(owner);
     }
 
     /**
@@ -312,7 +312,8 @@ final class OwnershipRules {
 
     private Step decideAsOwner(Held held, Tenure tenure) {
         // A successor that gossip has just found again has probably taken over already.
-        boolean awaitsReport = held instanceof Releasing && situation.knowledge(first) == Knowledge.PENDING;
+        boolean awaitsReport =
+                held instanceof Releasing && situation.knowledge(first).isAwaited();
         boolean stays = first.equals(self) && situation.canServe()
                 || mayBePassedOver() && !awaitsReport && situation.keeps(self, tenure);
         return stays ? stay(held, Optional.empty(), tenure) : release(held, Optional.empty(), tenure, first);

@@ -65,8 +65,7 @@ public final class PlanningContext {
         this.interfaces = new InterfaceMonitor(
                 node, segments, (name, hosts) -> notices.accept(new Notice.PathChanged(name, hosts)));
         this.isolation = new IsolationCheck(node, sync, interfaces, proofs, gossip::stalledNanos);
-        this.standIns = new StandIns(
-                standIn, failoverTime, segments, cluster, gossip::stalledNanos, gossip::isKernelCheckQueued);
+        this.standIns = new StandIns(standIn, failoverTime, segments, cluster, gossip);
         this.notices = notices;
     }
 

@@ -86,10 +86,8 @@ final class NodeCheck {
     boolean conclude(long now) {
         boolean hasResponded = state == State.RESPONDING;
         awaitQueuedProbe(now);
-        if (!round.isOver(now) && (hasResponded || !isCutShort)) {
-            return false;
-        }
-        return moveTo(State.SILENT) && (expectsResponse || hasResponded);
+        boolean hasEnded = round.isOver(now) || isCutShort && !hasResponded;
+        return hasEnded && moveTo(State.SILENT) && (expectsResponse || hasResponded);
     }
 
     /** A probe counts only once it has been sent, so a late gossip thread makes the round longer. */

@@ -4,6 +4,8 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.probe.FrameBudget;
 import dev.metallbj.speaker.layer2.probe.ProbeRound;
+import dev.metallbj.speaker.membership.GossipHealth;
+import dev.metallbj.speaker.membership.StallTracker;
 import dev.metallbj.speaker.netlink.Link;
 import java.time.Duration;
 import java.util.Collection;
@@ -14,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
 /**
  * Runs the anti-spoofing check, which shows whether a segment's switches forward frames sent on behalf of another node.
@@ -31,6 +32,10 @@ final class SpoofChecker {
     private static final ProbeRound.Pace PERIODIC = new ProbeRound.Pace(8, 400);
 
     private static final long CHECK_INTERVAL = Duration.ofMinutes(10).toNanos();
+
+    /** Limits the repetitions of a check, because a speaker with a CPU limit may always be late. */
+    private static final long MAX_REPEAT_TIME = Duration.ofSeconds(2).toNanos();
+
     private static final long BLOCKED_CHECK_INTERVAL = Duration.ofMinutes(1).toNanos();
 
     /** The first retry is quick: a new speaker briefly has no witness, and may have to stand in soon. */
@@ -53,6 +58,7 @@ final class SpoofChecker {
         Result result = Result.UNKNOWN;
         List<SpoofCheckFrame> frames = List.of();
         ProbeRound round = PERIODIC.startAt(0);
+        long startedAt;
         long nextCheck = Long.MIN_VALUE;
         long backoff = INITIAL_BACKOFF;
 
@@ -73,12 +79,11 @@ final class SpoofChecker {
 
     private final Map<String, Segment> segments = new HashMap<>();
     private final Map<String, Boolean> results = new LinkedHashMap<>();
-    private final LongSupplier stalledNanos;
+    private final GossipHealth gossip;
     private boolean changed;
 
-    /** @param stalledNanos returns the total time by which the gossip thread has been late */
-    SpoofChecker(LongSupplier stalledNanos) {
-        this.stalledNanos = stalledNanos;
+    SpoofChecker(GossipHealth gossip) {
+        this.gossip = gossip;
     }
 
     /**
@@ -102,8 +107,8 @@ final class SpoofChecker {
                     .toList();
             changed |= isAwaited && segment.frames.isEmpty();
         }
-        open.forEach(link -> segments.computeIfAbsent(
-                link.name(), name -> new Segment(name, link.mac(), new StallTracker(stalledNanos))));
+        open.forEach(link ->
+                segments.computeIfAbsent(link.name(), name -> new Segment(name, link.mac(), new StallTracker(gossip))));
     }
 
     /** Returns the interfaces that have got a conclusive result since the last call, with that result. */
@@ -155,7 +160,8 @@ final class SpoofChecker {
                 .toList();
         segment.isUrgent = isUrgent;
         segment.round = (!isUrgent ? PERIODIC : segment.result == Result.OPEN ? URGENT_IF_OPEN : URGENT).startAt(now);
-        segment.stalls.start(now);
+        segment.startedAt = now;
+        segment.stalls.start();
         segment.nextCheck = now + CHECK_INTERVAL;
     }
 
@@ -203,7 +209,8 @@ final class SpoofChecker {
             if (segment.frames.isEmpty() || !segment.round.isOver(now)) {
                 continue;
             }
-            if (segment.isUrgent && segment.stalls.shouldRepeat(now)) {
+            // A late gossip thread may not have read the acknowledgement. A stall in an earlier round counts too.
+            if (segment.isUrgent && segment.stalls.delay() > 0 && now - segment.startedAt < MAX_REPEAT_TIME) {
                 segment.round = URGENT_IF_OPEN.startAt(now);
             } else {
                 end(segment, Result.CLOSED);

@@ -9,6 +9,7 @@ import dev.metallbj.speaker.layer2.probe.ProbeRequest;
 import dev.metallbj.speaker.layer2.probe.Segments;
 import dev.metallbj.speaker.layer2.probe.Target;
 import dev.metallbj.speaker.layer2.standin.SpoofChecker.Result;
+import dev.metallbj.speaker.membership.GossipHealth;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import dev.metallbj.speaker.membership.meta.SpoofCheckAck;
@@ -24,8 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -91,7 +90,7 @@ public final class StandIns {
     private final Duration failoverTime;
     private final Segments segments;
     private final KubeletView kubelets;
-    private final Predicate<String> isKernelCheckQueued;
+    private final GossipHealth gossip;
     private final SpoofChecker spoofChecker;
     private final Map<String, AbsentNode> absent = new HashMap<>();
     private final Map<String, List<Downtime>> downtimes = new HashMap<>();
@@ -101,18 +100,11 @@ public final class StandIns {
     /**
      * @param limit how long to stand in for a speaker; zero turns the feature off
      * @param failoverTime {@code --failover-time}
-     * @param stalledNanos returns the total time by which the gossip thread has been late
-     * @param isKernelCheckQueued tests whether that thread has yet to open a TCP connection to a node
      */
     public StandIns(
-            Duration limit,
-            Duration failoverTime,
-            Segments segments,
-            KubeletView kubelets,
-            LongSupplier stalledNanos,
-            Predicate<String> isKernelCheckQueued) {
-        this.isKernelCheckQueued = isKernelCheckQueued;
-        this.spoofChecker = new SpoofChecker(stalledNanos);
+            Duration limit, Duration failoverTime, Segments segments, KubeletView kubelets, GossipHealth gossip) {
+        this.gossip = gossip;
+        this.spoofChecker = new SpoofChecker(gossip);
         this.failoverTime = failoverTime;
         this.limit = limit.toNanos();
         this.segments = segments;
@@ -176,7 +168,7 @@ public final class StandIns {
     /** Returns the check of the node's kernel, and starts one if necessary. */
     private NodeCheck checkKernel(String name, AbsentNode node, long now) {
         NodeCheck check = node.kernel.orElseGet(
-                () -> NodeCheck.ofKernel(failoverTime, () -> isKernelCheckQueued.test(name), now));
+                () -> NodeCheck.ofKernel(failoverTime, () -> gossip.isKernelCheckQueued(name), now));
         node.kernel = Optional.of(check);
         return check;
     }

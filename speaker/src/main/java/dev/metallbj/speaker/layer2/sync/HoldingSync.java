@@ -2,6 +2,8 @@ package dev.metallbj.speaker.layer2.sync;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.ratelimit.TokenBucket;
+import dev.metallbj.speaker.layer2.sync.ResponseTimeout.PeerState;
+import dev.metallbj.speaker.membership.GossipHealth;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import dev.metallbj.speaker.membership.meta.Holding;
@@ -21,7 +23,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
 /**
  * Sends this speaker's holdings to the live speakers, and keeps a copy of theirs (behaviour 7.1).
@@ -41,7 +42,7 @@ public final class HoldingSync {
 
     private final String self;
     private final boolean enabled;
-    private final LongSupplier stalledNanos;
+    private final GossipHealth gossip;
     private final HoldingLog log = new HoldingLog();
     private final Map<String, Session> sessions = new TreeMap<>();
     private final Map<IpAddress, List<Holder>> holders = new HashMap<>();
@@ -49,6 +50,7 @@ public final class HoldingSync {
     private final Set<IpAddress> changedIps = new LinkedHashSet<>();
     private final Set<IpAddress> contested = new LinkedHashSet<>();
     private final Set<String> changedNodes = new HashSet<>();
+    private GroupSnapshot group = GroupSnapshot.OFF;
     private Set<String> watched = Set.of();
     private boolean isRefreshing;
     private int liveSpeakers;
@@ -58,10 +60,9 @@ public final class HoldingSync {
     /**
      * @param enabled false only for a speaker that emulates an older version in tests
      * @param firstSessionId must differ from the session ids of this node's earlier speakers
-     * @param stalledNanos returns the total time by which the gossip thread, which carries the reports, has been late
      */
-    public HoldingSync(String self, boolean enabled, long firstSessionId, LongSupplier stalledNanos, long now) {
-        this.stalledNanos = stalledNanos;
+    public HoldingSync(String self, boolean enabled, long firstSessionId, GossipHealth gossip, long now) {
+        this.gossip = gossip;
         this.self = self;
         this.enabled = enabled;
         this.lastSessionId = firstSessionId;
@@ -70,6 +71,7 @@ public final class HoldingSync {
 
     /** Starts a session with each live speaker that reports its holdings, and ends the other sessions. */
     public void follow(GroupSnapshot group) {
+        this.group = group;
         Set<String> reporting = new TreeSet<>(group.live());
         liveSpeakers = reporting.size();
         reporting.removeIf(node ->
@@ -81,11 +83,7 @@ public final class HoldingSync {
             }
         }
         for (String node : reporting) {
-            Session session = sessions.computeIfAbsent(node, _ -> new Session(node, ++lastSessionId));
-            session.isSuspect = group.status(node) == Status.SUSPECT;
-            session.isStarting = group.meta(node)
-                    .filter(meta -> meta.takeovers().isBusyStarting())
-                    .isPresent();
+            sessions.computeIfAbsent(node, _ -> new Session(node, ++lastSessionId, new ResponseTimeout(gossip)));
         }
     }
 
@@ -104,10 +102,9 @@ public final class HoldingSync {
         return session == null ? Knowledge.NONE : session.knowledge;
     }
 
-    /** Returns whether any speaker's report is on the way. An overdue one delays only the IPs that involve its speaker. */
+    /** Returns whether any speaker's report is on the way, and not overdue. */
     public boolean isPending() {
-        return sessions.values().stream()
-                .anyMatch(session -> session.knowledge == Knowledge.PENDING && !session.isOverdue);
+        return sessions.values().stream().anyMatch(session -> session.knowledge == Knowledge.PENDING);
     }
 
     /** Returns whether every live speaker has confirmed since the given time that its holdings are complete. */
@@ -186,8 +183,7 @@ public final class HoldingSync {
         session.changedAt =
                 session.heardAt == Session.LONG_AGO || report.page().end() > session.received ? now : session.changedAt;
         session.heardAt = now;
-        session.unanswered = 0;
-        session.isOverdue = false;
+        session.timeout.responded();
         session.isPolled = false;
         session.acknowledged = Math.clamp(report.acknowledged(), 0, log.end());
         HoldingReport.Page page = report.page();
@@ -289,22 +285,16 @@ public final class HoldingSync {
     }
 
     private void request(Session session, boolean isSettled, long now, BiConsumer<String, HoldingReport> out) {
-        long stalled = stalledNanos.getAsLong();
-        boolean hasTimedOut = session.hasTimedOut(now, stalled);
-        if (hasTimedOut && session.mayBeBusy(now)) {
-            // Without the session, the plain election would apply, and move the IPs that have failed over.
-            if (!session.isOverdue) {
-                changedNodes.add(session.node);
-            }
-            session.isOverdue = true;
-        } else if (hasTimedOut) {
+        PeerState peer = peerState(session.node);
+        Knowledge remaining = session.timeout.expire(session.knowledge, peer, now);
+        if (remaining == Knowledge.NONE && session.knowledge != Knowledge.NONE) {
             session.id = ++lastSessionId;
             session.rewind();
-            setKnowledge(session, Knowledge.NONE);
             discardHoldings(session.node);
         }
+        setKnowledge(session, remaining);
         // A speaker that has not responded may be busy, so it gets only one report.
-        int left = session.unanswered == 0 ? WINDOW : 1;
+        int left = session.timeout.isRunning() ? 1 : WINDOW;
         long position = session.acknowledged;
         while (left > 0) {
             HoldingReport.Page page = page(session, position);
@@ -312,7 +302,22 @@ public final class HoldingSync {
             position = page.to();
             out.accept(session.node, report(session, left == 0, isSettled, page));
         }
-        session.requested(now, stalled);
+        session.timeout.requested(peer, now);
+        session.requestedAt = now;
+    }
+
+    private PeerState peerState(String node) {
+        if (group.status(node) == Status.SUSPECT) {
+            return PeerState.SUSPECT;
+        }
+        if (gossip.isUdpBlocked(node)) {
+            return PeerState.UDP_BLOCKED;
+        }
+        return group.meta(node)
+                        .filter(meta -> meta.takeovers().isBusyStarting())
+                        .isPresent()
+                ? PeerState.STARTING
+                : PeerState.NORMAL;
     }
 
     private HoldingReport.Page page(Session session, long position) {

@@ -268,6 +268,11 @@ public final class MemberlistGossip implements Gossip, AutoCloseable {
     }
 
     @Override
+    public boolean isUdpBlocked(String node) {
+        return agent.isUdpBlocked(node);
+    }
+
+    @Override
     public byte[] proofKey() {
         return encryption.key().map(key -> key.derive("layer2 proof")).orElseGet(Gossip.super::proofKey);
     }

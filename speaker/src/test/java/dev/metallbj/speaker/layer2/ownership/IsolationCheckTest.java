@@ -10,6 +10,7 @@ import dev.metallbj.speaker.layer2.probe.ProofTracker;
 import dev.metallbj.speaker.layer2.probe.Segments;
 import dev.metallbj.speaker.layer2.sync.HoldingSync;
 import dev.metallbj.speaker.membership.FailoverTime;
+import dev.metallbj.speaker.membership.Gossip;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
@@ -31,8 +32,8 @@ final class IsolationCheckTest {
     private static final long SILENT_AT = 1_000 * MILLI;
     private static final long RESPONSE_AT = SILENT_AT + 275 * MILLI;
 
-    private final HoldingSync sync = new HoldingSync("self", true, 0, () -> 0, 0);
-    private final HoldingSync witness = new HoldingSync("witness", true, 0, () -> 0, 0);
+    private final HoldingSync sync = new HoldingSync("self", true, 0, Gossip.OFF, 0);
+    private final HoldingSync witness = new HoldingSync("witness", true, 0, Gossip.OFF, 0);
     private final Segments segments = new Segments("node-1", _ -> List.of());
     private long gossipStalled = 5_000 * MILLI;
     private final IsolationCheck check = new IsolationCheck(

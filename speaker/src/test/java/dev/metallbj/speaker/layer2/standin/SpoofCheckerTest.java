@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.probe.FrameBudget;
+import dev.metallbj.speaker.membership.Gossip;
+import dev.metallbj.speaker.membership.GossipHealth;
 import dev.metallbj.speaker.netlink.Link;
 import java.time.Duration;
 import java.util.HashSet;
@@ -27,7 +29,12 @@ class SpoofCheckerTest {
     @CsvSource({"0, 300", "200, 2100", "60000, 2100"})
     void anUrgentCheckLastsLongerWhileGossipIsLate(long stalledMillis, long closedAtMillis) {
         long stalledUntil = Duration.ofMillis(stalledMillis).toNanos();
-        SpoofChecker checker = new SpoofChecker(() -> Math.min(time, stalledUntil));
+        SpoofChecker checker = new SpoofChecker(new GossipHealth() {
+            @Override
+            public long stalledNanos() {
+                return Math.min(time, stalledUntil);
+            }
+        });
         checker.follow(
                 List.of(new Link(1, "eth0", OWN, 3, true, false, true, Optional.empty(), Set.of())), Set.of(THIRD));
         checker.startCheck("eth0", IP, LEAVING, List.of(THIRD), true, 0);
@@ -43,7 +50,7 @@ class SpoofCheckerTest {
 
     @Test
     void aPostponedCheckIsDueSoonAfterAnIpGetsAnOwner() {
-        SpoofChecker checker = new SpoofChecker(() -> 0);
+        SpoofChecker checker = new SpoofChecker(Gossip.OFF);
         List<Link> links = List.of(new Link(1, "eth0", OWN, 3, true, false, true, Optional.empty(), Set.of()));
         checker.follow(links, Set.of());
         for (int i = 0; i < 10; i++) {
@@ -59,7 +66,7 @@ class SpoofCheckerTest {
 
     @Test
     void urgentCheckDoesNotWaitForAPeriodicCheckWhoseWitnessLeaves() {
-        SpoofChecker checker = new SpoofChecker(() -> 0);
+        SpoofChecker checker = new SpoofChecker(Gossip.OFF);
         checker.follow(
                 List.of(new Link(1, "eth0", OWN, 3, true, false, true, Optional.empty(), Set.of())),
                 Set.of(LEAVING, THIRD));

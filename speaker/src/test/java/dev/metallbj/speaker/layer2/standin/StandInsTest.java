@@ -7,6 +7,7 @@ import dev.metallbj.speaker.layer2.FakeCluster;
 import dev.metallbj.speaker.layer2.probe.OpenInterfaces;
 import dev.metallbj.speaker.layer2.probe.Segments;
 import dev.metallbj.speaker.membership.FailoverTime;
+import dev.metallbj.speaker.membership.Gossip;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
@@ -28,7 +29,7 @@ final class StandInsTest {
 
     private final Segments segments = new Segments("node-1", _ -> List.of());
     private final StandIns standIns =
-            new StandIns(Duration.ofMinutes(2), FailoverTime.DEFAULT, segments, new FakeCluster(), () -> 0, _ -> false);
+            new StandIns(Duration.ofMinutes(2), FailoverTime.DEFAULT, segments, new FakeCluster(), Gossip.OFF);
 
     @Test
     void aSpeakerThatIsReplacedRightAfterASuspicionCanGetAStandIn() {

@@ -250,13 +250,27 @@ final class HoldingSyncTest {
         assertFalse(sync.isPending());
         assertEquals(Set.of("b"), sync.takeChangedNodes());
         group.run(Duration.ofSeconds(becomesReady ? 1 : 14));
-        assertEquals(Knowledge.PENDING, sync.knowledge("b"));
+        assertEquals(Knowledge.OVERDUE, sync.knowledge("b"));
 
         if (becomesReady) {
             group.setLive("a", List.of("b"));
         }
         group.run(Duration.ofMillis(1_500));
         assertEquals(Knowledge.NONE, sync.knowledge("b"));
+    }
+
+    @Test
+    void withUdpBlockedNeitherAStartNorALateGossipThreadExtendsTheTimeout() {
+        group.network = _ -> List.of();
+        group.isUdpBlocked = true;
+        a.follow(SyncGroup.snapshot(Map.of("b", SyncGroup.startingPeer())));
+        group.run(Duration.ofMillis(1_900));
+        assertEquals(Knowledge.PENDING, a.knowledge("b"));
+        group.stalledNanos = SECOND.toNanos();
+
+        group.run(Duration.ofMillis(200));
+
+        assertEquals(Knowledge.NONE, a.knowledge("b"));
     }
 
     @Test

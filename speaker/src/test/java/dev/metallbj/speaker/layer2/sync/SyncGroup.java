@@ -3,6 +3,7 @@ package dev.metallbj.speaker.layer2.sync;
 import static java.util.Objects.requireNonNull;
 
 import dev.metallbj.election.RuleNegotiation;
+import dev.metallbj.speaker.membership.GossipHealth;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
 import dev.metallbj.speaker.membership.meta.DirectMessage;
@@ -20,7 +21,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Connects the {@link HoldingSync} of several speakers through a network that the test controls, in virtual time. */
-final class SyncGroup {
+final class SyncGroup implements GossipHealth {
     static final Function<Message, List<Duration>> RELIABLE = _ -> List.of(Duration.ZERO);
 
     private static final long TICK = Duration.ofMillis(10).toNanos();
@@ -34,6 +35,7 @@ final class SyncGroup {
     boolean isEvaluated = true;
     boolean isSettled = true;
     long stalledNanos;
+    boolean isUdpBlocked;
     long now;
 
     private final List<String> nodes;
@@ -46,13 +48,23 @@ final class SyncGroup {
         this.nodes.forEach(this::restart);
     }
 
+    @Override
+    public long stalledNanos() {
+        return stalledNanos;
+    }
+
+    @Override
+    public boolean isUdpBlocked(String node) {
+        return isUdpBlocked;
+    }
+
     HoldingSync speaker(String node) {
         return requireNonNull(speakers.get(node));
     }
 
     /** Replaces a speaker so quickly that gossip does not notice. */
     void restart(String node) {
-        speakers.put(node, new HoldingSync(node, true, ++starts << 32, () -> stalledNanos, now));
+        speakers.put(node, new HoldingSync(node, true, ++starts << 32, this, now));
         setLive(node, nodes);
     }
 

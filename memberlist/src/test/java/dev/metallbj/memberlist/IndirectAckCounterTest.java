@@ -1,0 +1,44 @@
+package dev.metallbj.memberlist;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.memberlist.state.Endpoint;
+import dev.metallbj.memberlist.state.Output.Way;
+import java.net.InetAddress;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Checks when UDP to a member counts as blocked. */
+class IndirectAckCounterTest {
+    private static final Endpoint PEER = new Endpoint(InetAddress.ofLiteral("192.0.2.2"), 7946);
+
+    private final IndirectAckCounter counter = new IndirectAckCounter();
+
+    @Test
+    void udpIsBlockedFromTheSecondIndirectAckUntilADirectOne() {
+        counter.recordAck(PEER, Way.STREAM);
+        assertFalse(counter.isUdpBlocked(PEER));
+        counter.recordAck(PEER, Way.RELAYED);
+        assertTrue(counter.isUdpBlocked(PEER));
+        counter.recordAck(PEER, Way.DIRECT);
+        assertFalse(counter.isUdpBlocked(PEER));
+    }
+
+    @Test
+    void aThrottledMemberWhoseUdpAcksArriveLateIsNotBlocked() {
+        for (int probe = 0; probe < 5; probe++) {
+            counter.recordAck(PEER, Way.STREAM);
+            assertFalse(counter.isUdpBlocked(PEER));
+            counter.recordUdpAck(PEER);
+        }
+    }
+
+    @Test
+    void aFormerMemberIsForgotten() {
+        counter.recordAck(PEER, Way.STREAM);
+        counter.recordAck(PEER, Way.STREAM);
+        counter.retain(List.of());
+        assertFalse(counter.isUdpBlocked(PEER));
+    }
+}
