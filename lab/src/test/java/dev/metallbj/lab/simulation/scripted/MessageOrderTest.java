@@ -100,6 +100,21 @@ class MessageOrderTest {
         script.assertOutageAtMost(0);
     }
 
+    /** The suspicion makes n1 send a proof, which is still valid when it exits. Its last frames may be late, too. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 50, 100, 200})
+    void aProofFromBeforeTheExitEndsNoStandIn(int millisBeforeExit) {
+        script.during(1_000, "REPLACE n1");
+        script.run(500);
+        script.during(220, "GOSSIP_BLOCKED n1");
+        script.run(millisBeforeExit);
+        script.during(2_000, "REPLACE n1");
+        script.run(5_000);
+
+        script.assertNoMoves();
+        script.assertOutageAtMost(0);
+    }
+
     private Runnable delay(Channel channel, long millis, String from, List<String> receivers) {
         Node sender = script.cluster().node(from);
         List<Runnable> ends = receivers.stream()

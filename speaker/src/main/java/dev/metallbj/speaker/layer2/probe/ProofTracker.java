@@ -51,6 +51,9 @@ public final class ProofTracker {
     /** A frame responds to the requests of this period. */
     private static final long REQUEST_VALIDITY = Duration.ofMillis(600).toNanos();
 
+    /** A speaker's last frames may arrive this long after it has left. Its successor responds later than that. */
+    private static final long MAX_FRAME_DELAY = Duration.ofMillis(500).toNanos();
+
     private static final int MAX_MACS = 1_024;
 
     /** A frame to broadcast on an interface. */
@@ -167,6 +170,12 @@ public final class ProofTracker {
             }
         });
         lost.keySet().retainAll(missing);
+        // A proof ends with the speaker that gave it. It would otherwise end the stand-in for that speaker.
+        overheard
+                .entrySet()
+                .removeIf(entry ->
+                        group.isExiting(entry.getKey()) || isFromBeforeExit(entry.getKey(), entry.getValue().heardAt));
+        lost.entrySet().removeIf(entry -> isFromBeforeExit(entry.getKey(), entry.getValue().heardAt));
         boolean isOutdated = missing.stream().anyMatch(node -> group.meta(node).isPresent());
         channels.forEach((name, channel) -> {
             // They would leave IPs to this node for which it no longer ranks itself first.
@@ -193,6 +202,12 @@ public final class ProofTracker {
         }
     }
 
+    /** Returns whether a frame that arrived at this time came from a speaker that has left. */
+    private boolean isFromBeforeExit(String node, long arrivedAt) {
+        GroupSnapshot.Peer peer = segments.group().peers().get(node);
+        return peer != null && peer.status() == Status.LEFT && arrivedAt < peer.since() + MAX_FRAME_DELAY;
+    }
+
     /** Forgets the interfaces that have been deleted. */
     public void retainInterfaces(Links existing) {
         gossiped.keySet().removeIf(name -> existing.byName(name).isEmpty());
@@ -217,7 +232,7 @@ public final class ProofTracker {
         Optional<String> sender = Stream.concat(lost.keySet().stream(), segments.group().peers().keySet().stream())
                 .filter(node -> frame.signed().isFrom(node, key))
                 .findFirst();
-        if (channel == null || sender.isEmpty()) {
+        if (channel == null || sender.isEmpty() || isFromBeforeExit(sender.get(), now)) {
             return;
         }
         boolean isLost = lost.containsKey(sender.get());
