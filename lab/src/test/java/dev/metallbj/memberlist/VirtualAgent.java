@@ -1,6 +1,7 @@
 package dev.metallbj.memberlist;
 
 import dev.metallbj.memberlist.VirtualNetwork.Channel;
+import dev.metallbj.memberlist.VirtualNetwork.Protocol;
 import dev.metallbj.memberlist.state.Endpoint;
 import dev.metallbj.memberlist.wire.DatagramEncoder;
 import java.util.ArrayDeque;
@@ -158,6 +159,7 @@ public final class VirtualAgent {
                             TreeMap::new,
                             Collectors.toList()));
             network.send(
+                    Protocol.UDP,
                     local.address(),
                     to.address(),
                     () -> byDelay.forEach((delay, some) -> deliver(to, encoder.encode(some, crc, nonce), delay)));

@@ -15,6 +15,12 @@ public interface VirtualNetwork {
         MESSAGES
     }
 
+    /** The transport protocol of a packet, by which a firewall can select it. */
+    enum Protocol {
+        UDP,
+        TCP
+    }
+
     /** Returns the virtual monotonic time in nanoseconds. */
     long nanoTime();
 
@@ -22,7 +28,7 @@ public interface VirtualNetwork {
     void after(long delay, Runnable action);
 
     /** Sends one packet and returns whether it will arrive. If so, {@code arrival} runs at that time. */
-    boolean send(InetAddress from, InetAddress to, Runnable arrival);
+    boolean send(Protocol protocol, InetAddress from, InetAddress to, Runnable arrival);
 
     /** Returns the nanoseconds by which the channel's messages arrive later than the packet that they were sent in. */
     long delay(Channel channel, InetAddress from, InetAddress to);

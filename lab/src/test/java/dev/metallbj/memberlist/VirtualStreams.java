@@ -1,5 +1,6 @@
 package dev.metallbj.memberlist;
 
+import dev.metallbj.memberlist.VirtualNetwork.Protocol;
 import dev.metallbj.memberlist.state.Endpoint;
 import dev.metallbj.memberlist.wire.Message;
 import java.net.InetAddress;
@@ -93,7 +94,7 @@ final class VirtualStreams extends StreamTable<Stream> {
     private void transmit(Stream stream, boolean toServer, long timeout, Runnable arrival) {
         InetAddress client = local.address();
         InetAddress server = stream.peer.address();
-        if (!network.send(toServer ? client : server, toServer ? server : client, arrival)) {
+        if (!network.send(Protocol.TCP, toServer ? client : server, toServer ? server : client, arrival)) {
             network.after(timeout, () -> {
                 if (streams.contains(stream) && serverAt(local).equals(Optional.of(this))) {
                     transmit(stream, toServer, 2 * timeout, arrival);

@@ -67,8 +67,13 @@ final class Catalog {
             .faults();
 
     /** These faults leave nodes with different views of which nodes are reachable. All others are clean. */
-    private static final Set<FaultKind> PARTIAL =
-            Set.of(FaultKind.DEAF, FaultKind.MUTE, FaultKind.PAIR_BLOCKED, FaultKind.PARTITION);
+    private static final Set<FaultKind> PARTIAL = Set.of(
+            FaultKind.DEAF,
+            FaultKind.MUTE,
+            FaultKind.PAIR_BLOCKED,
+            FaultKind.PARTITION,
+            FaultKind.UDP_DEAF,
+            FaultKind.UDP_MUTE);
 
     private static final Set<FaultKind> STOP_AGENTS = Set.of(FaultKind.KILL_ALL, FaultKind.AGENTS_DOWN);
 

@@ -153,7 +153,7 @@ public final class Layer2Simulation {
         List<FaultKind> kinds = new ArrayList<>(
                 property("faults").isPresent()
                         ? list("faults").stream().map(FaultKind::valueOf).toList()
-                        : List.of(FaultKind.values()));
+                        : RandomPlan.DEFAULT_KINDS);
         list("without").forEach(name -> kinds.remove(FaultKind.valueOf(name)));
         return kinds;
     }

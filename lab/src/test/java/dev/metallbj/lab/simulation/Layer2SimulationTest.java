@@ -24,7 +24,6 @@ class Layer2SimulationTest {
 
     private static final int RANDOM_SEEDS = 50;
     private static final int ROLLOUT_SEEDS = 30;
-    private static final List<FaultKind> ALL_KINDS = List.of(FaultKind.values());
 
     @ParameterizedTest
     @EnumSource(Scenario.class)
@@ -65,7 +64,7 @@ class Layer2SimulationTest {
     void randomHistoriesSettleWithoutErrorsOrLongOutages() {
         Summary summary = new Summary();
         for (long seed = 1; seed <= RANDOM_SEEDS; seed++) {
-            summary.add(History.runRandom(RandomPlan.of(seed, ALL_KINDS)));
+            summary.add(History.runRandom(RandomPlan.of(seed, RandomPlan.DEFAULT_KINDS)));
         }
         assertEquals(List.of(), summary.failures(), summary::report);
     }
@@ -86,7 +85,7 @@ class Layer2SimulationTest {
     @Test
     void everyPlanCanBeReadFromItsText() {
         for (long seed = 1; seed <= 2_000; seed++) {
-            Plan plan = RandomPlan.of(seed, ALL_KINDS);
+            Plan plan = RandomPlan.of(seed, List.of(FaultKind.values()));
             assertEquals(plan, Plan.parse(plan.toString()));
         }
     }
@@ -94,7 +93,7 @@ class Layer2SimulationTest {
     @Test
     void aPlanReplaysExactly() {
         for (long seed = 1; seed <= 3; seed++) {
-            Plan plan = RandomPlan.of(seed, ALL_KINDS);
+            Plan plan = RandomPlan.of(seed, RandomPlan.DEFAULT_KINDS);
             assertEquals(
                     History.runRandom(plan).timeline().lines(),
                     History.runRandom(Plan.parse(plan.toString())).timeline().lines());

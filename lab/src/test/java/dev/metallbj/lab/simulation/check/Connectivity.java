@@ -132,7 +132,9 @@ final class Connectivity {
     }
 
     private static boolean canGossipDirectly(Node one, Node other) {
-        return one.managementPort().segment().connects(one.managementPort(), other.managementPort(), Traffic.GOSSIP);
+        return one.managementPort()
+                .segment()
+                .connects(one.managementPort(), other.managementPort(), Traffic.GOSSIP_TCP);
     }
 
     /** Whether the gateway or another node would reply to this node on the clients' segment. */

@@ -35,12 +35,13 @@ final class GossipNetwork implements VirtualNetwork {
     }
 
     @Override
-    public boolean send(InetAddress from, InetAddress to, Runnable arrival) {
+    public boolean send(Protocol protocol, InetAddress from, InetAddress to, Runnable arrival) {
         Node sender = node(from);
         Port source = sender.managementPort();
         Port destination = node(to).managementPort();
         sender.kernel().resolve(source, destination);
-        return source.segment().send(source, destination, Traffic.GOSSIP, arrival);
+        Traffic traffic = protocol == Protocol.UDP ? Traffic.GOSSIP_UDP : Traffic.GOSSIP_TCP;
+        return source.segment().send(source, destination, traffic, arrival);
     }
 
     @Override

@@ -101,7 +101,10 @@ public record Fault(long start, long end, FaultKind kind, int node, Network netw
     }
 
     public boolean impairsGossip() {
-        return kind == FaultKind.GOSSIP_BLOCKED || kind == FaultKind.FIREWALL || impairs(Network.ETH0);
+        return kind == FaultKind.GOSSIP_BLOCKED
+                || kind == FaultKind.FIREWALL
+                || kind.blocksOnlyUdp()
+                || impairs(Network.ETH0);
     }
 
     /** The text without the period. */

@@ -118,8 +118,12 @@ public final class FaultInjector {
                 yield segment.impair(Impairment.dropAll((from, to) -> from.equals(port) && to.equals(other)));
             }
             case SLOW -> segment.impair(new Impairment(through(port), Impairment.ALL_TRAFFIC, 0, time));
-            case GOSSIP_BLOCKED -> block(node.managementPort(), Set.of(Traffic.GOSSIP));
-            case FIREWALL -> block(node.managementPort(), Set.of(Traffic.GOSSIP, Traffic.API, Traffic.POD));
+            case GOSSIP_BLOCKED -> block(node.managementPort(), Set.of(Traffic.GOSSIP_UDP, Traffic.GOSSIP_TCP));
+            case UDP_BLOCKED -> blockUdp(fault, FaultInjector::through);
+            case UDP_DEAF -> blockUdp(fault, blocked -> (_, to) -> to.equals(blocked));
+            case UDP_MUTE -> blockUdp(fault, blocked -> (from, _) -> from.equals(blocked));
+            case FIREWALL ->
+                block(node.managementPort(), Set.of(Traffic.GOSSIP_UDP, Traffic.GOSSIP_TCP, Traffic.API, Traffic.POD));
             case API_BLOCKED -> block(node.managementPort(), Set.of(Traffic.API));
             case API_LAG -> node.delayWatches(time);
             case LATE_WRITES -> node.delayWrites(time);
@@ -185,6 +189,13 @@ public final class FaultInjector {
 
     private static Runnable block(Port port, Set<Traffic> traffic) {
         return port.segment().impair(new Impairment(through(port), traffic, 1, 0));
+    }
+
+    private Runnable blockUdp(Fault fault, Function<Port, BiPredicate<Port, Port>> path) {
+        return each(nodes(fault), node -> {
+            Port port = node.managementPort();
+            return port.segment().impair(new Impairment(path.apply(port), Set.of(Traffic.GOSSIP_UDP), 1, 0));
+        });
     }
 
     private static Runnable isolate(Node node) {

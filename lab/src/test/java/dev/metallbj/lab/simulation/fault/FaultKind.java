@@ -36,6 +36,12 @@ public enum FaultKind {
     SLOW(Target.PORT),
     /** A firewall blocks the node's gossip port. */
     GOSSIP_BLOCKED(Target.NODE),
+    /** A firewall blocks UDP on the gossip port of the node, or of all nodes, but passes TCP. */
+    UDP_BLOCKED(Target.NODE),
+    /** The same for incoming packets only. */
+    UDP_DEAF(Target.NODE),
+    /** The same for outgoing packets only. */
+    UDP_MUTE(Target.NODE),
     /** A firewall drops all IP packets between the node and the rest of the cluster, but passes ARP and the clients. */
     FIREWALL(Target.NODE),
     /** The node cannot reach the API server, so its view freezes. */
@@ -122,6 +128,11 @@ public enum FaultKind {
     /** Whether this changes only the order in which broadcasts and direct messages arrive. */
     public boolean reordersGossip() {
         return this == LATE_BROADCASTS || this == LATE_MESSAGES;
+    }
+
+    /** Whether this blocks the UDP packets of gossip, but nothing else. */
+    public boolean blocksOnlyUdp() {
+        return this == UDP_BLOCKED || this == UDP_DEAF || this == UDP_MUTE;
     }
 
     /** Whether this changes an object that the election reads. */

@@ -23,9 +23,14 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /** Derives a layout, a network and up to five overlapping faults from a seed. */
 public final class RandomPlan {
+    /** The kinds that the seeds draw from. A longer list would change the plan of every seed, and with it the totals. */
+    public static final List<FaultKind> DEFAULT_KINDS =
+            Stream.of(FaultKind.values()).filter(kind -> !kind.blocksOnlyUdp()).toList();
+
     /** Every seed that is a multiple of this number has 100 nodes. */
     private static final int LARGE_CLUSTER_PERIOD = 500;
 

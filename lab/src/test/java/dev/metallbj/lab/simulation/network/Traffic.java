@@ -6,6 +6,7 @@ public enum Traffic {
     CLIENT,
     /** Connections that a node forwards to a Pod on another node. */
     POD,
-    GOSSIP,
+    GOSSIP_UDP,
+    GOSSIP_TCP,
     API
 }
