@@ -11,7 +11,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,7 +58,7 @@ final class NodeLeaseReader {
         endedAt.remove(node);
     }
 
-    /** Blocks until the request has ended, which the client's timeout ensures. */
+    /** Blocks until the request has ended, or has timed out. The client's timeout covers only the response's headers. */
     private void send(String node) {
         try {
             HttpRequest request = client.getHttpClient()
@@ -64,10 +66,13 @@ final class NodeLeaseReader {
                     .uri(URLUtils.join(client.getMasterUrl().toString(), LEASES, node))
                     .timeout(REQUEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .build();
-            Optional<NodeLease.Renewal> renewal = renewal(
-                    client.getHttpClient().sendAsync(request, String.class).join());
+            Optional<NodeLease.Renewal> renewal = renewal(client.getHttpClient()
+                    .sendAsync(request, String.class)
+                    .get(REQUEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
             leases.put(node, new NodeLease(System.nanoTime(), renewal));
-        } catch (RuntimeException e) {
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException | RuntimeException e) {
             LOG.atDebug().setCause(e).addKeyValue("for", node).log("cannot read the node's Lease");
         } finally {
             endedAt.put(node, System.nanoTime());
