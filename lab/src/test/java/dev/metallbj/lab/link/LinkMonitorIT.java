@@ -312,6 +312,26 @@ class LinkMonitorIT {
     }
 
     @Test
+    void carrierWatchFollowsAnAddressThatMovesToAnotherInterface() {
+        IpAddress address = IpAddress.parse("192.0.2.251");
+        CarrierPoller watch = new CarrierPoller(monitor::links, address);
+        inside.ipBatch(List.of("link add before type veth peer name after", "link set before up", "link set after up"));
+        try {
+            for (String name : List.of("before", "after")) {
+                inside.ip("addr", "add", address + "/32", "dev", name);
+                changes.await(
+                        "the address is on " + name,
+                        System.nanoTime(),
+                        () -> name.equals(monitor.links().local().get(address)));
+                assertEquals(name, inside.call(watch::get).orElseThrow().interfaceName());
+                inside.ip("addr", "del", address + "/32", "dev", name);
+            }
+        } finally {
+            inside.ip("link", "del", "before");
+        }
+    }
+
+    @Test
     void readsTheNeighborTableOfBothFamilies() {
         MacAddress mac = MacAddress.parse("02:00:5e:10:00:55");
         inside.ip("neigh", "replace", "198.51.100.55", "lladdr", mac.toString(), "dev", "eth0");

@@ -48,8 +48,10 @@ public final class CarrierPoller implements Supplier<Optional<Carrier>> {
      */
     @Override
     public Optional<Carrier> get() {
-        if (name.isEmpty()) {
-            name = Optional.ofNullable(links.get().local().get(address));
+        // The address can move, as when its interface joins a bridge or a bond. An interface that is down may lose it.
+        String current = links.get().local().get(address);
+        if (current != null) {
+            name = Optional.of(current);
         }
         if (name.isEmpty()) {
             last = Optional.empty();
