@@ -149,7 +149,7 @@ final class CheckContext {
             affected++;
             textsDiffer |= !cause.text().equals(example.text());
             blocked += isReason ? 1 : 0;
-            // A split may explain only some of the Services, and the others must not hide it.
+            // Keep the remark about a split if any Service in the group has it.
             if (SplitCheck.hasRemark(cause) && !SplitCheck.hasRemark(example)) {
                 example = cause;
             }
