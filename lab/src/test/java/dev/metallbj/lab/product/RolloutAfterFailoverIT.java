@@ -72,8 +72,7 @@ class RolloutAfterFailoverIT {
             assertTrue(failedOver > 0);
 
             for (Path build : List.of(ProjectFiles.dist(), ProjectFiles.dist(), release)) {
-                // The home node is first, so that each release hands over to the other. Two speakers of 0.8.1 can
-                // move an IP between themselves.
+                // The home node is first, so that each release hands over to the other.
                 for (LabNode node : product.lab().nodes()) {
                     replaceSpeaker(product, node, build);
                     counter.update();
