@@ -3,7 +3,7 @@
 # exits when one of these daemons exits.
 #
 # Environment:
-#   NODE_NAME, NODE_IP      the node's name and address
+#   NODE_NAME, NODE_IP      the node's name and address; without an address, a cloud controller must write the Node's
 #   NODE_FOLDER             the directory for data and logs; the lab adds the kubeconfigs once the API server is up
 #   NODE_IMAGES             space-separated image archives
 #   REGISTRY                the host and port of an optional registry without TLS
@@ -196,9 +196,11 @@ done
 import_images || { echo "images could not be imported:"; tail -n 5 images.log; } &
 keep_pod_logs &
 await_file kubelet.kubeconfig
+address_flag=--cloud-provider=external
+[ -z "$NODE_IP" ] || address_flag=--node-ip=$NODE_IP
 # The kubelet starts again after SIGKILL, which a test sends to restart it.
 while
-  "$KUBERNETES_PROGRAMS/kubelet" --config=kubelet.yaml --kubeconfig=kubelet.kubeconfig --hostname-override="$NODE_NAME" --node-ip="$NODE_IP" \
+  "$KUBERNETES_PROGRAMS/kubelet" --config=kubelet.yaml --kubeconfig=kubelet.kubeconfig --hostname-override="$NODE_NAME" "$address_flag" \
     --root-dir="$NODE_FOLDER/kubelet" --cert-dir="$NODE_FOLDER/pki" >>kubelet.log 2>&1
   [ $? = 137 ]
 do :; done &

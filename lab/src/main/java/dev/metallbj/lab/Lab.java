@@ -384,7 +384,7 @@ public final class Lab implements AutoCloseable {
     public ComponentProcess startSpeaker(
             Path build, LabNode node, List<String> flags, Map<String, String> environment, Optional<Cgroup> limits) {
         node.deleteSpeakerPod(namespace);
-        node.addSpeakerPod(namespace);
+        node.addSpeakerPod(namespace, environment.keySet());
         Map<String, String> all = componentEnvironment(user(ComponentProcess.Kind.SPEAKER), node.speakerPod());
         all.put("METALLB_NODE_NAME", node.name());
         // Otherwise, the placement of IPs would depend on the uptime of this machine.

@@ -6,6 +6,7 @@ import dev.metallbj.runtime.access.ClusterAccess;
 import dev.metallbj.runtime.cli.Arguments;
 import dev.metallbj.runtime.cli.CommandLine;
 import dev.metallbj.runtime.cli.CommonFlags;
+import dev.metallbj.runtime.cli.Flag;
 import dev.metallbj.runtime.cli.StartupException;
 import dev.metallbj.runtime.cli.UsageException;
 import dev.metallbj.runtime.http.Health;
@@ -22,7 +23,9 @@ import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.runtime.thread.WorkThreads;
 import dev.metallbj.speaker.SpeakerFlags.OnConflict;
 import dev.metallbj.speaker.bgp.BgpAnnouncer;
+import dev.metallbj.speaker.cluster.AddressChangeDetector;
 import dev.metallbj.speaker.cluster.ClusterCaches;
+import dev.metallbj.speaker.cluster.NodeAddressReader;
 import dev.metallbj.speaker.cluster.PodMembers;
 import dev.metallbj.speaker.datapath.DataPathCheck;
 import dev.metallbj.speaker.datapath.ProcReader;
@@ -112,7 +115,9 @@ public final class Speaker {
     private final LinkMonitor links;
     private final AnnounceMetrics announced;
     private final AnnouncerLoop loop;
+    private final Optional<AddressChangeDetector> addressChanges;
     private volatile boolean isClosing;
+    private volatile boolean isRestarting;
 
     /** Creates the parts and opens the health port. */
     private Speaker(Arguments flags, String node, String namespace) throws UsageException, StartupException {
@@ -155,11 +160,12 @@ public final class Speaker {
         gossip = agent.<Gossip>map(Function.identity()).orElse(Gossip.OFF);
 
         links = new LinkMonitor(ExcludeFile.read(ExcludeFile.DEFAULT_PATH, LOG::warn), this::linksChanged);
+        addressChanges = gossipAddress.map(this::newAddressChangeDetector);
         announced = new AnnounceMetrics(metrics, node);
         loop = new AnnouncerLoop(newAnnouncer(), inbox, health.loop("announcer"), ready);
     }
 
-    /** Exits with 0 after SIGTERM, 1 if the speaker cannot start, and 2 if the command line is invalid. */
+    /** Exits with 0 after SIGTERM, 1 if the speaker cannot start or needs a restart, and 2 if the command line is invalid. */
     public static void main(String[] args) {
         System.exit(SpeakerFlags.commandLine().run(args, System.getenv(), System.out, System.err, Speaker::run));
     }
@@ -172,7 +178,7 @@ public final class Speaker {
         Speaker speaker = new Speaker(flags, node, namespace);
         DataPathCheck dataPath = speaker.newDataPathCheck();
         speaker.start();
-        onTermination(speaker::close);
+        speaker.closeOnTermination();
         try {
             speaker.loop.awaitReady();
             // The first election does not need the node checks, so they do not compete with it for CPU time.
@@ -197,6 +203,7 @@ public final class Speaker {
         inbox.wake();
         bgp.linksChanged();
         routes.follow(links.links());
+        addressChanges.ifPresent(AddressChangeDetector::linksChanged);
     }
 
     private void routesChanged() {
@@ -267,6 +274,33 @@ public final class Speaker {
                 new OwnershipMetrics(metrics),
                 published,
                 System.nanoTime());
+    }
+
+    private AddressChangeDetector newAddressChangeDetector(IpAddress address) {
+        Flag<?> flag = SpeakerFlags.gossipAddressFlag(flags);
+        return new AddressChangeDetector(
+                address,
+                new AddressChangeDetector.Sources(
+                        ip -> links.links().local().containsKey(ip),
+                        () -> cluster.ownContainers().stream()
+                                .anyMatch(container -> container.readsFromStatus(flag.name(), flag.environment())),
+                        () -> cluster.speakerPods().stream()
+                                .anyMatch(pod -> !pod.node().equals(node)),
+                        () -> NodeAddressReader.read(client, node)),
+                WorkThreads.scheduledOnDemand("node-address"),
+                current -> restart(address, current));
+    }
+
+    /** Stops in order. The kubelet then starts the container with the new address, and lists that for the peers. */
+    private void restart(IpAddress previous, IpAddress current) {
+        LOG.atWarn()
+                .addKeyValue("event", LogEvent.GOSSIP_ADDRESS_CHANGED)
+                .addKeyValue("from", previous.toString())
+                .addKeyValue("to", current.toString())
+                .log("the node's address has changed from " + previous + " to " + current
+                        + "; exiting, so that the kubelet restarts the speaker with the new address");
+        isRestarting = true;
+        System.exit(CommandLine.FAILED);
     }
 
     private DataPathCheck newDataPathCheck() {
@@ -369,12 +403,12 @@ public final class Speaker {
     }
 
     /** Makes a clean shutdown exit with 0. The JVM would otherwise exit with 143 after SIGTERM. */
-    private static void onTermination(Runnable stop) {
+    private void closeOnTermination() {
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(
                         () -> {
-                            stop.run();
-                            Runtime.getRuntime().halt(CommandLine.OK);
+                            close();
+                            Runtime.getRuntime().halt(isRestarting ? CommandLine.FAILED : CommandLine.OK);
                         },
                         "stop"));
     }
@@ -382,8 +416,8 @@ public final class Speaker {
     /** Hands over the IPs and routes, and leaves the group. */
     private void close() {
         isClosing = true;
-        boolean isReplaced =
-                (usesStandIns() || bgp.isRunning()) && cluster.awaitReplacement(REPLACEMENT_TIMEOUT_MILLIS);
+        boolean isReplaced = isRestarting
+                || (usesStandIns() || bgp.isRunning()) && cluster.awaitReplacement(REPLACEMENT_TIMEOUT_MILLIS);
         bgp.leave(isReplaced);
         try {
             boolean done = loop.stop(usesStandIns() && isReplaced, HANDOVER_TIMEOUT_MILLIS, STOP_TIMEOUT_MILLIS);

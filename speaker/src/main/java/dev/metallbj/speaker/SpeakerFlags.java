@@ -234,6 +234,13 @@ final class SpeakerFlags {
         return advertised;
     }
 
+    /** Returns the flag from which {@link #gossipAddress} takes its result. */
+    static Flag<?> gossipAddressFlag(Arguments flags) {
+        return flags.get(ML_BIND_ADDRESS).filter(SpeakerFlags::isWildcard).isPresent()
+                ? ML_ADVERTISE_ADDRESS
+                : ML_BIND_ADDRESS;
+    }
+
     private static boolean isWildcard(IpAddress address) {
         return InetAddress.ofLiteral(address.toString()).isAnyLocalAddress();
     }

@@ -188,6 +188,11 @@ public final class ClusterNode {
         machine.kill();
     }
 
+    /** Leaves the Node's addresses to a cloud controller from the next boot on, as k3s and RKE2 do. */
+    public void useExternalCloudProvider() {
+        environment.put("NODE_IP", "");
+    }
+
     /** Boots the node again with the data on its disk. */
     public void powerOn() {
         host.plugIn();

@@ -84,6 +84,14 @@ public final class Host {
         ports.forEach(SegmentPort::plugIn);
     }
 
+    /** Replaces an IPv4 address of the first port, as a new DHCP lease does. {@link #addresses} does not change. */
+    public void changeAddress(String from, String to) {
+        // Otherwise, deleting a subnet's first address also deletes the second.
+        namespace.sysctl("ipv4/conf/all/promote_secondaries", "1");
+        String suffix = "/24 dev " + port().interfaceName();
+        namespace.ipBatch(List.of("addr add " + to + suffix, "addr del " + from + suffix));
+    }
+
     /**
      * Turns the host into a proxy ARP router. It replies immediately, with its own MAC, to requests for any IP in the
      * prefix, and discards the traffic.

@@ -5,6 +5,7 @@ import dev.metallbj.lab.network.AddressPlan;
 import dev.metallbj.lab.network.Host;
 import dev.metallbj.lab.process.Child;
 import dev.metallbj.lab.run.Await;
+import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.NodeConditionBuilder;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
@@ -36,6 +38,7 @@ public final class LabNode {
     private static final Duration CRASH_REPORT_DELAY = Duration.ofSeconds(1);
 
     private static final String LEASE_NAMESPACE = "kube-node-lease";
+    private static final String GOSSIP_ADDRESS_VARIABLE = "METALLB_ML_BIND_ADDR";
 
     private final String name;
     private final AddressPlan.Addresses addresses;
@@ -98,6 +101,14 @@ public final class LabNode {
         setCondition("Ready", "True");
     }
 
+    /** Makes this the Node's only address, as a cloud controller would. */
+    public void setInternalIp(String ip) {
+        editStatus(node -> node.editOrNewStatus()
+                .withAddresses()
+                .addNewAddress(ip, "InternalIP")
+                .endStatus());
+    }
+
     /** Sets a label. */
     public void label(String key, String value) {
         edit(node -> node.editMetadata().addToLabels(key, value).endMetadata());
@@ -141,6 +152,18 @@ public final class LabNode {
 
     /** Creates a running speaker Pod object, as the DaemonSet controller and the kubelet would. */
     public void addSpeakerPod(String namespace) {
+        addSpeakerPod(namespace, Set.of());
+    }
+
+    /** Like {@link #addSpeakerPod(String)}. The kubelet sets the gossip address, unless it is one of these variables. */
+    public void addSpeakerPod(String namespace, Set<String> setByUser) {
+        EnvVarBuilder gossipAddress = new EnvVarBuilder().withName(GOSSIP_ADDRESS_VARIABLE);
+        if (!setByUser.contains(GOSSIP_ADDRESS_VARIABLE)) {
+            gossipAddress
+                    .withNewValueFrom()
+                    .withNewFieldRef("v1", "status.podIP")
+                    .endValueFrom();
+        }
         speakerPodUid = client.pods()
                 .inNamespace(namespace)
                 .resource(new PodBuilder()
@@ -157,6 +180,7 @@ public final class LabNode {
                         .addNewContainer()
                         .withName("speaker")
                         .withImage("metallb-java/speaker")
+                        .withEnv(gossipAddress.build())
                         .endContainer()
                         .endSpec()
                         .build())

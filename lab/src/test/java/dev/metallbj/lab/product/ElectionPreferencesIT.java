@@ -194,7 +194,7 @@ class ElectionPreferencesIT {
         LabNode first = product.awaitAnnouncer(V4, nodes);
         LabNode second = product.awaitAnnouncer(ELSEWHERE, nodes);
         for (LabNode node : nodes) {
-            change(node, node.addresses().v4(), moved(node));
+            node.host().changeAddress(node.addresses().v4(), moved(node));
         }
         for (LabNode node : nodes) {
             product.speaker(node).awaitLog(line -> line.event().equals("gossipAddressGone"), TIMEOUT);
@@ -202,7 +202,7 @@ class ElectionPreferencesIT {
         assertOnlyAnnouncer(V4, first, 2_000);
         assertOnlyAnnouncer(ELSEWHERE, second, 1_000);
         for (LabNode node : nodes) {
-            change(node, moved(node), node.addresses().v4());
+            node.host().changeAddress(moved(node), node.addresses().v4());
         }
         product.awaitMembers(3);
         product.awaitAnnouncer(V4, nodes);
@@ -211,14 +211,6 @@ class ElectionPreferencesIT {
 
     private String moved(LabNode node) {
         return "198.51.100." + (91 + nodes.indexOf(node));
-    }
-
-    private static void change(LabNode node, String from, String to) {
-        // Otherwise, deleting a subnet's first address also deletes the second.
-        node.host().namespace().sysctl("ipv4/conf/all/promote_secondaries", "1");
-        node.host()
-                .namespace()
-                .ipBatch(List.of("addr add " + to + "/24 dev eth0", "addr del " + from + "/24 dev eth0"));
     }
 
     private List<LabNode> others(LabNode node) {

@@ -1,6 +1,7 @@
 package dev.metallbj.lab.product;
 
 import static dev.metallbj.lab.product.ProductFixture.TIMEOUT;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,8 +15,10 @@ import dev.metallbj.lab.network.AddressPlan;
 import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.speaker.membership.SpeakerPod;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -32,6 +35,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class GossipProblemsIT {
     private static final String OPERATOR = "metallb-system";
+
+    private static final String NEW_ADDRESS = "198.51.100.91";
 
     @AutoClose
     private static ProductFixture product;
@@ -98,7 +103,35 @@ class GossipProblemsIT {
     void aBindAddressThatTheNodeLacksIsReported() {
         restartWrong(Map.of("METALLB_ML_BIND_ADDR", "192.0.2.200"));
         expectProblem(wrong, "GossipBindFailed");
+        // The Node lists a working address, but a restart would not replace one that the user has set.
+        assertEquals(OptionalInt.empty(), product.speaker(wrong).process().awaitExit(Duration.ofSeconds(6)));
         assertTrue(product.speaker(wrong).isHealthy());
+    }
+
+    /** The change also silences the speaker's watches. {@code NodeAddressE2eIT} tests the restart by a real kubelet. */
+    @Test
+    @Order(7)
+    void aSpeakerExitsOnceItsNodeListsANewAddress() {
+        ComponentProcess speaker = product.speaker(wrong);
+        String previous = wrong.addresses().v4();
+        wrong.host().changeAddress(previous, NEW_ADDRESS);
+        speaker.awaitLog(line -> line.event().equals("gossipAddressGone"), TIMEOUT);
+
+        wrong.setInternalIp(NEW_ADDRESS);
+
+        assertEquals(
+                OptionalInt.of(1),
+                speaker.process().awaitExit(Duration.ofSeconds(45)),
+                () -> ProductFixture.log(speaker));
+        assertEquals(
+                List.of(previous + " " + NEW_ADDRESS),
+                speaker.log().stream()
+                        .filter(line -> line.event().equals("gossipAddressChanged"))
+                        .map(line -> line.field("from") + " " + line.field("to"))
+                        .toList());
+        assertTrue(
+                speaker.log().stream().anyMatch(line -> line.text().contains("speaker stopped")),
+                () -> ProductFixture.log(speaker));
     }
 
     @Test

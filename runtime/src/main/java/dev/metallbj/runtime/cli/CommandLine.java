@@ -17,7 +17,7 @@ public final class CommandLine {
 
     /** The exit code for success, including {@code --help}. */
     public static final int OK = 0;
-    /** The exit code when the environment prevents the component from starting. */
+    /** The exit code when the environment prevents the component from starting, or requires a restart. */
     public static final int FAILED = 1;
     /** The exit code for an invalid command line. */
     public static final int MISUSED = 2;

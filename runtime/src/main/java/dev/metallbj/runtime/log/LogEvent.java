@@ -31,6 +31,7 @@ public enum LogEvent {
     FAILOVER_TIME_RAISED("failoverTimeRaised"),
     FALSE_FAILOVER("falseFailover"),
     GOSSIP_ADDRESS_BACK("gossipAddressBack"),
+    GOSSIP_ADDRESS_CHANGED("gossipAddressChanged"),
     GOSSIP_ADDRESS_GONE("gossipAddressGone"),
     GOSSIP_BAD_CONFIG("GossipBadConfig"),
     GRATUITOUS_BURST("gratuitousBurst"),

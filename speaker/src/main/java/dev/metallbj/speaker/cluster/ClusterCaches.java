@@ -13,6 +13,7 @@ import dev.metallbj.runtime.kubernetes.informer.Change;
 import dev.metallbj.runtime.kubernetes.informer.Informers;
 import dev.metallbj.runtime.kubernetes.informer.ObjectCache;
 import dev.metallbj.runtime.kubernetes.informer.Selection;
+import dev.metallbj.runtime.kubernetes.model.Container;
 import dev.metallbj.runtime.kubernetes.model.EndpointSlice;
 import dev.metallbj.runtime.kubernetes.model.Node;
 import dev.metallbj.runtime.kubernetes.model.Pod;
@@ -275,6 +276,11 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     /** Returns the UID of this speaker's Node, if it is known. Thread-safe. */
     public Optional<String> ownNodeUid() {
         return nodes.ownUid();
+    }
+
+    /** Returns the containers of this speaker's Pod; empty if it is unknown. Thread-safe. */
+    public List<Container> ownContainers() {
+        return ownPod().map(pod -> pod.getSpec().containers()).orElse(List.of());
     }
 
     private Optional<Pod> ownPod() {

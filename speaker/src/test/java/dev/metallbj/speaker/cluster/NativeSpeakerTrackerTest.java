@@ -50,8 +50,9 @@ class NativeSpeakerTrackerTest {
     }
 
     private void accept(Change.Kind kind, String name, String image, String... variables) {
-        List<Container.Named> env =
-                Stream.of(variables).map(Container.Named::new).toList();
+        List<Container.Variable> env = Stream.of(variables)
+                .map(variable -> new Container.Variable(variable, ""))
+                .toList();
         Pod pod = new Pod();
         pod.setMetadata(new ObjectMetaBuilder().withName(name).build());
         pod.setSpec(

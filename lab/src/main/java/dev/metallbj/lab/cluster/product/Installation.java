@@ -317,7 +317,7 @@ public final class Installation {
     }
 
     /** Returns the number of container restarts in a component's Pod on a node. */
-    int restarts(String component, ClusterNode node) {
+    public int restarts(String component, ClusterNode node) {
         return pod(component, node).getStatus().getContainerStatuses().stream()
                 .mapToInt(ContainerStatus::getRestartCount)
                 .sum();

@@ -1,20 +1,23 @@
 package dev.metallbj.runtime.kubernetes.model;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The fields of a container that identify what it runs.
  *
  * @param name unique within the Pod
  * @param image the image reference, with registry and tag
- * @param env the names of the environment variables
+ * @param env the environment variables, without their values
  * @param ports the names of the ports, which may be empty
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Container(
-        String name, String image, List<String> command, List<String> args, List<Named> env, List<Named> ports) {
+        String name, String image, List<String> command, List<String> args, List<Variable> env, List<Named> ports) {
 
     // Replaces null, which the deserializer passes for absent fields.
     public Container {
@@ -26,7 +29,27 @@ public record Container(
         ports = Compact.list(ports);
     }
 
-    /** An environment variable or a port. */
+    /**
+     * An environment variable.
+     *
+     * @param fieldPath the field of the Pod from which the kubelet sets it, such as {@code status.podIP}, or empty
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Variable(String name, String fieldPath) {
+        @JsonCreator
+        static Variable parse(@JsonProperty("name") String name, @JsonProperty("valueFrom") @Nullable Source source) {
+            FieldRef field = source == null ? null : source.fieldRef();
+            return new Variable(Compact.text(name), field == null ? "" : Compact.text(field.fieldPath()));
+        }
+    }
+
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record Source(@Nullable FieldRef fieldRef) {}
+
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record FieldRef(String fieldPath) {}
+
+    /** A port. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Named(String name) {
         public Named {
@@ -36,7 +59,17 @@ public record Container(
 
     /** Returns whether the container sets this environment variable. */
     public boolean hasVariable(String variable) {
-        return env.contains(new Named(variable));
+        return env.stream().anyMatch(each -> each.name().equals(variable));
+    }
+
+    /** Returns whether a flag gets its value from the Pod's status, through this environment variable. */
+    public boolean readsFromStatus(String flag, String variable) {
+        return flag(flag).isEmpty()
+                && env.stream()
+                        .filter(each -> each.name().equals(variable))
+                        .reduce((_, later) -> later)
+                        .filter(each -> each.fieldPath().startsWith("status."))
+                        .isPresent();
     }
 
     /** Returns whether the container has a port of this name. */

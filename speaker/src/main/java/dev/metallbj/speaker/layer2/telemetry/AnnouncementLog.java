@@ -163,7 +163,8 @@ public final class AnnouncementLog {
                 + "\" no longer has the address "
                 + address
                 + ", which its speaker uses for gossip (--ml-bindaddr), so the other speakers cannot reach"
-                + " it; delete this Pod so that its replacement uses the node's current address";
+                + " it; if the node has a new address and the speaker does not restart automatically, check the"
+                + " Node's InternalIP and delete this Pod";
         pending.add(() -> {
             LOG.atWarn()
                     .addKeyValue("event", LogEvent.GOSSIP_ADDRESS_GONE)

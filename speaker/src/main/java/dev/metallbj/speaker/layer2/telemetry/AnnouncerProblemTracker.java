@@ -113,7 +113,8 @@ final class AnnouncerProblemTracker {
                 NO_GOSSIP_ADDRESS,
                 address.toString(),
                 "the node no longer has this address, which its speaker uses for gossip (--ml-bindaddr)",
-                "Delete the speaker Pod so that its replacement uses the node's current address");
+                "If the speaker does not restart automatically, check that the Node's InternalIP is current, and delete"
+                        + " the speaker Pod");
     }
 
     void gossipAddressBack(IpAddress address) {

@@ -17,7 +17,11 @@ public enum GossipProblem {
     NOT_ENCRYPTED(EventReason.GOSSIP_NOT_ENCRYPTED, Severity.ERROR, Remedies.KEY),
     NO_KEY(EventReason.GOSSIP_NO_KEY, Severity.ERROR, Remedies.KEY),
     NAME_CONFLICT(EventReason.GOSSIP_NAME_CONFLICT, Severity.ERROR, "Give each speaker a unique --node-name"),
-    BIND_FAILED(EventReason.GOSSIP_BIND_FAILED, Severity.ERROR, "Check --ml-bindaddr and --ml-bindport"),
+    BIND_FAILED(
+            EventReason.GOSSIP_BIND_FAILED,
+            Severity.ERROR,
+            "If the port is in use, free it or change --ml-bindport. If the node has a new address, correct --ml-bindaddr if"
+                    + " you have set it, or else delete the speaker Pod unless it restarts automatically"),
     PEER_SILENT(
             EventReason.GOSSIP_PEER_SILENT,
             Severity.ERROR,
