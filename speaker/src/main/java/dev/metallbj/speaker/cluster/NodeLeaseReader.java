@@ -3,13 +3,18 @@ package dev.metallbj.speaker.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.metallbj.speaker.layer2.standin.NodeLease;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.http.AsyncBody;
+import io.fabric8.kubernetes.client.http.BufferUtil;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.fabric8.kubernetes.client.utils.URLUtils;
+import java.io.ByteArrayOutputStream;
 import java.net.HttpURLConnection;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -58,7 +63,7 @@ final class NodeLeaseReader {
         endedAt.remove(node);
     }
 
-    /** Blocks until the request has ended, or has timed out. The client's timeout covers only the response's headers. */
+    /** Blocks until the request has ended. */
     private void send(String node) {
         try {
             HttpRequest request = client.getHttpClient()
@@ -66,9 +71,8 @@ final class NodeLeaseReader {
                     .uri(URLUtils.join(client.getMasterUrl().toString(), LEASES, node))
                     .timeout(REQUEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .build();
-            Optional<NodeLease.Renewal> renewal = renewal(client.getHttpClient()
-                    .sendAsync(request, String.class)
-                    .get(REQUEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
+            ByteArrayOutputStream body = new ByteArrayOutputStream();
+            Optional<NodeLease.Renewal> renewal = renewal(exchange(request, body), body);
             leases.put(node, new NodeLease(System.nanoTime(), renewal));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -79,7 +83,28 @@ final class NodeLeaseReader {
         }
     }
 
-    private Optional<NodeLease.Renewal> renewal(HttpResponse<String> response) {
+    /** The client's timeout covers only the response's headers, so this cancels a request whose body is late. */
+    private HttpResponse<?> exchange(HttpRequest request, ByteArrayOutputStream body)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        CompletableFuture<HttpResponse<AsyncBody>> headers = client.getHttpClient()
+                .consumeBytes(request, (buffers, source) -> {
+                    body.writeBytes(BufferUtil.toArray(buffers));
+                    source.consume();
+                });
+        try {
+            return headers.thenCompose(response -> {
+                        response.body().consume();
+                        return response.body().done().thenApply(_ -> response);
+                    })
+                    .get(REQUEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            headers.cancel(true);
+            var _ = headers.thenAccept(response -> response.body().cancel());
+            throw e;
+        }
+    }
+
+    private Optional<NodeLease.Renewal> renewal(HttpResponse<?> response, ByteArrayOutputStream body) {
         if (response.code() == HttpURLConnection.HTTP_NOT_FOUND
                 || response.code() == HttpURLConnection.HTTP_FORBIDDEN) {
             return Optional.empty();
@@ -87,7 +112,8 @@ final class NodeLeaseReader {
         if (!response.isSuccessful()) {
             throw new IllegalStateException("the API server responded with status " + response.code());
         }
-        JsonNode lease = client.getKubernetesSerialization().unmarshal(response.body(), JsonNode.class);
+        JsonNode lease =
+                client.getKubernetesSerialization().unmarshal(body.toString(StandardCharsets.UTF_8), JsonNode.class);
         Duration duration =
                 Duration.ofSeconds(lease.at("/spec/leaseDurationSeconds").asInt());
         return Optional.of(

@@ -37,6 +37,9 @@ class NodeLeaseReaderTest {
                 while (reader.requestEndedAt("node-a") == Long.MIN_VALUE) {
                     Thread.sleep(20);
                 }
+                // This returns only when the client has closed the connection.
+                connection.setSoTimeout(5_000);
+                connection.getInputStream().readAllBytes();
             }
 
             Duration elapsed = Duration.ofNanos(reader.requestEndedAt("node-a") - start);
