@@ -281,7 +281,7 @@ public final class Speaker {
         return new AddressChangeDetector(
                 address,
                 new AddressChangeDetector.Sources(
-                        ip -> links.links().local().containsKey(ip),
+                        () -> links.links().local(),
                         () -> cluster.ownContainers().stream()
                                 .anyMatch(container -> container.readsFromStatus(flag.name(), flag.environment())),
                         () -> cluster.speakerPods().stream()

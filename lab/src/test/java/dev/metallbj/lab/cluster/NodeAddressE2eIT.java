@@ -23,7 +23,7 @@ class NodeAddressE2eIT {
     private static final String AFTER_REBOOT = "198.51.100.91";
     private static final String WHILE_RUNNING = "198.51.100.92";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
-    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(120);
 
     @AutoClose
     private final LocalCluster cluster = LocalCluster.start(3, List.of(Installation.image()), step -> {});
@@ -61,9 +61,17 @@ class NodeAddressE2eIT {
         assertRecovers(node, AFTER_REBOOT, ip, "after a reboot");
         assertEquals(2, installation.restarts("speaker", node));
 
+        // Each restart of the same Pod would double the kubelet's backoff.
+        installation.kubectl(
+                "delete",
+                "pod",
+                "-n",
+                Installation.NAMESPACE,
+                installation.pod("speaker", node).getMetadata().getName());
+        installation.awaitReadySpeakers();
         node.host().changeAddress(AFTER_REBOOT, WHILE_RUNNING);
         assertRecovers(node, WHILE_RUNNING, ip, "while running");
-        assertEquals(3, installation.restarts("speaker", node));
+        assertEquals(1, installation.restarts("speaker", node));
     }
 
     private void assertRecovers(ClusterNode node, String address, String ip, String situation) {
@@ -89,7 +97,10 @@ class NodeAddressE2eIT {
         assertEquals(node.name(), installation.get(ip).strip());
     }
 
-    private static void await(String expected, BooleanSupplier condition) {
-        assertTrue(Await.every(POLL_INTERVAL, TIMEOUT, condition), "timed out waiting for " + expected);
+    private void await(String expected, BooleanSupplier condition) {
+        assertTrue(
+                Await.every(POLL_INTERVAL, TIMEOUT, condition),
+                () -> "timed out waiting for " + expected + "\n"
+                        + installation.kubectl("get", "pods,events", "-n", Installation.NAMESPACE, "-o", "wide"));
     }
 }

@@ -108,21 +108,19 @@ class GossipProblemsIT {
         assertTrue(product.speaker(wrong).isHealthy());
     }
 
-    /** The change also silences the speaker's watches. {@code NodeAddressE2eIT} tests the restart by a real kubelet. */
+    /** As after a boot with a new DHCP lease. {@code NodeAddressE2eIT} tests the restart by a real kubelet. */
     @Test
     @Order(7)
     void aSpeakerExitsOnceItsNodeListsANewAddress() {
-        ComponentProcess speaker = product.speaker(wrong);
         String previous = wrong.addresses().v4();
+        product.speaker(wrong).stop();
         wrong.host().changeAddress(previous, NEW_ADDRESS);
-        speaker.awaitLog(line -> line.event().equals("gossipAddressGone"), TIMEOUT);
+        ComponentProcess speaker = product.startSpeaker(wrong);
+        expectProblem(wrong, "GossipBindFailed");
 
         wrong.setInternalIp(NEW_ADDRESS);
 
-        assertEquals(
-                OptionalInt.of(1),
-                speaker.process().awaitExit(Duration.ofSeconds(45)),
-                () -> ProductFixture.log(speaker));
+        assertEquals(OptionalInt.of(1), speaker.process().awaitExit(TIMEOUT), () -> ProductFixture.log(speaker));
         assertEquals(
                 List.of(previous + " " + NEW_ADDRESS),
                 speaker.log().stream()

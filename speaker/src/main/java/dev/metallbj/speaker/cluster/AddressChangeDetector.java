@@ -3,13 +3,14 @@ package dev.metallbj.speaker.cluster;
 import dev.metallbj.config.IpAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -20,15 +21,21 @@ public final class AddressChangeDetector {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     /**
+     * A running kubelet loses its connections with the address. It notices that after 45 s (client-go's HTTP/2 idle and
+     * ping timeouts), and until then would restart the speaker with the old address.
+     */
+    private static final Duration KUBELET_RECONNECT_TIME = Duration.ofSeconds(48);
+
+    /**
      * The detector's inputs, which it reads on its own thread.
      *
-     * @param isLocal tests whether one of the node's interfaces has an address
+     * @param local returns the node's addresses, each with the name of its interface
      * @param isFromKubelet whether the kubelet, and not a user, sets the gossip address at each start
      * @param hasPeers whether another node has a speaker
      * @param nodeAddresses returns the Node's primary addresses, or none if they cannot be read; may block
      */
     public record Sources(
-            Predicate<IpAddress> isLocal,
+            Supplier<Map<IpAddress, String>> local,
             BooleanSupplier isFromKubelet,
             BooleanSupplier hasPeers,
             Supplier<List<IpAddress>> nodeAddresses) {}
@@ -37,14 +44,19 @@ public final class AddressChangeDetector {
     private final Sources sources;
     private final ScheduledExecutorService thread;
     private final Consumer<IpAddress> onChange;
-    private final AtomicBoolean isPolling = new AtomicBoolean();
+    private Optional<Future<?>> polling = Optional.empty();
+
+    /** The node's addresses when it last had the gossip address; empty if it never has. */
+    private volatile Map<IpAddress, String> beforeLoss = Map.of();
+
+    /** The result of the last poll. Used only by the polling thread. */
     private Optional<IpAddress> previous = Optional.empty();
 
     /**
      * Creates a detector that is idle until {@link #linksChanged}.
      *
      * @param thread a single thread
-     * @param onChange receives the new address, once, on that thread
+     * @param onChange receives the new address on that thread, and ends the process
      */
     public AddressChangeDetector(
             IpAddress address, Sources sources, ScheduledExecutorService thread, Consumer<IpAddress> onChange) {
@@ -55,17 +67,19 @@ public final class AddressChangeDetector {
     }
 
     /** Records that the node's addresses have been listed or have changed. Does not block. */
-    public void linksChanged() {
-        if (!sources.isLocal.test(address) && isPolling.compareAndSet(false, true)) {
-            var _ = thread.schedule(this::run, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+    public synchronized void linksChanged() {
+        Map<IpAddress, String> local = sources.local.get();
+        if (local.containsKey(address)) {
+            polling.ifPresent(task -> task.cancel(false));
+            polling = Optional.empty();
+            beforeLoss = local;
+        } else if (polling.isEmpty()) {
+            polling = Optional.of(thread.scheduleWithFixedDelay(
+                    () -> poll().ifPresent(onChange),
+                    (beforeLoss.isEmpty() ? POLL_INTERVAL : KUBELET_RECONNECT_TIME).toMillis(),
+                    POLL_INTERVAL.toMillis(),
+                    TimeUnit.MILLISECONDS));
         }
-    }
-
-    private void run() {
-        poll().ifPresentOrElse(onChange, () -> {
-            isPolling.set(false);
-            linksChanged();
-        });
     }
 
     /** Returns the new address if the previous poll has found it too, so that the kubelet has had time to read it. */
@@ -76,16 +90,24 @@ public final class AddressChangeDetector {
     }
 
     private Optional<IpAddress> findReplacement() {
+        Map<IpAddress, String> local = sources.local.get();
         // A speaker without peers announces without gossip, so a restart would only interrupt it.
-        if (sources.isLocal.test(address)
-                || !sources.isFromKubelet.getAsBoolean()
-                || !sources.hasPeers.getAsBoolean()) {
+        if (local.containsKey(address) || !sources.isFromKubelet.getAsBoolean() || !sources.hasPeers.getAsBoolean()) {
             return Optional.empty();
         }
         // The other speakers could not reach an address of the other family.
         return sources.nodeAddresses.get().stream()
-                .filter(listed -> listed.family() == address.family() && !listed.equals(address))
-                .filter(sources.isLocal)
+                .filter(listed ->
+                        listed.family() == address.family() && local.containsKey(listed) && !isFallback(listed))
                 .findFirst();
+    }
+
+    /**
+     * A kubelet falls back to another interface, such as Wi-Fi, while a lease is late or a VPN is down. A speaker that
+     * followed it would stay there when the address returns.
+     */
+    private boolean isFallback(IpAddress listed) {
+        Map<IpAddress, String> before = beforeLoss;
+        return before.containsKey(listed) && !Objects.equals(before.get(listed), before.get(address));
     }
 }

@@ -16,12 +16,11 @@ import org.slf4j.LoggerFactory;
 public final class NodeAddressReader {
     private static final Logger LOG = LoggerFactory.getLogger(NodeAddressReader.class);
 
-    /** Short, because each idle connection from the previous address costs one timeout. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private NodeAddressReader() {}
 
-    /** Returns the Node's {@link Node#ownAddresses primary addresses}, or none if it cannot be read within 3 s. */
+    /** Returns the Node's {@link Node#ownAddresses primary addresses}, or none if it cannot be read within 5 s. */
     public static List<IpAddress> read(KubernetesClient client, String node) {
         try {
             // The speaker may list Nodes, but not get them.

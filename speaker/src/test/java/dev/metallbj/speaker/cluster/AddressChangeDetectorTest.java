@@ -1,12 +1,17 @@
 package dev.metallbj.speaker.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.runtime.thread.WorkThreads;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Delayed;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -18,7 +23,7 @@ class AddressChangeDetectorTest {
     private static final IpAddress OLD = IpAddress.parse("192.0.2.1");
     private static final IpAddress NEW = IpAddress.parse("192.0.2.2");
 
-    private List<IpAddress> local = List.of(NEW);
+    private Map<IpAddress, String> local = Map.of(NEW, "eth0");
     private List<IpAddress> listed = List.of(NEW);
     private boolean isFromKubelet = true;
     private boolean hasPeers = true;
@@ -26,8 +31,7 @@ class AddressChangeDetectorTest {
     private final ScheduledThreadPoolExecutor thread = WorkThreads.scheduledOnDemand("test");
     private final AddressChangeDetector detector = new AddressChangeDetector(
             OLD,
-            new AddressChangeDetector.Sources(
-                    ip -> local.contains(ip), () -> isFromKubelet, () -> hasPeers, () -> listed),
+            new AddressChangeDetector.Sources(() -> local, () -> isFromKubelet, () -> hasPeers, () -> listed),
             thread,
             _ -> {});
 
@@ -54,9 +58,25 @@ class AddressChangeDetectorTest {
         "only the other family has an address, 2001:db8::1, 2001:db8::1"
     })
     void thereIsNoRestartThatCannotHelp(String situation, String onInterfaces, String inNode) {
-        local = parse(onInterfaces);
+        local = parse(onInterfaces).stream().collect(Collectors.toMap(ip -> ip, _ -> "eth0"));
         listed = parse(inNode);
         assertNoRestart();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "a fallback to Wi-Fi, wlan0, wlan0, false",
+        "a new address that was added first, eth0, eth0, true",
+        "a new bridge with its own lease, '', br0, true"
+    })
+    void anAddressThatAnotherInterfaceAlreadyHadCausesNoRestart(
+            String situation, String before, String after, boolean restarts) {
+        local = before.isEmpty() ? Map.of(OLD, "eth0") : Map.of(OLD, "eth0", NEW, before);
+        detector.linksChanged();
+        local = Map.of(NEW, after);
+
+        assertEquals(Optional.empty(), detector.poll());
+        assertEquals(restarts, detector.poll().isPresent());
     }
 
     @Test
@@ -76,15 +96,31 @@ class AddressChangeDetectorTest {
     }
 
     @Test
-    void pollingStartsOnceAndOnlyWhenTheAddressIsMissing() {
-        local = List.of(OLD);
+    void anAddressThatIsMissingAtTheStartIsPolledAtOnce() {
         detector.linksChanged();
-        assertEquals(0, thread.getTaskCount());
+        detector.linksChanged();
 
-        local = List.of();
-        detector.linksChanged();
-        detector.linksChanged();
         assertEquals(1, thread.getQueue().size());
+        assertTrue(secondsUntilPoll() <= 2);
+    }
+
+    @Test
+    void anAddressThatIsLostIsPolledOnceTheKubeletHasReconnected() {
+        local = Map.of(OLD, "eth0");
+        detector.linksChanged();
+        assertEquals(0, thread.getQueue().size());
+
+        local = Map.of(NEW, "eth0");
+        detector.linksChanged();
+        assertTrue(secondsUntilPoll() >= 45);
+
+        local = Map.of(OLD, "eth0");
+        detector.linksChanged();
+        assertEquals(0, thread.getQueue().size());
+    }
+
+    private long secondsUntilPoll() {
+        return ((Delayed) thread.getQueue().element()).getDelay(TimeUnit.SECONDS);
     }
 
     private void assertNoRestart() {

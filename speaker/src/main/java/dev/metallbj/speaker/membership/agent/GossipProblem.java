@@ -20,8 +20,8 @@ public enum GossipProblem {
     BIND_FAILED(
             EventReason.GOSSIP_BIND_FAILED,
             Severity.ERROR,
-            "If the port is in use, free it or change --ml-bindport. If the node has a new address, correct --ml-bindaddr if"
-                    + " you have set it, or else delete the speaker Pod unless it restarts automatically"),
+            "Check --ml-bindaddr and --ml-bindport if you have set them, and that the port is free. If the node has a new"
+                    + " address and the speaker does not restart automatically, delete its Pod"),
     PEER_SILENT(
             EventReason.GOSSIP_PEER_SILENT,
             Severity.ERROR,
