@@ -23,7 +23,7 @@ class NodeAddressE2eIT {
     private static final String AFTER_REBOOT = "198.51.100.91";
     private static final String WHILE_RUNNING = "198.51.100.92";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
-    private static final Duration TIMEOUT = Duration.ofSeconds(120);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @AutoClose
     private final LocalCluster cluster = LocalCluster.start(3, List.of(Installation.image()), step -> {});

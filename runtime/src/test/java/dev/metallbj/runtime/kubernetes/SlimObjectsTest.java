@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.runtime.kubernetes.informer.TrimmedStore;
 import dev.metallbj.runtime.kubernetes.model.Condition;
+import dev.metallbj.runtime.kubernetes.model.Container;
 import dev.metallbj.runtime.kubernetes.model.EndpointSlice;
 import dev.metallbj.runtime.kubernetes.model.Node;
 import dev.metallbj.runtime.kubernetes.model.Pod;
@@ -65,6 +66,24 @@ class SlimObjectsTest {
         assertEquals(
                 "VIP", service.getStatus().loadBalancer().ingress().getFirst().ipMode());
         assertTrue(service.getStatus().assigned().isEmpty(), "the condition belongs to another controller");
+    }
+
+    @Test
+    void aContainerShowsWhichFlagsComeFromThePodsStatus() {
+        Container container = JSON.unmarshal("""
+                {"name": "speaker", "args": ["--given=192.0.2.1"], "env": [
+                  {"name": "POD_IP", "valueFrom": {"fieldRef": {"apiVersion": "v1", "fieldPath": "status.podIP"}}},
+                  {"name": "LITERAL", "value": "192.0.2.1"},
+                  {"name": "FROM_MAP", "valueFrom": {"configMapKeyRef": {"name": "map", "key": "ip"}}},
+                  {"name": "REPEATED", "valueFrom": {"fieldRef": {"fieldPath": "status.hostIP"}}},
+                  {"name": "REPEATED", "value": "192.0.2.1"}]}
+                """, Container.class);
+
+        assertTrue(container.readsFromStatus("address", "POD_IP"));
+        assertFalse(container.readsFromStatus("given", "POD_IP"), "a flag takes precedence");
+        for (String variable : List.of("LITERAL", "FROM_MAP", "REPEATED", "MISSING")) {
+            assertFalse(container.readsFromStatus("address", variable), variable);
+        }
     }
 
     @Test

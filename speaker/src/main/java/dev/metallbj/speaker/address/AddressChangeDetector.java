@@ -1,4 +1,4 @@
-package dev.metallbj.speaker.cluster;
+package dev.metallbj.speaker.address;
 
 import dev.metallbj.config.IpAddress;
 import java.time.Duration;

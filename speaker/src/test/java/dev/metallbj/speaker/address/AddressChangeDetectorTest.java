@@ -1,4 +1,4 @@
-package dev.metallbj.speaker.cluster;
+package dev.metallbj.speaker.address;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
