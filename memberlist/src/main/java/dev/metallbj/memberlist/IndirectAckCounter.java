@@ -17,24 +17,32 @@ final class IndirectAckCounter {
     /** One lost packet is no evidence of a firewall. */
     private static final int BLOCKED_COUNT = 2;
 
-    private final Map<Endpoint, Integer> counts = new ConcurrentHashMap<>();
+    /** @param lastAt when the latest ack that changed or confirmed the count arrived */
+    private record Acks(int count, long lastAt) {}
 
-    /** Records that a member acked a probe. */
-    void recordAck(Endpoint member, Way way) {
+    private final Map<Endpoint, Acks> counts = new ConcurrentHashMap<>();
+
+    /**
+     * Records that a member acked a probe. An indirect ack counts only if its probe was sent after the previous ack,
+     * because a throttled member acks several probes at once, and each on several paths.
+     */
+    void recordAck(Endpoint member, Way way, long sentAt, long now) {
+        Acks before = counts.getOrDefault(member, new Acks(0, sentAt));
         if (way == Way.DIRECT) {
-            recordUdpAck(member);
-        } else if (!isUdpBlocked(member)) {
-            counts.merge(member, 1, Integer::sum);
+            counts.put(member, new Acks(0, now));
+        } else if (sentAt >= before.lastAt) {
+            counts.put(member, new Acks(Math.min(before.count + 1, BLOCKED_COUNT), now));
         }
     }
 
     /** Records an ack that proves that UDP works both ways, however late it is. */
-    void recordUdpAck(Endpoint member) {
-        counts.remove(member);
+    void recordUdpAck(Endpoint member, long now) {
+        counts.replace(member, new Acks(0, now));
     }
 
     boolean isUdpBlocked(Endpoint member) {
-        return counts.getOrDefault(member, 0) >= BLOCKED_COUNT;
+        Acks acks = counts.get(member);
+        return acks != null && acks.count >= BLOCKED_COUNT;
     }
 
     /** Forgets the addresses of all other members. */

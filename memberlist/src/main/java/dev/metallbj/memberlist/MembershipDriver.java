@@ -181,7 +181,7 @@ final class MembershipDriver implements AutoCloseable {
     private void dispatch(Input.Received input) {
         if (input.message() instanceof Message.Ack) {
             blockedPorts.recordUdpAck(input.from());
-            indirectAcks.recordUdpAck(input.from());
+            indirectAcks.recordUdpAck(input.from(), clock.now());
         }
         if (!(input.message() instanceof Message.News)) {
             step(input);
@@ -301,7 +301,8 @@ final class MembershipDriver implements AutoCloseable {
         meter.probeAcked(nanos);
         Member member = roster.peers().get(node);
         if (member != null) {
-            indirectAcks.recordAck(member.endpoint(), way);
+            long now = clock.now();
+            indirectAcks.recordAck(member.endpoint(), way, now - nanos, now);
         }
         Endpoint endpoint = joinTracker.peers().get(node);
         if (endpoint != null) {

@@ -14,30 +14,43 @@ class IndirectAckCounterTest {
     private static final Endpoint PEER = new Endpoint(InetAddress.ofLiteral("192.0.2.2"), 7946);
 
     private final IndirectAckCounter counter = new IndirectAckCounter();
+    private long now;
 
     @Test
     void udpIsBlockedFromTheSecondIndirectAckUntilADirectOne() {
-        counter.recordAck(PEER, Way.STREAM);
+        counter.recordAck(PEER, Way.STREAM, ++now, ++now);
         assertFalse(counter.isUdpBlocked(PEER));
-        counter.recordAck(PEER, Way.RELAYED);
+        counter.recordAck(PEER, Way.RELAYED, ++now, ++now);
         assertTrue(counter.isUdpBlocked(PEER));
-        counter.recordAck(PEER, Way.DIRECT);
+        counter.recordAck(PEER, Way.DIRECT, ++now, ++now);
         assertFalse(counter.isUdpBlocked(PEER));
     }
 
     @Test
     void aThrottledMemberWhoseUdpAcksArriveLateIsNotBlocked() {
         for (int probe = 0; probe < 5; probe++) {
-            counter.recordAck(PEER, Way.STREAM);
+            counter.recordAck(PEER, Way.STREAM, ++now, ++now);
             assertFalse(counter.isUdpBlocked(PEER));
-            counter.recordUdpAck(PEER);
+            counter.recordUdpAck(PEER, ++now);
         }
     }
 
     @Test
+    void aThrottledMemberThatAcksSeveralProbesAtOnceIsNotBlocked() {
+        counter.recordAck(PEER, Way.STREAM, 1, 100);
+        counter.recordAck(PEER, Way.RELAYED, 2, 101);
+        assertFalse(counter.isUdpBlocked(PEER));
+
+        counter.recordAck(PEER, Way.DIRECT, 110, 200);
+        counter.recordAck(PEER, Way.STREAM, 110, 201);
+        counter.recordAck(PEER, Way.STREAM, 120, 202);
+        assertFalse(counter.isUdpBlocked(PEER));
+    }
+
+    @Test
     void aFormerMemberIsForgotten() {
-        counter.recordAck(PEER, Way.STREAM);
-        counter.recordAck(PEER, Way.STREAM);
+        counter.recordAck(PEER, Way.STREAM, ++now, ++now);
+        counter.recordAck(PEER, Way.STREAM, ++now, ++now);
         counter.retain(List.of());
         assertFalse(counter.isUdpBlocked(PEER));
     }
