@@ -18,18 +18,18 @@ class IndirectAckCounterTest {
 
     @Test
     void udpIsBlockedFromTheSecondIndirectAckUntilADirectOne() {
-        counter.recordAck(PEER, Way.STREAM, ++now, ++now);
+        ackNextProbe(Way.STREAM);
         assertFalse(counter.isUdpBlocked(PEER));
-        counter.recordAck(PEER, Way.RELAYED, ++now, ++now);
+        ackNextProbe(Way.RELAYED);
         assertTrue(counter.isUdpBlocked(PEER));
-        counter.recordAck(PEER, Way.DIRECT, ++now, ++now);
+        ackNextProbe(Way.DIRECT);
         assertFalse(counter.isUdpBlocked(PEER));
     }
 
     @Test
     void aThrottledMemberWhoseUdpAcksArriveLateIsNotBlocked() {
         for (int probe = 0; probe < 5; probe++) {
-            counter.recordAck(PEER, Way.STREAM, ++now, ++now);
+            ackNextProbe(Way.STREAM);
             assertFalse(counter.isUdpBlocked(PEER));
             counter.recordUdpAck(PEER, ++now);
         }
@@ -49,9 +49,14 @@ class IndirectAckCounterTest {
 
     @Test
     void aFormerMemberIsForgotten() {
-        counter.recordAck(PEER, Way.STREAM, ++now, ++now);
-        counter.recordAck(PEER, Way.STREAM, ++now, ++now);
+        ackNextProbe(Way.STREAM);
+        ackNextProbe(Way.STREAM);
         counter.retain(List.of());
         assertFalse(counter.isUdpBlocked(PEER));
+    }
+
+    private void ackNextProbe(Way way) {
+        now += 2;
+        counter.recordAck(PEER, way, now - 1, now);
     }
 }
