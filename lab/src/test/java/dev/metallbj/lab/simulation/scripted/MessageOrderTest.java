@@ -100,7 +100,7 @@ class MessageOrderTest {
         script.assertOutageAtMost(0);
     }
 
-    /** The suspicion makes n1 send a proof, which is still valid when it exits. Its last frames may be late, too. */
+    /** The suspicion makes n1 send a proof, which is still valid when it exits. */
     @ParameterizedTest
     @ValueSource(ints = {0, 50, 100, 200})
     void aProofFromBeforeTheExitEndsNoStandIn(int millisBeforeExit) {
