@@ -108,7 +108,7 @@ class CertificateRotationIT {
                 RawApiClient requests = new RawApiClient(cluster.server());
                 Replica one = new Replica(cluster);
                 Replica two = new Replica(cluster)) {
-            WebhookRegistration registration = new WebhookRegistration(cluster);
+            WebhookRegistration registration = new WebhookRegistration(cluster.server());
             registration.create(one.port.port());
             await(
                     "ready",
@@ -162,7 +162,7 @@ class CertificateRotationIT {
         try (ControllerCluster cluster = startWithRoles()) {
             storeCertificates(cluster, ahead.instant().minus(Duration.ofHours(1)));
             try (Replica replica = new Replica(cluster, Lifetimes.DEFAULT, ahead)) {
-                WebhookRegistration registration = new WebhookRegistration(cluster);
+                WebhookRegistration registration = new WebhookRegistration(cluster.server());
                 registration.create(replica.port.port());
                 registration.awaitValidation();
                 assertTrue(registration.bundle().contains(registration.secret().getOrDefault("ca.crt", "none")));

@@ -95,7 +95,7 @@ class ConflictingControllerIT {
                 "--objects-configmap=wanted",
                 "--webhook-mode=enabled",
                 "--webhook-port=0");
-        WebhookRegistration registration = new WebhookRegistration(cluster);
+        WebhookRegistration registration = new WebhookRegistration(cluster.server());
         registration.create(controller.webhookPort());
         await("ready", () -> controller.health().readinessFailures().isEmpty());
         registration.awaitValidation();

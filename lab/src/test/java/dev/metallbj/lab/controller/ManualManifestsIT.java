@@ -31,7 +31,7 @@ class ManualManifestsIT {
 
     @TestFactory
     Stream<DynamicTest> everyManifestWorks() throws IOException {
-        WebhookRegistration registration = new WebhookRegistration(cluster);
+        WebhookRegistration registration = new WebhookRegistration(cluster.server());
         Controller controller = cluster.startController("--webhook-mode=enabled", "--webhook-port=0");
         registration.create(controller.webhookPort());
         ControllerCluster.awaitLeading(controller);

@@ -33,7 +33,7 @@ class PastedManifestsIT {
     @BeforeAll
     static void startCluster() throws Exception {
         cluster = ControllerCluster.start();
-        registration = new WebhookRegistration(cluster);
+        registration = new WebhookRegistration(cluster.server());
         requests = new RawApiClient(cluster.server());
     }
 

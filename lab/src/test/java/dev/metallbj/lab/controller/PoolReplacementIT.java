@@ -60,7 +60,7 @@ class PoolReplacementIT {
 
     @BeforeAll
     void start() {
-        WebhookRegistration registration = new WebhookRegistration(cluster);
+        WebhookRegistration registration = new WebhookRegistration(cluster.server());
         applyValues(Map.of());
         Controller controller =
                 cluster.startController("--webhook-mode=enabled", "--webhook-port=0", "--objects-configmap=values");

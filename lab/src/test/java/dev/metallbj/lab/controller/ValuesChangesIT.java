@@ -80,7 +80,7 @@ class ValuesChangesIT {
     private final ControllerCluster cluster = ControllerCluster.startDedicated();
 
     private final ExampleRunner runner = new ExampleRunner(cluster.server());
-    private final WebhookRegistration registration = new WebhookRegistration(cluster);
+    private final WebhookRegistration registration = new WebhookRegistration(cluster.server());
     private final int webhookPort = FreePorts.next();
     private final int statusPort = FreePorts.next();
     private Path directory;

@@ -47,7 +47,7 @@ class WebhookBurstIT {
                 Controller controller = cluster.startController("--webhook-mode=enabled", "--webhook-port=0");
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             cluster.createNamespace("shop");
-            WebhookRegistration registration = new WebhookRegistration(cluster);
+            WebhookRegistration registration = new WebhookRegistration(cluster.server());
             registration.create(controller.webhookPort());
             try {
                 ControllerCluster.await(

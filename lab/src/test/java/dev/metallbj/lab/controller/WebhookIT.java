@@ -60,7 +60,7 @@ class WebhookIT {
     static void startCluster() throws Exception {
         cluster = ControllerCluster.start();
         cluster.createNamespace("shop");
-        registration = new WebhookRegistration(cluster);
+        registration = new WebhookRegistration(cluster.server());
         requests = new RawApiClient(cluster.server());
     }
 

@@ -3,6 +3,7 @@ package dev.metallbj.lab.controller;
 import static dev.metallbj.lab.controller.ControllerCluster.SYSTEM;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.metallbj.lab.apiserver.LocalApiServer;
 import dev.metallbj.lab.project.ProjectFiles;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -37,23 +38,23 @@ final class WebhookRegistration {
     private static final String CONFIGURATION = "metallb-webhook-configuration";
     private static final String HOST = "metallb-webhook-service." + SYSTEM + ".svc";
 
-    private final ControllerCluster cluster;
+    private final LocalApiServer server;
 
-    WebhookRegistration(ControllerCluster cluster) {
-        this.cluster = cluster;
+    WebhookRegistration(LocalApiServer server) {
+        this.server = server;
     }
 
     /** Registers the webhooks at a local port. The API server reaches it through an ExternalName Service. */
     void create(int port) {
-        cluster.server().manifests().applyText("""
+        server.manifests().applyText("""
                         apiVersion: v1
                         kind: Service
                         metadata: {name: metallb-webhook-service}
                         spec: {type: ExternalName, externalName: 127.0.0.1}
                         """, SYSTEM, Map.of());
         Map<String, String> here = Map.of("port: 443", "port: " + port);
-        cluster.server().manifests().applyText(document("name: bgppeers.metallb.io"), SYSTEM, here);
-        cluster.server().manifests().applyText(configuration(), SYSTEM, here);
+        server.manifests().applyText(document("name: bgppeers.metallb.io"), SYSTEM, here);
+        server.manifests().applyText(configuration(), SYSTEM, here);
     }
 
     /**
@@ -111,7 +112,7 @@ final class WebhookRegistration {
         object.setMetadata(new ObjectMetaBuilder().withName("tried").build());
         object.setAdditionalProperty("spec", spec);
         try {
-            cluster.client()
+            server.client()
                     .genericKubernetesResources(object.getApiVersion(), kind)
                     .inNamespace(SYSTEM)
                     .resource(object)
@@ -161,13 +162,13 @@ final class WebhookRegistration {
                     ?,
                     io.fabric8.kubernetes.client.dsl.Resource<ValidatingWebhookConfiguration>>
             configurations() {
-        return cluster.client().admissionRegistration().v1().validatingWebhookConfigurations();
+        return server.client().admissionRegistration().v1().validatingWebhookConfigurations();
     }
 
     /** Returns the Secret's decoded data, or an empty map if it does not exist. */
     Map<String, String> secret() {
         Secret secret =
-                cluster.client().secrets().inNamespace(SYSTEM).withName(SECRET).get();
+                server.client().secrets().inNamespace(SYSTEM).withName(SECRET).get();
         return Optional.ofNullable(secret).map(Secret::getData).orElse(Map.of()).entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey,
@@ -177,17 +178,17 @@ final class WebhookRegistration {
     /** Returns the Secret's resourceVersion, if it exists. */
     Optional<String> secretVersion() {
         Secret secret =
-                cluster.client().secrets().inNamespace(SYSTEM).withName(SECRET).get();
+                server.client().secrets().inNamespace(SYSTEM).withName(SECRET).get();
         return Optional.ofNullable(secret).map(found -> found.getMetadata().getResourceVersion());
     }
 
     void deleteSecret() {
-        cluster.client().secrets().inNamespace(SYSTEM).withName(SECRET).delete();
+        server.client().secrets().inNamespace(SYSTEM).withName(SECRET).delete();
     }
 
     /** Changes one key of the Secret. */
     void overwriteSecret(String key, String text) {
-        cluster.client().secrets().inNamespace(SYSTEM).withName(SECRET).edit(secret -> {
+        server.client().secrets().inNamespace(SYSTEM).withName(SECRET).edit(secret -> {
             secret.getData().put(key, Base64.getEncoder().encodeToString(text.getBytes(UTF_8)));
             return secret;
         });
@@ -195,7 +196,7 @@ final class WebhookRegistration {
 
     /** Removes all keys from the Secret. */
     void emptySecret() {
-        cluster.client()
+        server.client()
                 .secrets()
                 .inNamespace(SYSTEM)
                 .withName(SECRET)

@@ -74,17 +74,11 @@ final class ConflictReporter {
         warnOnce(deployments, conflict -> conflict.message(own.namespace(), own.deployment()));
     }
 
-    /**
-     * Reports conflicts from Deployments alone, because Pods cannot be listed.
-     *
-     * @return whether there is a conflicting Deployment
-     */
-    boolean podListFailed(KubernetesClientException cause) {
+    /** Reports conflicts from Deployments alone, because Pods cannot be listed. */
+    void podListFailed(KubernetesClientException cause) {
         logListFailure(cause);
         awaited = Set.of();
-        Map<ConflictingController, ControllerDeployment> deployments = deployments();
-        warnOnce(deployments, conflict -> conflict.warning(own.namespace()));
-        return !deployments.isEmpty();
+        warnOnce(deployments(), conflict -> conflict.warning(own.namespace()));
     }
 
     /** Logs an AddressPool and emits an Event on it. */

@@ -29,9 +29,6 @@ final class ConflictingControllerPoller {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
     private static final Duration ADDRESS_POOL_INTERVAL = Duration.ofSeconds(5);
 
-    /** Applies if RBAC denies listing Pods. Allocation then proceeds without the check. */
-    private static final Duration FORBIDDEN_INTERVAL = Duration.ofMinutes(10);
-
     /**
      * After this many failed Pod lists in a row, allocation proceeds without the check. A restarted API server grants
      * the Lease at once, but rejects these lists until it has filled its cache.
@@ -117,7 +114,7 @@ final class ConflictingControllerPoller {
                 // The Service cache may not contain the other controller's last writes yet.
                 lastWrite = Optional.of(pods.resourceVersion());
             }
-            delay = allocateUnlessAddressPoolInUse(IDLE_INTERVAL);
+            delay = allocateUnlessAddressPoolInUse();
         } else {
             stopAllocating();
         }
@@ -129,12 +126,10 @@ final class ConflictingControllerPoller {
     /**
      * Starts allocation once it is certain that no Service depends on an AddressPool, because such a Service would get
      * another IP. Returns the delay until the next poll.
-     *
-     * @param idleInterval the delay while allocation runs
      */
-    private Duration allocateUnlessAddressPoolInUse(Duration idleInterval) {
+    private Duration allocateUnlessAddressPoolInUse() {
         if (isAllocating()) {
-            return idleInterval;
+            return IDLE_INTERVAL;
         }
         List<LeftoverPool> found;
         try {
@@ -149,12 +144,11 @@ final class ConflictingControllerPoller {
             return ADDRESS_POOL_INTERVAL;
         }
         startAllocating();
-        return idleInterval;
+        return IDLE_INTERVAL;
     }
 
     private Duration podListFailed(KubernetesClientException failed) {
-        boolean isForbidden = Failure.of(failed) == Failure.FORBIDDEN;
-        if (!isForbidden) {
+        if (Failure.of(failed) != Failure.FORBIDDEN) {
             if (isAllocating()) {
                 // The API server is unreachable, which other parts of the controller already log.
                 return IDLE_INTERVAL;
@@ -164,8 +158,8 @@ final class ConflictingControllerPoller {
             }
         }
         waiting = false;
-        boolean hasConflict = report.podListFailed(failed);
-        return allocateUnlessAddressPoolInUse(isForbidden && !hasConflict ? FORBIDDEN_INTERVAL : IDLE_INTERVAL);
+        report.podListFailed(failed);
+        return allocateUnlessAddressPoolInUse();
     }
 
     private Duration retry(RetryLog log, KubernetesClientException e) {

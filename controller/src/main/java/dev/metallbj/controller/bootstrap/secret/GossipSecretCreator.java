@@ -8,6 +8,7 @@ import dev.metallbj.runtime.kubernetes.Backoff;
 import dev.metallbj.runtime.kubernetes.Causes;
 import dev.metallbj.runtime.kubernetes.events.EventRecorder;
 import dev.metallbj.runtime.kubernetes.events.ObjectRef;
+import dev.metallbj.runtime.kubernetes.informer.WatchPermissions;
 import dev.metallbj.runtime.log.LogEvent;
 import dev.metallbj.text.EventReason;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -93,10 +94,15 @@ public final class GossipSecretCreator {
 
     /** Throws {@link KubernetesClientException} if the attempt must be retried. */
     private void ensure() {
-        Optional<Secret> existing = Optional.ofNullable(
-                client.secrets().inNamespace(namespace).withName(name).get());
+        Optional<Secret> existing = read();
         if (existing.isPresent()) {
-            removeDeploymentOwner(existing.get());
+            if (!removeDeploymentOwner(existing.get())) {
+                LOG.atWarn()
+                        .addKeyValue("secret", namespace + "/" + name)
+                        .log("the gossip key Secret will be deleted with the controller's Deployment; remove its"
+                                + " ownerReferences");
+                scheduler.repeatAfter(WatchPermissions.RECHECK_INTERVAL, this::retryOwnerRemoval);
+            }
             check(existing.get());
             return;
         }
@@ -123,6 +129,22 @@ public final class GossipSecretCreator {
                 "Created the Secret " + name + ", which holds the speakers' gossip key");
     }
 
+    private Optional<Secret> read() {
+        return Optional.ofNullable(
+                client.secrets().inNamespace(namespace).withName(name).get());
+    }
+
+    private Optional<Duration> retryOwnerRemoval() {
+        try {
+            if (read().map(this::removeDeploymentOwner).orElse(true)) {
+                return Optional.empty();
+            }
+        } catch (KubernetesClientException e) {
+            LOG.atDebug().setCause(e).log("cannot remove the owner of the gossip key Secret");
+        }
+        return Optional.of(WatchPermissions.RECHECK_INTERVAL);
+    }
+
     private void check(Secret secret) {
         Map<String, String> data = requireNonNullElse(secret.getData(), Map.of());
         if (data.containsKey(KEY) && !data.get(KEY).isEmpty()) {
@@ -147,27 +169,29 @@ public final class GossipSecretCreator {
                 "Secret " + name + ": " + problem + "; " + fix);
     }
 
-    /** Removes the owner reference that MetalLB and earlier releases set. Other owners, such as a SealedSecret, stay. */
-    private void removeDeploymentOwner(Secret secret) {
+    /**
+     * Removes the owner reference that MetalLB and earlier releases set. Other owners, such as a SealedSecret, stay.
+     *
+     * @return false if RBAC denies this
+     */
+    private boolean removeDeploymentOwner(Secret secret) {
         List<OwnerReference> owners = new ArrayList<>(secret.getMetadata().getOwnerReferences());
         if (!owners.removeIf(owner -> "Deployment".equals(owner.getKind()))) {
-            return;
+            return true;
         }
         Map<String, Object> metadata =
                 Map.of("resourceVersion", secret.getMetadata().getResourceVersion(), "ownerReferences", owners);
         String patch = client.getKubernetesSerialization().asJson(Map.of("metadata", metadata));
         try {
             client.resource(secret).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+            return true;
         } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
                 throw e;
             }
             // Roles that were written for an earlier release lack this permission, and must keep working. Granting it
             // is not always enough: OpenShift also requires delete for a change of the owners.
-            LOG.atWarn()
-                    .addKeyValue("secret", namespace + "/" + name)
-                    .log("the gossip key Secret will be deleted with the controller's Deployment; remove its"
-                            + " ownerReferences");
+            return false;
         }
     }
 

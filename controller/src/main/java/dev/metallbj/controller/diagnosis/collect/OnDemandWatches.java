@@ -39,7 +39,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -51,6 +51,9 @@ import java.util.stream.Collectors;
  * RBAC permissions allow. Any thread.
  */
 public final class OnDemandWatches implements AutoCloseable {
+    /** As for the other facts that are polled while a user is watching. */
+    private static final Duration REVIEW_INTERVAL = Duration.ofSeconds(5);
+
     private final KubernetesClient client;
     private final InstallationPoller poller;
     private final EndpointWatch endpoints;
@@ -58,7 +61,7 @@ public final class OnDemandWatches implements AutoCloseable {
     private final CountDownLatch listed = new CountDownLatch(1);
     private final AtomicLong changes = new AtomicLong();
     private final Map<ResourceFeed<?>, Topic> feeds = new LinkedHashMap<>();
-    private final List<DataGap> denied = new CopyOnWriteArrayList<>();
+    private final Set<DataGap> denied = new CopyOnWriteArraySet<>();
 
     private final ServiceIndex<ServiceL2Status, Announcement> announcements = ServiceIndex.ofAnnouncements();
     private final ServiceIndex<ServiceBGPStatus, Route> routes = ServiceIndex.ofRoutes();
@@ -103,14 +106,23 @@ public final class OnDemandWatches implements AutoCloseable {
         listed.countDown();
     }
 
+    /** Reports a permission as missing until it has been granted, and the watch that needs it has started. */
     private void review(WatchPermissions permissions, String verb, Selection<?> selection, Topic topic) {
+        DataGap gap = new DataGap(topic, verb + " " + WatchPermissions.describe(selection));
         thread.execute(() -> {
             try {
-                if (!permissions.isAllowed(verb, selection)) {
-                    denied.add(new DataGap(topic, verb + " " + WatchPermissions.describe(selection)));
+                boolean isMissing = permissions.isAwaited(selection) || !permissions.isAllowed(verb, selection);
+                if (isMissing ? denied.add(gap) : denied.remove(gap)) {
+                    changes.incrementAndGet();
                 }
             } catch (IOException | KubernetesClientException e) {
                 // The API server is unreachable. The feeds fail too, and report their data as missing.
+            }
+            if (denied.contains(gap)) {
+                var _ = thread.schedule(
+                        () -> review(permissions, verb, selection, topic),
+                        REVIEW_INTERVAL.toNanos(),
+                        TimeUnit.NANOSECONDS);
             }
         });
     }

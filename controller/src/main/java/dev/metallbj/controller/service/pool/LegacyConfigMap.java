@@ -1,7 +1,6 @@
 package dev.metallbj.controller.service.pool;
 
 import dev.metallbj.controller.service.watch.LegacyConfigLookup;
-import dev.metallbj.runtime.kubernetes.Failure;
 import dev.metallbj.runtime.log.LogEvent;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -40,9 +39,7 @@ public final class LegacyConfigMap implements LegacyConfigLookup.Source {
     private enum CheckResult {
         FOUND,
         ABSENT,
-        /** RBAC forbids the request, and repeating it would only fill the API server's audit log. */
-        FORBIDDEN,
-        /** The request failed. */
+        /** The request failed, or RBAC forbids it. */
         FAILED
     }
 
@@ -69,10 +66,6 @@ public final class LegacyConfigMap implements LegacyConfigLookup.Source {
     /** After a failed request, {@code then} receives the previous result. */
     @Override
     public void check(Consumer<Optional<String>> then) {
-        if (last == CheckResult.FORBIDDEN) {
-            reconciler.execute(() -> then.accept(Optional.empty()));
-            return;
-        }
         background.execute(() -> {
             CheckResult result = fetch();
             reconciler.execute(() -> {
@@ -107,10 +100,8 @@ public final class LegacyConfigMap implements LegacyConfigLookup.Source {
                     .get();
             boolean isLegacy = map != null && map.get("data", NAME) instanceof String text && text.contains(POOLS);
             return isLegacy ? CheckResult.FOUND : CheckResult.ABSENT;
-        } catch (KubernetesClientException e) {
-            return Failure.of(e) == Failure.FORBIDDEN ? CheckResult.FORBIDDEN : CheckResult.FAILED;
-        } catch (IllegalStateException e) {
-            return CheckResult.FAILED; // The client was closed during shutdown.
+        } catch (KubernetesClientException | IllegalStateException e) { // The latter if the client has been closed.
+            return CheckResult.FAILED;
         }
     }
 }

@@ -6,6 +6,7 @@ import dev.metallbj.controller.operator.RetryLog;
 import dev.metallbj.runtime.http.Health;
 import dev.metallbj.runtime.kubernetes.Backoff;
 import dev.metallbj.runtime.kubernetes.Causes;
+import dev.metallbj.runtime.kubernetes.informer.WatchPermissions;
 import dev.metallbj.runtime.log.LogEvent;
 import dev.metallbj.runtime.tls.TlsIdentity;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -258,6 +259,7 @@ public final class CertificateReconciler extends NamedObjectReconciler<WebhookCo
         if (untilDue.isNegative()) {
             return Duration.ZERO;
         }
-        return untilDue.compareTo(lifetimes.recheck()) < 0 ? untilDue : lifetimes.recheck();
+        Duration interval = conversionInjector.isDenied() ? WatchPermissions.RECHECK_INTERVAL : lifetimes.recheck();
+        return untilDue.compareTo(interval) < 0 ? untilDue : interval;
     }
 }

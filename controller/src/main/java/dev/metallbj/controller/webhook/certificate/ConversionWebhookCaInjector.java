@@ -78,6 +78,11 @@ final class ConversionWebhookCaInjector implements AutoCloseable {
         }
     }
 
+    /** Returns whether RBAC denied the last attempt. No watch reports when the permission is granted. */
+    boolean isDenied() {
+        return denied;
+    }
+
     private boolean write(CaBundle wanted, Instant now) {
         CrdConversion definition = definition().get();
         Optional<ClientConfig> converter = Optional.ofNullable(definition)

@@ -12,6 +12,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +27,9 @@ import org.slf4j.LoggerFactory;
  * <p>Permissions are checked with a SelfSubjectAccessReview, which every user may create. Thread-safe.
  */
 public final class WatchPermissions implements AutoCloseable {
+    /** The longest time between two attempts to use a permission that RBAC denies, because it can still be granted. */
+    public static final Duration RECHECK_INTERVAL = Duration.ofSeconds(30);
+
     private static final Logger LOG = LoggerFactory.getLogger(WatchPermissions.class);
 
     private static final String REVIEWS = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews";
@@ -32,14 +37,17 @@ public final class WatchPermissions implements AutoCloseable {
     /** A review passes through admission webhooks, which may be as slow as for the controller's Lease. */
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
-    /** Roles rarely change, so a long interval is acceptable. */
-    private static final Duration RECHECK_INTERVAL = Duration.ofMinutes(10);
+    /** A binding often arrives just after the Pod has started. */
+    private static final Backoff RECHECK_BACKOFF = new Backoff(Duration.ofSeconds(1), RECHECK_INTERVAL);
 
     private static final Backoff RETRY_BACKOFF = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(8));
 
     private final ObjectMapper json = new ObjectMapper();
     private final BoundedRequests requests;
     private final ScheduledThreadPoolExecutor thread = WorkThreads.scheduledOnDemand("watch-rights");
+
+    /** The descriptions of the watches that have been denied and have not started yet. */
+    private final Set<String> denied = ConcurrentHashMap.newKeySet();
 
     /** @param client created by {@link Clients}; this class does not close it */
     public WatchPermissions(KubernetesClient client) {
@@ -52,26 +60,29 @@ public final class WatchPermissions implements AutoCloseable {
      * @param consequence the effect of the missing permission, which follows "so" in the warning
      */
     public void whenGranted(Selection<?> selection, String consequence, Runnable watch) {
-        schedule(Duration.ZERO, () -> check(selection, consequence, watch, 0));
+        schedule(Duration.ZERO, () -> check(selection, consequence, watch, 1));
     }
 
-    /** @param failures the number of consecutive failed checks, or -1 if the missing permission has been logged */
-    private void check(Selection<?> selection, String consequence, Runnable watch, int failures) {
+    /** Returns whether a watch of these objects has been denied, and has not been started since. */
+    public boolean isAwaited(Selection<?> selection) {
+        return denied.contains(describe(selection));
+    }
+
+    private void check(Selection<?> selection, String consequence, Runnable watch, int attempt) {
+        Runnable again = () -> check(selection, consequence, watch, attempt + 1);
         boolean granted;
         try {
             granted = isAllowed("watch", selection);
         } catch (IOException | RuntimeException e) { // Other code already logs that the API server is unreachable.
-            int count = Math.max(failures, 0) + 1;
-            schedule(
-                    RETRY_BACKOFF.delay(count, 0.5),
-                    () -> check(selection, consequence, watch, failures < 0 ? failures : count));
+            schedule(RETRY_BACKOFF.delay(attempt, 0.5), again);
             return;
         }
         if (granted) {
             watch.run();
+            denied.remove(describe(selection));
             return;
         }
-        if (failures >= 0) {
+        if (denied.add(describe(selection))) {
             LOG.atWarn()
                     .addKeyValue("event", LogEvent.NOT_ALLOWED)
                     .addKeyValue("missing", "watch " + describe(selection))
@@ -82,7 +93,7 @@ public final class WatchPermissions implements AutoCloseable {
                             + ". Bind it to a role that allows this (the chart creates all roles with"
                             + " rbac.create=true)");
         }
-        schedule(RECHECK_INTERVAL, () -> check(selection, consequence, watch, -1));
+        schedule(RECHECK_BACKOFF.delay(attempt, 0.5), again);
     }
 
     /**
