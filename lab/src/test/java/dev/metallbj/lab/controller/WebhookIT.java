@@ -285,7 +285,7 @@ class WebhookIT {
             damage.run();
             // The controller may already have restored the data, so only the resourceVersion shows the damage.
             assertNotEquals(intact, registration.secretVersion());
-            await("the Secret is back", () -> registration.secret().equals(secret));
+            awaitRestored(secret);
             assertTrue(tryPool().accepted());
         }
         assertEquals(List.of(), controller.health().readinessFailures());
@@ -336,10 +336,23 @@ class WebhookIT {
         // Both replicas react to the deletion. The slower one finds the Secret that it would have written.
         Map<String, String> secret = registration.secret();
         registration.deleteSecret();
-        await("the Secret is back", () -> registration.secret().equals(secret));
+        registration.overwriteBundle("");
+        await("the bundle is back", () -> registration.bundle().equals(ca));
+        assertEquals(Map.of(), registration.secret(), "the bundle does not wait for the Secret");
+        awaitRestored(secret);
         Thread.sleep(500);
         assertEquals(secret, registration.secret());
         assertEquals(ca, registration.bundle());
+    }
+
+    /** The controller waits 10 s before it restores a deleted Secret, but not for one that is damaged. */
+    private static void awaitRestored(Map<String, String> secret) {
+        Duration delay = Duration.ofSeconds(registration.secretVersion().isEmpty() ? 10 : 0);
+        assertTrue(
+                Await.until(
+                        ControllerCluster.TIMEOUT.plus(delay),
+                        () -> registration.secret().equals(secret)),
+                "the Secret is not back");
     }
 
     @Test

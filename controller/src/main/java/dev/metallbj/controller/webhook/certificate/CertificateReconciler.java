@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,6 +56,12 @@ public final class CertificateReconciler extends NamedObjectReconciler<WebhookCo
     /** Limits the write rate if another client keeps overwriting the Secret or the bundles. */
     private static final Duration MIN_RECONCILE_INTERVAL = Duration.ofMillis(100);
 
+    /**
+     * How long a deleted Secret stays deleted. {@code kubectl replace --force} creates no object until it has seen that
+     * all are gone. The keys in memory remain valid meanwhile.
+     */
+    private static final Duration RESTORE_DELAY = Duration.ofSeconds(10);
+
     private final KeySecret secret;
     private final ValidatingWebhookCaInjector validatingInjector;
     private final ConversionWebhookCaInjector conversionInjector;
@@ -71,6 +78,9 @@ public final class CertificateReconciler extends NamedObjectReconciler<WebhookCo
     private volatile Optional<WebhookKeys> inUse = Optional.empty();
     private volatile int port;
     private boolean isReady;
+
+    /** When to restore the Secret, by {@link System#nanoTime}; empty while it exists. */
+    private OptionalLong restoreAt = OptionalLong.empty();
 
     /**
      * Creates an instance that does nothing until {@link #start(int)} is called.
@@ -172,13 +182,16 @@ public final class CertificateReconciler extends NamedObjectReconciler<WebhookCo
         retryLog.warn(cause);
     }
 
-    /** Updates the Secret if necessary and returns the keys that it now holds. */
+    /** Updates the Secret if necessary and returns the keys to use. */
     private WebhookKeys rotate(KeySecret.Stored stored)
             throws GeneralSecurityException, RetryException, InterruptedException {
         Instant now = clock.instant();
+        if (stored.resourceVersion().isPresent()) {
+            restoreAt = OptionalLong.empty();
+        }
         return switch (RotationStep.decide(stored.data(), stored.created(), inUse, host, lifetimes, now)) {
             case RotationStep.Keep keep -> keep.keys();
-            case RotationStep.Restore restore -> write(stored, restore.keys(), restore.problem());
+            case RotationStep.Restore restore -> restore(stored, restore);
             // No valid certificate is in use, so the Secret can be written first. If two replicas start together, only
             // the winner's CA then reaches the bundles.
             case RotationStep.IssueAll begin -> write(stored, issuer().issueAll(now), begin.problem());
@@ -186,6 +199,21 @@ public final class CertificateReconciler extends NamedObjectReconciler<WebhookCo
                 write(stored, issuer().issueServing(renew.old().ca(), now), renew.reason());
             case RotationStep.RenewAll renew -> renewAll(stored, renew, now);
         };
+    }
+
+    private WebhookKeys restore(KeySecret.Stored stored, RotationStep.Restore step) {
+        if (stored.resourceVersion().isEmpty() && restoreAt.isEmpty()) {
+            restoreAt = OptionalLong.of(System.nanoTime() + RESTORE_DELAY.toNanos());
+        }
+        return untilRestore().filter(Duration::isPositive).isPresent()
+                ? step.keys()
+                : write(stored, step.keys(), step.problem());
+    }
+
+    private Optional<Duration> untilRestore() {
+        return restoreAt.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Duration.ofNanos(restoreAt.getAsLong() - System.nanoTime()));
     }
 
     /** Adds the new CA to the bundles before any replica can find it in the Secret. */
@@ -201,6 +229,7 @@ public final class CertificateReconciler extends NamedObjectReconciler<WebhookCo
 
     private WebhookKeys write(KeySecret.Stored stored, WebhookKeys keys, String why) {
         secret.write(stored, keys);
+        restoreAt = OptionalLong.empty();
         LOG.atInfo()
                 .addKeyValue("event", LogEvent.WEBHOOK_SECRET_WRITTEN)
                 .addKeyValue("secret", secret.toString())
@@ -254,7 +283,8 @@ public final class CertificateReconciler extends NamedObjectReconciler<WebhookCo
     }
 
     private Duration untilNextCheck() {
-        Duration untilDue = inUse.map(keys -> Duration.between(clock.instant(), RotationStep.due(keys, lifetimes)))
+        Duration untilDue = untilRestore()
+                .or(() -> inUse.map(keys -> Duration.between(clock.instant(), RotationStep.due(keys, lifetimes))))
                 .orElse(Duration.ZERO);
         if (untilDue.isNegative()) {
             return Duration.ZERO;
