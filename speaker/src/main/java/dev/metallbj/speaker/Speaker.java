@@ -286,7 +286,8 @@ public final class Speaker {
                                 .anyMatch(container -> container.readsFromStatus(flag.name(), flag.environment())),
                         () -> cluster.speakerPods().stream()
                                 .anyMatch(pod -> !pod.node().equals(node)),
-                        () -> NodeAddressReader.read(client, node)),
+                        () -> NodeAddressReader.readFromNode(client, node),
+                        () -> NodeAddressReader.readFromPod(client, namespace, flags.get(CommonFlags.POD_NAME))),
                 WorkThreads.scheduledOnDemand("node-address"),
                 current -> restart(address, current));
     }

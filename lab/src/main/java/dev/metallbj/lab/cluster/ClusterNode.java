@@ -193,6 +193,11 @@ public final class ClusterNode {
         environment.put("NODE_IP", "");
     }
 
+    /** Lets the kubelet detect the node's IPv4 address from the next boot on, as it does without {@code --node-ip}. */
+    public void detectAddress() {
+        environment.put("NODE_IP", "0.0.0.0");
+    }
+
     /** Boots the node again with the data on its disk. */
     public void powerOn() {
         host.plugIn();

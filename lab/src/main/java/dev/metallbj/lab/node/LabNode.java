@@ -234,6 +234,18 @@ public final class LabNode {
         }
     }
 
+    /** Writes the node's new address to the speaker Pod's status, as the kubelet does at its next sync of the Pod. */
+    public void reportHostIp(String namespace, String ip) {
+        String patch = """
+                {"status": {"hostIP": "%1$s", "hostIPs": [{"ip": "%1$s"}]}}
+                """.formatted(ip);
+        client.pods()
+                .inNamespace(namespace)
+                .withName(speakerPod())
+                .subresource("status")
+                .patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+    }
+
     /** Sets whether a speaker's crash is reported. The kill-all scripts of k3s and RKE2 stop the kubelet first. */
     public void setKubeletRunning(boolean isRunning) {
         hasKubelet = isRunning;

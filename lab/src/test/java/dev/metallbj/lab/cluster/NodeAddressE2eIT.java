@@ -23,7 +23,9 @@ class NodeAddressE2eIT {
     private static final String AFTER_REBOOT = "198.51.100.91";
     private static final String WHILE_RUNNING = "198.51.100.92";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    /** A running kubelet needs 45 s to reconnect, and up to 90 s until it next syncs a Pod. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(160);
 
     @AutoClose
     private final LocalCluster cluster = LocalCluster.start(3, List.of(Installation.image()), step -> {});

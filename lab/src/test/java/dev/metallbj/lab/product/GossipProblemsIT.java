@@ -37,6 +37,7 @@ class GossipProblemsIT {
     private static final String OPERATOR = "metallb-system";
 
     private static final String NEW_ADDRESS = "198.51.100.91";
+    private static final String NEW_ADDRESS_WHILE_RUNNING = "198.51.100.92";
 
     @AutoClose
     private static ProductFixture product;
@@ -130,6 +131,20 @@ class GossipProblemsIT {
         assertTrue(
                 speaker.log().stream().anyMatch(line -> line.text().contains("speaker stopped")),
                 () -> ProductFixture.log(speaker));
+    }
+
+    /** A kubelet that has lost its connections updates the Node long before it would restart a Pod with the address. */
+    @Test
+    @Order(8)
+    void aRunningSpeakerExitsOnlyOnceTheKubeletReportsTheNewAddress() {
+        ComponentProcess speaker = product.speaker(right);
+        right.host().changeAddress(right.addresses().v4(), NEW_ADDRESS_WHILE_RUNNING);
+        right.setInternalIp(NEW_ADDRESS_WHILE_RUNNING);
+        assertEquals(OptionalInt.empty(), speaker.process().awaitExit(Duration.ofSeconds(15)));
+
+        right.reportHostIp(OPERATOR, NEW_ADDRESS_WHILE_RUNNING);
+
+        assertEquals(OptionalInt.of(1), speaker.process().awaitExit(TIMEOUT), () -> ProductFixture.log(speaker));
     }
 
     @Test

@@ -21,24 +21,21 @@ public final class AddressChangeDetector {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     /**
-     * A running kubelet loses its connections with the address. It notices that after 45 s (client-go's HTTP/2 idle and
-     * ping timeouts), and until then would restart the speaker with the old address.
-     */
-    private static final Duration KUBELET_RECONNECT_TIME = Duration.ofSeconds(48);
-
-    /**
      * The detector's inputs, which it reads on its own thread.
      *
      * @param local returns the node's addresses, each with the name of its interface
      * @param isFromKubelet whether the kubelet, and not a user, sets the gossip address at each start
      * @param hasPeers whether another node has a speaker
      * @param nodeAddresses returns the Node's primary addresses, or none if they cannot be read; may block
+     * @param hostIps returns the node's addresses in the status of the speaker's Pod, or none if they cannot be read; may
+     *     block
      */
     public record Sources(
             Supplier<Map<IpAddress, String>> local,
             BooleanSupplier isFromKubelet,
             BooleanSupplier hasPeers,
-            Supplier<List<IpAddress>> nodeAddresses) {}
+            Supplier<List<IpAddress>> nodeAddresses,
+            Supplier<List<IpAddress>> hostIps) {}
 
     private final IpAddress address;
     private final Sources sources;
@@ -76,7 +73,7 @@ public final class AddressChangeDetector {
         } else if (polling.isEmpty()) {
             polling = Optional.of(thread.scheduleWithFixedDelay(
                     () -> poll().ifPresent(onChange),
-                    (beforeLoss.isEmpty() ? POLL_INTERVAL : KUBELET_RECONNECT_TIME).toMillis(),
+                    POLL_INTERVAL.toMillis(),
                     POLL_INTERVAL.toMillis(),
                     TimeUnit.MILLISECONDS));
         }
@@ -95,11 +92,30 @@ public final class AddressChangeDetector {
         if (local.containsKey(address) || !sources.isFromKubelet.getAsBoolean() || !sources.hasPeers.getAsBoolean()) {
             return Optional.empty();
         }
-        // The other speakers could not reach an address of the other family.
-        return sources.nodeAddresses.get().stream()
-                .filter(listed ->
-                        listed.family() == address.family() && local.containsKey(listed) && !isFallback(listed))
+        return readReportedAddresses().stream()
+                .filter(listed -> hasSameFamily(listed) && local.containsKey(listed) && !isFallback(listed))
                 .findFirst();
+    }
+
+    /**
+     * The kubelet starts a container with the address in its cached Node. If it has lost its connections with the old
+     * address, that cache is up to a minute behind the Node, and only the Pod's status shows when it has caught up.
+     */
+    private List<IpAddress> readReportedAddresses() {
+        // The Pod's status is up to 90 s later, and a speaker that has started without its address announces nothing.
+        if (beforeLoss.isEmpty()) {
+            return sources.nodeAddresses.get();
+        }
+        List<IpAddress> hostIps = sources.hostIps.get();
+        // Before Kubernetes 1.29, the status has only the Node's first address.
+        return hostIps.isEmpty() || hostIps.stream().anyMatch(this::hasSameFamily)
+                ? hostIps
+                : sources.nodeAddresses.get();
+    }
+
+    /** The other speakers could not reach an address of the other family. */
+    private boolean hasSameFamily(IpAddress other) {
+        return other.family() == address.family();
     }
 
     /**

@@ -1,8 +1,8 @@
 /**
  * Detects that the node has a new address, which the speaker can get only through a restart (behaviour 8.7).
  *
- * <p>The package is not pure. It reads the Node on the {@code node-address} thread, which exists only while the gossip
- * address is missing.
+ * <p>The package is not pure. It reads the Node or the speaker's Pod on the {@code node-address} thread, which exists
+ * only while the gossip address is missing.
  */
 @NullMarked
 package dev.metallbj.speaker.address;

@@ -25,13 +25,15 @@ class AddressChangeDetectorTest {
 
     private Map<IpAddress, String> local = Map.of(NEW, "eth0");
     private List<IpAddress> listed = List.of(NEW);
+    private List<IpAddress> hostIps = List.of(NEW);
     private boolean isFromKubelet = true;
     private boolean hasPeers = true;
 
     private final ScheduledThreadPoolExecutor thread = WorkThreads.scheduledOnDemand("test");
     private final AddressChangeDetector detector = new AddressChangeDetector(
             OLD,
-            new AddressChangeDetector.Sources(() -> local, () -> isFromKubelet, () -> hasPeers, () -> listed),
+            new AddressChangeDetector.Sources(
+                    () -> local, () -> isFromKubelet, () -> hasPeers, () -> listed, () -> hostIps),
             thread,
             _ -> {});
 
@@ -60,6 +62,10 @@ class AddressChangeDetectorTest {
     void thereIsNoRestartThatCannotHelp(String situation, String onInterfaces, String inNode) {
         local = parse(onInterfaces).stream().collect(Collectors.toMap(ip -> ip, _ -> "eth0"));
         listed = parse(inNode);
+        hostIps = listed;
+        assertNoRestart();
+
+        loseAddress();
         assertNoRestart();
     }
 
@@ -105,18 +111,51 @@ class AddressChangeDetectorTest {
     }
 
     @Test
-    void anAddressThatIsLostIsPolledOnceTheKubeletHasReconnected() {
+    void aSpeakerThatStartsWithoutItsAddressDoesNotWaitForItsPod() {
+        hostIps = List.of(OLD);
+        assertEquals(Optional.empty(), detector.poll());
+        assertEquals(Optional.of(NEW), detector.poll());
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "the kubelet still has the old address, 192.0.2.1, false",
+        "the same with IPv6 first, 2001:db8::1 192.0.2.1, false",
+        "the Pod cannot be read, '', false",
+        "the kubelet has the new address, 192.0.2.2, true",
+        "the same with IPv6 first, 2001:db8::1 192.0.2.2, true",
+        "an older kubelet reports only the other family, 2001:db8::1, true"
+    })
+    void aSpeakerThatLosesItsAddressWaitsForItsPod(String situation, String inPod, boolean restarts) {
+        listed = parse("2001:db8::1 192.0.2.2");
+        hostIps = parse(inPod);
+        loseAddress();
+
+        assertEquals(Optional.empty(), detector.poll());
+        assertEquals(restarts ? Optional.of(NEW) : Optional.empty(), detector.poll());
+    }
+
+    @Test
+    void anAddressThatIsLostIsPolledUntilItReturns() {
         local = Map.of(OLD, "eth0");
         detector.linksChanged();
         assertEquals(0, thread.getQueue().size());
 
         local = Map.of(NEW, "eth0");
         detector.linksChanged();
-        assertTrue(secondsUntilPoll() >= 45);
+        assertTrue(secondsUntilPoll() <= 2);
 
         local = Map.of(OLD, "eth0");
         detector.linksChanged();
         assertEquals(0, thread.getQueue().size());
+    }
+
+    /** Lets the detector see the old address before the current ones, without scheduling a poll. */
+    private void loseAddress() {
+        Map<IpAddress, String> current = local;
+        local = Map.of(OLD, "eth0");
+        detector.linksChanged();
+        local = current;
     }
 
     private long secondsUntilPoll() {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param phase {@code Pending}, {@code Running}, {@code Succeeded}, {@code Failed} or {@code Unknown}, or empty if
  *     unset
+ * @param hostIPs the node's addresses as its kubelet knows them, one per family; only the first before Kubernetes 1.29
  * @param podIP the first of {@code podIPs}, or empty if unset
  * @param podIPs one IP per family
  * @param ready whether the Ready condition is true
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record PodStatus(
         String phase,
+        List<PodIP> hostIPs,
         String podIP,
         List<PodIP> podIPs,
         boolean ready,
@@ -35,11 +37,13 @@ public record PodStatus(
         Map<String, String> containerStates,
         int restarts) {
     /** The status with no fields set. */
-    public static final PodStatus EMPTY = new PodStatus("", "", List.of(), false, "", "", "", Map.of(), 0);
+    public static final PodStatus EMPTY = new PodStatus("", List.of(), "", List.of(), false, "", "", "", Map.of(), 0);
 
     @JsonCreator
     static PodStatus parse(
             @JsonProperty("phase") String phase,
+            @JsonProperty("hostIP") String hostIP,
+            @JsonProperty("hostIPs") List<PodIP> hostIPs,
             @JsonProperty("podIP") String podIP,
             @JsonProperty("podIPs") List<PodIP> podIPs,
             @JsonProperty("conditions") List<Condition> conditions,
@@ -50,6 +54,9 @@ public record PodStatus(
                 .findFirst();
         return new PodStatus(
                 Compact.text(phase),
+                Compact.list(hostIPs).isEmpty() && !Compact.text(hostIP).isEmpty()
+                        ? List.of(new PodIP(hostIP))
+                        : Compact.list(hostIPs),
                 Compact.text(podIP),
                 Compact.list(podIPs),
                 ready.filter(condition -> condition.status().equals("True")).isPresent(),
@@ -105,7 +112,7 @@ public record PodStatus(
     @JsonIgnoreProperties(ignoreUnknown = true)
     record ContainerState(@Nullable String reason) {}
 
-    /** An IP address of a Pod. */
+    /** An IP address of a Pod or of its node. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record PodIP(String ip) {
 
