@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -164,6 +165,59 @@ class BgpSessionsIT {
         bgp.awaitText("via inet6 fe80::", () -> frr.host().namespace().ip("route", "show", PREFIX));
         bgp.awaitText("dev down0", () -> frr.host().namespace().ip("-6", "route", "show", PREFIX_V6));
         bgp.await(1L, frr::bfdSessionsUp);
+    }
+
+    /** Without BFD, the hold timer of 90 s would outlast the test's timeout. The lab's kernel may lack VRF devices. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            interface: fabric, bfdProfile: patient                       | 1
+            interface: fabric                                            | 0
+            vrf: fabric, peerAddress: 203.0.113.215, bfdProfile: patient | 1
+            """)
+    void bgpAndBfdReturnAfterTheirDeviceIsRecreated(String settings, long bfdSessions) {
+        boolean isUnnumbered = settings.startsWith("interface");
+        addLinkToRouter(List.of());
+        List<String> createBridge = new ArrayList<>(List.of(
+                "link add fabric address 02:00:c6:33:64:f4 type bridge",
+                "link set wan master fabric",
+                "link set fabric up"));
+        if (!isUnnumbered) {
+            frr.host().namespace().ip("addr", "add", "203.0.113.215/31", "dev", "lan");
+            createBridge.add("addr add 203.0.113.214/31 dev fabric");
+        }
+        node.host().namespace().ipBatch(createBridge);
+        frr.start(text -> text
+                + (bfdSessions > 0 ? Frr.BFD : " neighbor nodes timers 1 90\n")
+                + " neighbor " + (isUnnumbered ? "lan interface" : "203.0.113.214") + " peer-group nodes\n");
+        try {
+            peer(ASNS + settings);
+            awaitSession(1, bfdSessions);
+
+            node.host().namespace().ip("link", "del", "fabric");
+            node.host().namespace().ipBatch(createBridge);
+
+            awaitSession(2, bfdSessions);
+        } finally {
+            node.host().namespace().ipBatch(List.of("link del fabric", "link del wan"));
+        }
+    }
+
+    private void awaitSession(int connections, long bfdSessions) {
+        bgp.await(
+                true,
+                () -> frr.show("bgp neighbors").findValues("connectionsEstablished").stream()
+                        .anyMatch(count -> count.asInt() >= connections));
+        bgp.await(1, () -> frr.routes(PREFIX).size());
+        // The speaker first, because the router needs longer to notice that the previous BFD session has ended.
+        bgp.await(
+                bfdSessions,
+                () -> bgp.speaker(node)
+                        .metrics()
+                        .text()
+                        .lines()
+                        .filter(line -> line.matches("metallb_bfd_session_up\\{.*} 1"))
+                        .count());
+        bgp.await(bfdSessions, frr::bfdSessionsUp);
     }
 
     @Test

@@ -29,29 +29,36 @@ public final class RouteLookup {
      */
     public static Optional<RouteMessage.Route> find(IpAddress source, IpAddress destination, String device)
             throws IOException {
-        try (NetlinkSocket socket =
-                NetlinkSocket.open(NetlinkSocket.NO_GROUPS, RECEIVE_TIMEOUT, RECEIVE_BUFFER_BYTES)) {
-            Optional<Integer> index = device.isEmpty()
-                    ? Optional.of(0)
-                    : query(socket, RouteRequest.link(SEQUENCE, device), RouteMessage.LinkState.class)
-                            .map(RouteMessage.LinkState::index);
-            return index.isEmpty()
-                    ? Optional.empty()
-                    : query(
-                            socket,
-                            RouteRequest.route(SEQUENCE, source, destination, index.get()),
-                            RouteMessage.Route.class);
-        }
+        Optional<Integer> index = findIndex(device);
+        return index.isEmpty()
+                ? Optional.empty()
+                : query(RouteRequest.route(SEQUENCE, source, destination, index.get()), RouteMessage.Route.class);
+    }
+
+    /**
+     * Returns the index of an interface or VRF, or empty if there is no such device. Unlike Java's own lookup, this also
+     * finds a device without addresses.
+     *
+     * @param device an empty string stands for no device, which has the index 0
+     * @throws IOException if a system call fails
+     */
+    public static Optional<Integer> findIndex(String device) throws IOException {
+        return device.isEmpty()
+                ? Optional.of(0)
+                : query(RouteRequest.link(SEQUENCE, device), RouteMessage.LinkState.class)
+                        .map(RouteMessage.LinkState::index);
     }
 
     /** Returns the response, or empty if the kernel responds with an error. */
-    private static <T extends RouteMessage> Optional<T> query(NetlinkSocket socket, byte[] request, Class<T> type)
-            throws IOException {
-        if (!socket.send(request) || socket.receive(true) <= 0) {
-            throw new IOException("the kernel did not respond to a route lookup");
-        }
+    private static <T extends RouteMessage> Optional<T> query(byte[] request, Class<T> type) throws IOException {
         List<RouteMessage> messages = new ArrayList<>();
-        RouteMessageDecoder.read(socket.received(), messages::add);
+        try (NetlinkSocket socket =
+                NetlinkSocket.open(NetlinkSocket.NO_GROUPS, RECEIVE_TIMEOUT, RECEIVE_BUFFER_BYTES)) {
+            if (!socket.send(request) || socket.receive(true) <= 0) {
+                throw new IOException("the kernel did not respond to a route lookup");
+            }
+            RouteMessageDecoder.read(socket.received(), messages::add);
+        }
         return messages.stream().filter(type::isInstance).map(type::cast).findFirst();
     }
 }

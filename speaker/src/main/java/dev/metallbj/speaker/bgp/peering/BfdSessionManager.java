@@ -38,7 +38,8 @@ final class BfdSessionManager {
     /** This limit keeps a flood of packets from delaying the loop's timers. */
     private static final int MAX_PACKETS_PER_READ = 256;
 
-    private record Port(InetSocketAddress address, String device) {}
+    /** The index keeps a session from reusing sockets that are bound to an earlier device of the same name. */
+    private record Port(InetSocketAddress address, String device, int deviceIndex) {}
 
     private record Key(Port port, InetAddress router) {}
 
@@ -125,7 +126,9 @@ final class BfdSessionManager {
         // Routers decide in the same way, and both sides must agree because the UDP ports differ.
         boolean multiHop = peer.multiHop() || peer.isInternal() && !path.local().onLink();
         Port port = new Port(
-                new InetSocketAddress(path.source(), multiHop ? MULTI_HOP_PORT : SINGLE_HOP_PORT), path.device());
+                new InetSocketAddress(path.source(), multiHop ? MULTI_HOP_PORT : SINGLE_HOP_PORT),
+                path.device(),
+                path.deviceIndex());
         Key key = new Key(port, path.router());
         try {
             int ttl = multiHop ? profile.minimumTtl() : 255;
@@ -188,7 +191,7 @@ final class BfdSessionManager {
         if (known != null) {
             return known;
         }
-        Receiver opened = open(port);
+        Receiver opened = open(port.address(), port.device());
         receivers.put(port, opened);
         opened.channel().register(selector, SelectionKey.OP_READ, (Runnable) () -> receive(port, opened.channel()));
         return opened;
@@ -216,9 +219,9 @@ final class BfdSessionManager {
         for (int tried = 0; ; tried++) {
             int number = FIRST_SOURCE_PORT + (int) ((seed + tried) % SOURCE_PORTS);
             try {
-                return open(new Port(
+                return open(
                                 new InetSocketAddress(key.port().address().getAddress(), number),
-                                key.port().device()))
+                                key.port().device())
                         .channel();
             } catch (BindException e) {
                 if (tried == MAX_PORT_ATTEMPTS) {
@@ -228,13 +231,13 @@ final class BfdSessionManager {
         }
     }
 
-    private static Receiver open(Port port) throws IOException {
-        InetAddress address = port.address().getAddress();
+    private static Receiver open(InetSocketAddress local, String device) throws IOException {
+        InetAddress address = local.getAddress();
         DatagramChannel channel = DatagramChannel.open(SocketOptions.family(address));
         try {
-            SocketOptions options = SocketOptions.prepare(channel, address, port.device());
+            SocketOptions options = SocketOptions.prepare(channel, address, device);
             options.minimumTtl(255);
-            channel.bind(port.address()).configureBlocking(false);
+            channel.bind(local).configureBlocking(false);
             return new Receiver(channel, options);
         } catch (IOException e) {
             channel.close();

@@ -146,7 +146,25 @@ final class SessionDriver {
     /** Reacts to a change of the node's interfaces or addresses. */
     void linksChanged(long now) {
         session.dialNow(now);
+        checkDevice();
         refreshNextHops();
+    }
+
+    /** The kernel reports no error on a connection whose device is gone, so only the hold timer would end it. */
+    private void checkDevice() {
+        if (connection.isEmpty() || path.isEmpty() || path.get().device().isEmpty()) {
+            return;
+        }
+        RouterPath current = path.get();
+        shared.addressReader().execute(() -> {
+            if (current.hasLostDevice()) {
+                shared.loop().execute(() -> {
+                    if (path.equals(Optional.of(current))) {
+                        session.deviceRemoved(current.device(), System.nanoTime());
+                    }
+                });
+            }
+        });
     }
 
     /** Reads the interface's addresses off the loop, because that is slow on a node with many interfaces. */

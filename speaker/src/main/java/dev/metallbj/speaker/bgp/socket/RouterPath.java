@@ -20,8 +20,9 @@ import java.util.function.Supplier;
  * The path that the kernel uses from this node to a router.
  *
  * @param device the interface or VRF to bind sockets to, or empty for none
+ * @param deviceIndex the device's index, or 0. A socket stays bound to it even if the device is recreated
  */
-public record RouterPath(InetAddress source, InetAddress router, String device, LocalEndpoint local) {
+public record RouterPath(InetAddress source, InetAddress router, String device, int deviceIndex, LocalEndpoint local) {
     /**
      * Determines the current path. This blocks, for several seconds on an unnumbered link.
      *
@@ -37,8 +38,18 @@ public record RouterPath(InetAddress source, InetAddress router, String device, 
                 source,
                 router,
                 device,
+                RouteLookup.findIndex(device).orElse(0),
                 localEndpoint(transport, source, router, selector.get())
                         .orElseGet(() -> selector.get().select(ip(source), "", List.of(), false)));
+    }
+
+    /** Returns whether the device has been removed or recreated. Blocks briefly. */
+    public boolean hasLostDevice() {
+        try {
+            return !RouteLookup.findIndex(device).equals(Optional.of(deviceIndex));
+        } catch (IOException _) {
+            return false; // The hold timer still ends a session without a device.
+        }
     }
 
     /**

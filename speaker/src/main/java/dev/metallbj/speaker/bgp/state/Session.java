@@ -291,6 +291,13 @@ public final class Session {
         }
     }
 
+    /** Handles the removal of the interface or VRF that the connection is bound to. */
+    public void deviceRemoved(String device, long now) {
+        if (state.isConnected()) {
+            fail(Kind.REFUSED, Optional.empty(), "the node's device \"" + device + "\" was removed", now);
+        }
+    }
+
     /** Processes received bytes, which may be split at any point. */
     public void received(ByteBuffer bytes, long now) {
         try {
