@@ -277,6 +277,12 @@ public final class Announcer {
         filter.followPools();
         Links links = dependencies.links().get();
         long retryAt = dependencies.open().follow(links, now);
+        // Closing a capture takes about 40 ms, in which a bridge or a bond may have taken over from the interface.
+        Links latest = dependencies.links().get();
+        if (!latest.equals(links)) {
+            links = latest;
+            retryAt = dependencies.open().follow(links, now);
+        }
         // Only open interfaces count: an IP is not announced if the speaker cannot reply for it anywhere.
         String closed = carrier.closedInterface();
         Map<IpFamily, List<Link>> open = new EnumMap<>(IpFamily.class);

@@ -72,6 +72,9 @@ public final class AnnouncerFixture implements OpenLinks, ServiceEvents, Announc
     boolean canOpenInterfaces = true;
     long now;
 
+    /** Runs while the announcer opens and closes interfaces. */
+    Runnable onFollow = () -> {};
+
     /** Simulates a step of the wall clock. */
     Duration wallClockOffset = Duration.ZERO;
 
@@ -236,6 +239,7 @@ public final class AnnouncerFixture implements OpenLinks, ServiceEvents, Announc
 
     @Override
     public long follow(Links present, long time) {
+        onFollow.run();
         boolean watchesIpv6 = watched.stream().anyMatch(block -> block.base().family() == IpFamily.IPV6);
         open = !canOpenInterfaces
                 ? Map.of()

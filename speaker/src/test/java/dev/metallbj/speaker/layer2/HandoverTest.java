@@ -281,6 +281,25 @@ class HandoverTest {
     }
 
     @Test
+    void anAddressThatMovesToAnotherInterfaceIsNoCarrierLoss() {
+        bench.carrier = Optional.of(new Carrier("eth1", true, 2));
+        bench.advance(Duration.ofMillis(100));
+        bench.carrier = Optional.of(new Carrier("eth0", true, 1));
+        bench.advance(Duration.ofMillis(100));
+        assertTrue(bench.announces(OURS));
+        assertEquals(0, bench.gossip.rejoins);
+    }
+
+    @Test
+    void aBridgeThatComesUpWhileItsPortIsBeingClosedKeepsTheIp() {
+        bench.links = new Links(List.of(), Map.of());
+        bench.onFollow =
+                () -> bench.links = new Links(List.of(AnnouncerFixture.link(3, "br0", "02:00:5e:10:00:02")), Map.of());
+        bench.iterate();
+        assertTrue(bench.announces(OURS, "br0"));
+    }
+
+    @Test
     void carrierLossStopsAnnouncementsUntilTheSpeakerRejoins() {
         bench.carrier = Optional.of(new Carrier("eth0", true, 2));
         bench.advance(Duration.ofMillis(100));

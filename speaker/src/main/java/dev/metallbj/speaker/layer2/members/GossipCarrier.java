@@ -56,7 +56,10 @@ public final class GossipCarrier {
     }
 
     private void update(Carrier present, long now) {
-        carrierLost |= !present.up() || seen.isPresent() && seen.get().changes() != present.changes();
+        // Each interface has its own counter, and the address can move to another interface.
+        boolean hasFlapped = present.interfaceName().equals(interfaceName())
+                && seen.filter(last -> last.changes() != present.changes()).isPresent();
+        carrierLost |= !present.up() || hasFlapped;
         seen = Optional.of(present);
         if (carrierLost && present.up()) {
             carrierLost = false;
