@@ -212,7 +212,11 @@ public final class Allocator {
         if (!chosen.isEmpty()) {
             return assign(request, chosen);
         }
-        return new AllocationError.Exhausted(request.service(), List.of(explainFailure(pool, request, families)));
+        // More addresses would not help a Service that may not use the pool.
+        PoolObstacle obstacle = pool.obstacleToRequest(request);
+        PoolReason why =
+                obstacle == null ? explainFailure(pool, request, families) : new PoolReason(poolName, obstacle);
+        return new AllocationError.Exhausted(request.service(), List.of(why));
     }
 
     /** Chooses a pool and assigns IPs from it. A Service that has IPs keeps them. */

@@ -112,6 +112,28 @@ class AllocatorTest {
         assertEquals(ips("203.0.113.0"), addresses(allocator.allocate(applicant("c", "key", 54), Families.IPV4)));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "edge, IPV4, the pool \"public\" does not allow the namespace \"shop\"",
+        "edge, IPV6, the pool \"public\" does not allow the namespace \"shop\"",
+        "shop, IPV4, the serviceSelectors of the pool \"public\" do not match the service"
+    })
+    void aRequestedPoolThatIsForbiddenIsNotReportedAsFull(String namespace, Families families, String cause)
+            throws InvalidTextException {
+        setPool(false, "192.0.2.200/32");
+        assertEquals(List.of("192.0.2.200"), allocateAll());
+        LabelSelector selector = new LabelSelector(List.of(LabelSelector.Requirement.ofLabel("tier", "front")));
+        ServiceAllocation allocation = new ServiceAllocation(0, Set.of(namespace), List.of(), List.of(selector));
+        List<IpRange> ranges = List.of(AddressEntry.parse("192.0.2.200/32"));
+        allocator.setPools(
+                List.of(new Pool("public", Map.of(), ranges, true, false, Optional.of(allocation))), Map.of());
+
+        assertRejected(
+                AllocationError.Exhausted.class,
+                "no available IPs: " + cause + ". Add a pool that this service may use.",
+                allocator.allocateFromPool(WEB, families, "public"));
+    }
+
     @Test
     void namespaceSelectorsFollowTheLabelsOfNamespaces() throws InvalidTextException {
         LabelSelector selector = new LabelSelector(List.of(LabelSelector.Requirement.ofLabel("tier", "front")));
