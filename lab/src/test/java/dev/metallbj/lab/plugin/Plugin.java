@@ -18,6 +18,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,11 +81,11 @@ public final class Plugin implements AutoCloseable {
         }
         Files.createSymbolicLink(bin.resolve("kubectl-metallb"), SCRIPT);
         Files.createSymbolicLink(bin.resolve("kubectl_complete-metallb"), SCRIPT);
-        environment = Map.of(
+        environment = new HashMap<>(Map.of(
                 "PATH", bin.toString(),
                 "HOME", directory.toString(),
                 "TMPDIR", temporary.toString(),
-                "KUBECONFIG", kubeconfig.toString());
+                "KUBECONFIG", kubeconfig.toString()));
     }
 
     /** Returns a plugin that uses this kubectl and its kubeconfig. */
@@ -101,12 +102,15 @@ public final class Plugin implements AutoCloseable {
 
     /** Like {@link #forwardingTo(int)}, with access to an API server. */
     static Plugin forwardingTo(int port, Path kubeconfig) throws IOException {
+        return withWrapper(KUBECTL_WRAPPER.replace("LOCAL_PORT", Integer.toString(port)), kubeconfig);
+    }
+
+    /** Returns a plugin whose kubectl is this script, in which {@code KUBECTL} stands for the real one. */
+    static Plugin withWrapper(String wrapper, Path kubeconfig) throws IOException {
         Plugin plugin = new Plugin(kubeconfig);
         Path script = Files.writeString(
                 plugin.directory.resolve("bin/kubectl"),
-                KUBECTL_WRAPPER
-                        .replace("LOCAL_PORT", Integer.toString(port))
-                        .replace("KUBECTL", Binaries.find().kubectl().toString()));
+                wrapper.replace("KUBECTL", Binaries.find().kubectl().toString()));
         Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
         return plugin;
     }
@@ -120,6 +124,16 @@ public final class Plugin implements AutoCloseable {
     void install(String tool) throws IOException {
         Files.createSymbolicLink(
                 directory.resolve("bin").resolve(tool), Commands.find(tool).orElseThrow());
+    }
+
+    /** Sets an environment variable for the following commands. */
+    void setVariable(String name, String value) {
+        environment.put(name, value);
+    }
+
+    /** Runs kubectl itself, in the plugin's environment. */
+    Result runKubectl(String arguments) {
+        return finish(start("kubectl", List.of(arguments.split(" "))));
     }
 
     /** Writes the kuberc file in the plugin's home directory, and returns its path. */

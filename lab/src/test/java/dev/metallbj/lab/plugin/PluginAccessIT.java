@@ -345,6 +345,60 @@ class PluginAccessIT {
         }
     }
 
+    /** Each file selects a context that does not exist, so the error shows which one has applied. */
+    @Test
+    void thePluginUsesTheSameContextAsKubectl(@TempDir Path directory) throws IOException {
+        String defaults = KUBERC_HEADER + "defaults: [{command: get, options: [{name: context, default: %s}, %s]}]\n";
+        String wide = "{name: output, default: wide}";
+        Path named = Files.writeString(directory.resolve("kuberc"), defaults.formatted("from-variable", wide));
+        try (Plugin configured = Plugin.with(kubectl)) {
+            configured.writeKuberc(defaults.formatted("from-home", "{name: no-headers, default: true}"));
+            assertSameContext(configured);
+
+            configured.writeKuberc(defaults.formatted("from-home", wide));
+            for (String value : List.of("", "off", named.toString())) {
+                configured.setVariable("KUBERC", value);
+                assertSameContext(configured);
+            }
+        }
+    }
+
+    private static void assertSameContext(Plugin configured) {
+        String expected = configured.runKubectl("get pods").err();
+        String actual = configured.run("pools --installation shop").err();
+        for (String context : List.of("from-home", "from-variable")) {
+            assertEquals(expected.contains(context), actual.contains(context), expected + actual);
+        }
+    }
+
+    @Test
+    void kubercDefaultsAreFilteredAlsoIfKubercIsSet(@TempDir Path directory) throws IOException {
+        try (Plugin configured = Plugin.with(kubectl)) {
+            configured.writeKuberc(KUBERC_DEFAULTS);
+            Path named = Files.writeString(directory.resolve("kuberc"), KUBERC_DEFAULTS);
+            configured.setVariable("KUBERC", named.toString());
+            configured.run("pools --installation lb-two").expectError(1, "does not respond", "Pending");
+        }
+    }
+
+    /** For the context, the dispatcher acts as kubectl 1.33, which has no {@code --kuberc}. */
+    @Test
+    void aKubectlThatSelectsItsVersionByClusterWorks() throws IOException {
+        String dispatcher = """
+                #!/bin/sh
+                case "$*" in
+                  *--context=lab*--kuberc* | *--kuberc*--context=lab*) echo 'error: unknown flag: --kuberc' >&2 && exit 1 ;;
+                  *--context=lab*) export KUBERC=off ;;
+                esac
+                exec 'KUBECTL' "$@"
+                """;
+        try (Plugin configured = Plugin.withWrapper(dispatcher, kubectl.kubeconfig())) {
+            configured.writeKuberc(KUBERC_DEFAULTS);
+            configured.run("pools --installation lb-two").expectError(1, "does not respond", "Pending");
+            configured.run("pools --installation lb-two --context lab").expectError(1, "does not respond", "Pending");
+        }
+    }
+
     @Test
     void completesNamesFromTheCluster() {
         assertEquals(List.of("shop"), plugin.complete("why -n sh"));
