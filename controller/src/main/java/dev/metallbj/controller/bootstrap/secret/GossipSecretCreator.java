@@ -96,12 +96,10 @@ public final class GossipSecretCreator {
     private void ensure() {
         Optional<Secret> existing = read();
         if (existing.isPresent()) {
-            if (!removeDeploymentOwner(existing.get())) {
-                LOG.atWarn()
-                        .addKeyValue("secret", namespace + "/" + name)
-                        .log("the gossip key Secret will be deleted with the controller's Deployment; remove its"
-                                + " ownerReferences");
-                scheduler.repeatAfter(WatchPermissions.RECHECK_INTERVAL, this::retryOwnerRemoval);
+            try {
+                removeDeploymentOwner(existing.get());
+            } catch (KubernetesClientException e) {
+                ownerRemovalFailed(e);
             }
             check(existing.get());
             return;
@@ -134,15 +132,29 @@ public final class GossipSecretCreator {
                 client.secrets().inNamespace(namespace).withName(name).get());
     }
 
+    /** Roles that were written for an earlier release lack the permission, and must keep working. */
+    private void ownerRemovalFailed(KubernetesClientException e) {
+        if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+            throw e;
+        }
+        LOG.atWarn()
+                .addKeyValue("secret", namespace + "/" + name)
+                .log("the gossip key Secret will be deleted with the controller's Deployment; remove its"
+                        + " ownerReferences");
+        // Retry only if RBAC is the cause. OpenShift also requires delete, which the chart's roles never grant.
+        if (String.valueOf(e.getMessage()).contains("cannot patch resource")) {
+            scheduler.repeatAfter(WatchPermissions.RECHECK_INTERVAL, this::retryOwnerRemoval);
+        }
+    }
+
     private Optional<Duration> retryOwnerRemoval() {
         try {
-            if (read().map(this::removeDeploymentOwner).orElse(true)) {
-                return Optional.empty();
-            }
+            read().ifPresent(this::removeDeploymentOwner);
+            return Optional.empty();
         } catch (KubernetesClientException e) {
             LOG.atDebug().setCause(e).log("cannot remove the owner of the gossip key Secret");
+            return Optional.of(WatchPermissions.RECHECK_INTERVAL);
         }
-        return Optional.of(WatchPermissions.RECHECK_INTERVAL);
     }
 
     private void check(Secret secret) {
@@ -169,30 +181,16 @@ public final class GossipSecretCreator {
                 "Secret " + name + ": " + problem + "; " + fix);
     }
 
-    /**
-     * Removes the owner reference that MetalLB and earlier releases set. Other owners, such as a SealedSecret, stay.
-     *
-     * @return false if RBAC denies this
-     */
-    private boolean removeDeploymentOwner(Secret secret) {
+    /** Removes the owner reference that MetalLB and earlier releases set. Other owners, such as a SealedSecret, stay. */
+    private void removeDeploymentOwner(Secret secret) {
         List<OwnerReference> owners = new ArrayList<>(secret.getMetadata().getOwnerReferences());
         if (!owners.removeIf(owner -> "Deployment".equals(owner.getKind()))) {
-            return true;
+            return;
         }
         Map<String, Object> metadata =
                 Map.of("resourceVersion", secret.getMetadata().getResourceVersion(), "ownerReferences", owners);
         String patch = client.getKubernetesSerialization().asJson(Map.of("metadata", metadata));
-        try {
-            client.resource(secret).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
-            return true;
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
-                throw e;
-            }
-            // Roles that were written for an earlier release lack this permission, and must keep working. Granting it
-            // is not always enough: OpenShift also requires delete for a change of the owners.
-            return false;
-        }
+        client.resource(secret).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
     }
 
     private Secret secret() {
