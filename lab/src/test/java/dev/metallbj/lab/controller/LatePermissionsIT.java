@@ -2,6 +2,7 @@ package dev.metallbj.lab.controller;
 
 import static dev.metallbj.lab.controller.ControllerCluster.SYSTEM;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.lab.apiserver.LocalApiServer;
@@ -34,6 +35,7 @@ class LatePermissionsIT {
             "is not allowed to watch nodes",
             "is not allowed to watch pods",
             "is not allowed to watch l2advertisements",
+            "is not allowed to watch endpointslices",
             "cannot check for conflicting controllers in this namespace",
             "BGPPeers cannot be read or written as v1beta1",
             "the gossip key Secret will be deleted");
@@ -46,6 +48,7 @@ class LatePermissionsIT {
             - {apiGroups: [""], resources: [services, services/status, namespaces, events], verbs: ["*"]}
             - {apiGroups: [""], resources: [secrets], verbs: [get, list, watch, create]}
             - {apiGroups: [metallb.io], resources: [ipaddresspools, configurationstates, "*/status"], verbs: ["*"]}
+            - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list]}
             - {apiGroups: [coordination.k8s.io, admissionregistration.k8s.io], resources: ["*"], verbs: ["*"]}
             ---
             apiVersion: v1
@@ -68,6 +71,7 @@ class LatePermissionsIT {
             subjects: [{kind: ServiceAccount, name: metallb-controller, namespace: metallb-system}]
             """;
 
+    private final int metricsPort = FreePorts.next();
     private final int page = FreePorts.next();
 
     @Test
@@ -83,15 +87,20 @@ class LatePermissionsIT {
                     server.kubeconfig(ACCOUNT),
                     directory.resolve("controller.log"),
                     "--namespace=" + SYSTEM,
-                    "--port=0",
+                    "--port=" + metricsPort,
                     "--health-probe-port=0",
                     "--status-page-port=" + page,
                     "--webhook-port=" + webhookPort,
                     "--ml-secret-name=gossip")) {
-                await(controller, () -> WARNINGS.stream().allMatch(controller.log()::contains));
+                controller.awaitStart();
+                await(controller, () -> {
+                    get(metricsPort, "/metrics"); // A scrape starts the watch of EndpointSlices.
+                    return WARNINGS.stream().allMatch(controller.log()::contains);
+                });
                 await(controller, () -> get("/doctor").contains("watch nodes at the cluster scope"));
                 assertTrue(get("/doctor").contains(DOCTOR_ADVICE));
                 Await.pause(Duration.ofSeconds(4)); // The watches' permissions are denied a few more times.
+                assertFalse(get("/doctor").contains("list endpointslices"), "a granted permission is reported");
 
                 server.manifests().applyText(BINDING.formatted("cluster-admin"), SYSTEM, Map.of());
 
@@ -132,8 +141,12 @@ class LatePermissionsIT {
     }
 
     private String get(String path) {
+        return get(page, path);
+    }
+
+    private static String get(int port, String path) {
         try (InputStream body =
-                URI.create("http://127.0.0.1:" + page + path).toURL().openStream()) {
+                URI.create("http://127.0.0.1:" + port + path).toURL().openStream()) {
             return new String(body.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

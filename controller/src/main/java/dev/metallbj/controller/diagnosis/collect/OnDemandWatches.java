@@ -111,7 +111,7 @@ public final class OnDemandWatches implements AutoCloseable {
         DataGap gap = new DataGap(topic, verb + " " + WatchPermissions.describe(selection));
         thread.execute(() -> {
             try {
-                boolean isMissing = permissions.isAwaited(selection) || !permissions.isAllowed(verb, selection);
+                boolean isMissing = permissions.isAwaited(verb, selection) || !permissions.isAllowed(verb, selection);
                 if (isMissing ? denied.add(gap) : denied.remove(gap)) {
                     changes.incrementAndGet();
                 }

@@ -63,9 +63,9 @@ public final class WatchPermissions implements AutoCloseable {
         schedule(Duration.ZERO, () -> check(selection, consequence, watch, 1));
     }
 
-    /** Returns whether a watch of these objects has been denied, and has not been started since. */
-    public boolean isAwaited(Selection<?> selection) {
-        return denied.contains(describe(selection));
+    /** Returns whether {@link #whenGranted} has found this permission denied, and has not started its watch since. */
+    public boolean isAwaited(String verb, Selection<?> selection) {
+        return verb.equals("watch") && denied.contains(describe(selection));
     }
 
     private void check(Selection<?> selection, String consequence, Runnable watch, int attempt) {
