@@ -17,6 +17,7 @@ import dev.metallbj.speaker.layer2.packet.Claim;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -142,6 +143,9 @@ class GatewayInPoolIT {
     @Test
     @Order(2)
     void theEventAndWhyNameTheGateway() {
+        // This one comes first, because its probe is skipped while the others use up the frame budget (behaviour 7.4).
+        request("behind-link-local", Objects.requireNonNull(GATEWAYS.get("behind-link-local")));
+        product.awaitEvent("default", "behind-link-local", "AddressConflict: ");
         GATEWAYS.forEach(this::request);
         GATEWAYS.forEach((name, ip) -> {
             String evidence = name.startsWith("of-one-node") ? "node \"node-a\" has a route" : "";
