@@ -26,6 +26,11 @@ public enum Failure {
         return e.getCode() == TOO_MANY_REQUESTS;
     }
 
+    /** Returns whether an RBAC permission is missing. {@link #FORBIDDEN} also includes rejections by admission. */
+    public static boolean isDeniedByRbac(KubernetesClientException e) {
+        return of(e) == FORBIDDEN && InstallationHints.of(e).isPresent();
+    }
+
     /** Classifies an exception by its status code. A code of 0 or less means that there was no response. */
     public static Failure of(KubernetesClientException e) {
         int code = e.getCode();

@@ -6,6 +6,7 @@ import dev.metallbj.controller.operator.BackgroundScheduler;
 import dev.metallbj.controller.operator.RetryLog;
 import dev.metallbj.runtime.kubernetes.Backoff;
 import dev.metallbj.runtime.kubernetes.Causes;
+import dev.metallbj.runtime.kubernetes.Failure;
 import dev.metallbj.runtime.kubernetes.events.EventRecorder;
 import dev.metallbj.runtime.kubernetes.events.ObjectRef;
 import dev.metallbj.runtime.kubernetes.informer.WatchPermissions;
@@ -18,7 +19,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import java.net.HttpURLConnection;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -108,7 +108,7 @@ public final class GossipSecretCreator {
         try {
             created = client.resource(secret()).create();
         } catch (KubernetesClientException e) {
-            if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
+            if (Failure.of(e) == Failure.CONFLICT) {
                 // Another replica created it first, for example during a rolling update.
                 LOG.atDebug().addKeyValue("secret", name).log("the memberlist Secret exists already");
                 return;
@@ -134,7 +134,7 @@ public final class GossipSecretCreator {
 
     /** Roles that were written for an earlier release lack the permission, and must keep working. */
     private void ownerRemovalFailed(KubernetesClientException e) {
-        if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+        if (Failure.of(e) != Failure.FORBIDDEN) {
             throw e;
         }
         LOG.atWarn()
@@ -142,7 +142,7 @@ public final class GossipSecretCreator {
                 .log("the gossip key Secret will be deleted with the controller's Deployment; remove its"
                         + " ownerReferences");
         // Retry only if RBAC is the cause. OpenShift also requires delete, which the chart's roles never grant.
-        if (String.valueOf(e.getMessage()).contains("cannot patch resource")) {
+        if (Failure.isDeniedByRbac(e)) {
             scheduler.repeatAfter(WatchPermissions.RECHECK_INTERVAL, this::retryOwnerRemoval);
         }
     }
