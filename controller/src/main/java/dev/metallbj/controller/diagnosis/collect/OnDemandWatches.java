@@ -108,7 +108,7 @@ public final class OnDemandWatches implements AutoCloseable {
 
     /** Reports a permission as missing until it has been granted, and the watch that needs it has started. */
     private void review(WatchPermissions permissions, String verb, Selection<?> selection, Topic topic) {
-        DataGap gap = new DataGap(topic, verb + " " + WatchPermissions.describe(selection));
+        DataGap gap = new DataGap(topic, WatchPermissions.describe(verb, selection));
         thread.execute(() -> {
             try {
                 boolean isMissing = permissions.isAwaited(verb, selection) || !permissions.isAllowed(verb, selection);

@@ -97,7 +97,7 @@ final class ResourceFeed<T extends HasMetadata> implements AutoCloseable {
 
     /** Returns the RBAC permission that the feed needs. */
     String permission() {
-        return "watch " + WatchPermissions.describe(selection);
+        return WatchPermissions.describe("watch", selection);
     }
 
     private void read(int failures) {

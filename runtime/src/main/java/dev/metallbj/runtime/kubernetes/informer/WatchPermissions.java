@@ -46,7 +46,7 @@ public final class WatchPermissions implements AutoCloseable {
     private final BoundedRequests requests;
     private final ScheduledThreadPoolExecutor thread = WorkThreads.scheduledOnDemand("watch-rights");
 
-    /** The descriptions of the watches that have been denied and have not started yet. */
+    /** The permissions that have been denied, until their watches start. */
     private final Set<String> denied = ConcurrentHashMap.newKeySet();
 
     /** @param client created by {@link Clients}; this class does not close it */
@@ -65,11 +65,12 @@ public final class WatchPermissions implements AutoCloseable {
 
     /** Returns whether {@link #whenGranted} has found this permission denied, and has not started its watch since. */
     public boolean isAwaited(String verb, Selection<?> selection) {
-        return verb.equals("watch") && denied.contains(describe(selection));
+        return denied.contains(describe(verb, selection));
     }
 
     private void check(Selection<?> selection, String consequence, Runnable watch, int attempt) {
         Runnable again = () -> check(selection, consequence, watch, attempt + 1);
+        String permission = describe("watch", selection);
         boolean granted;
         try {
             granted = isAllowed("watch", selection);
@@ -79,15 +80,15 @@ public final class WatchPermissions implements AutoCloseable {
         }
         if (granted) {
             watch.run();
-            denied.remove(describe(selection));
+            denied.remove(permission);
             return;
         }
-        if (denied.add(describe(selection))) {
+        if (denied.add(permission)) {
             LOG.atWarn()
                     .addKeyValue("event", LogEvent.NOT_ALLOWED)
-                    .addKeyValue("missing", "watch " + describe(selection))
-                    .log("RBAC: this component's service account is not allowed to watch "
-                            + describe(selection)
+                    .addKeyValue("missing", permission)
+                    .log("RBAC: this component's service account is not allowed to "
+                            + permission
                             + ", so "
                             + consequence
                             + ". Bind it to a role that allows this (the chart creates all roles with"
@@ -118,10 +119,10 @@ public final class WatchPermissions implements AutoCloseable {
         return status.path("allowed").asBoolean();
     }
 
-    /** Describes the resource and scope of a permission, for example {@code nodes at the cluster scope}. */
-    public static String describe(Selection<?> selection) {
+    /** Describes a permission, for example {@code watch nodes at the cluster scope}. */
+    public static String describe(String verb, Selection<?> selection) {
         String group = HasMetadata.getGroup(selection.type());
-        return HasMetadata.getPlural(selection.type())
+        return verb + " " + HasMetadata.getPlural(selection.type())
                 + (group.isEmpty() ? "" : "." + group)
                 + (selection.namespace().isEmpty()
                         ? " at the cluster scope"
