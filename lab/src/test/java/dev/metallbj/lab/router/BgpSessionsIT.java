@@ -211,11 +211,9 @@ class BgpSessionsIT {
         // The speaker first, because the router needs longer to notice that the previous BFD session has ended.
         bgp.await(
                 bfdSessions,
-                () -> bgp.speaker(node)
-                        .metrics()
-                        .text()
-                        .lines()
-                        .filter(line -> line.matches("metallb_bfd_session_up\\{.*} 1"))
+                () -> bgp.speaker(node).metrics().series().entrySet().stream()
+                        .filter(series ->
+                                series.getKey().startsWith("metallb_bfd_session_up{") && series.getValue() == 1)
                         .count());
         bgp.await(bfdSessions, frr::bfdSessionsUp);
     }
