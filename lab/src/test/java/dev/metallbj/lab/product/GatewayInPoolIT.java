@@ -143,7 +143,7 @@ class GatewayInPoolIT {
     @Test
     @Order(2)
     void theEventAndWhyNameTheGateway() {
-        // This one comes first, because its probe is skipped while the others use up the frame budget (behaviour 7.4).
+        // Request this IP first. Otherwise the rate limit can delay its probe until after it has been announced.
         request("behind-link-local", Objects.requireNonNull(GATEWAYS.get("behind-link-local")));
         product.awaitEvent("default", "behind-link-local", "AddressConflict: ");
         GATEWAYS.forEach(this::request);
