@@ -63,14 +63,17 @@ final class CommandRouter {
     }
 
     private Response why(Query query) throws RequestException, InterruptedException {
-        ServiceKey key = query.has("address")
+        ServiceKey named = query.has("address")
                 ? DetailsCommands.requireServiceWith(source.cached(), query.address())
                 : query.service();
-        Optional<UnmanagedService> unmanaged = source.unmanaged(key);
+        Optional<UnmanagedService> unmanaged = source.unmanaged(named);
         if (unmanaged.isPresent()) {
             return DetailsCommands.whyIgnored(source.cached(), unmanaged.get());
         }
         Diagnosis diagnosis = source.diagnose();
+        ServiceKey key = query.has("address")
+                ? DetailsCommands.firstHolderOf(diagnosis, query.address()).orElse(named)
+                : named;
         return DetailsCommands.why(diagnosis, key, diagnosis.service(key).isPresent() ? source.events(key) : List.of());
     }
 

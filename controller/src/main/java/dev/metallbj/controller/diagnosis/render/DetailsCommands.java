@@ -186,6 +186,13 @@ public final class DetailsCommands {
                 .toList();
     }
 
+    /** Returns the Service that {@link #who} puts first, if a Service of this installation has the IP. */
+    public static Optional<ServiceKey> firstHolderOf(Diagnosis diagnosis, IpAddress ip) {
+        return holdersOf(diagnosis, ip).stream()
+                .findFirst()
+                .map(status -> status.service().key());
+    }
+
     static Holder holder(ClusterSnapshot snapshot, ServiceStatus status) {
         ServiceRow row = ServiceRow.of(status);
         List<Link> links = snapshot.report(row.node()).links().stream()
