@@ -86,7 +86,7 @@ class AddressFaultsTest {
 
     private void setExternalIp(String ip) {
         var entry = new IgnoredRequests.ExternalIp(new ServiceKey("shop", "web"), IpAddress.parse(ip), "home");
-        cluster.ignored = new IgnoredRequests(List.of(), List.of(entry));
+        cluster.ignored = new IgnoredRequests(List.of(), List.of(entry), List.of());
     }
 
     @Test

@@ -287,6 +287,16 @@ final class TestCluster implements StatusSource {
         service.shortfall = Optional.of(new ServiceInfo.AllocationFailure(reason, message, "", Map.of()));
     }
 
+    /** Adds the Service shop/NAME of another class, with an IP of the pool "home" in its status. */
+    void serviceOfClass(String name, String loadBalancerClass, String ip) {
+        UnmanagedService service =
+                new UnmanagedService(new ServiceKey("shop", name), "LoadBalancer", loadBalancerClass);
+        unmanaged.put(service.key(), service);
+        List<IgnoredRequests.UnmanagedIp> ips = new ArrayList<>(ignored.unmanagedIps());
+        ips.add(new IgnoredRequests.UnmanagedIp(service, IpAddress.parse(ip), "home"));
+        ignored = new IgnoredRequests(ignored.otherClass(), ignored.externalIps(), ips);
+    }
+
     void moved(String name, String from, String to, String cause, long silentMillis) {
         events.addFirst(new EventInfo(
                 now,

@@ -10,6 +10,7 @@ import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.PoolUsage;
 import dev.metallbj.controller.diagnosis.snapshot.IgnoredRequests;
 import dev.metallbj.controller.diagnosis.snapshot.IgnoredRequests.ExternalIp;
+import dev.metallbj.controller.diagnosis.snapshot.IgnoredRequests.UnmanagedIp;
 import dev.metallbj.controller.diagnosis.snapshot.OnDemandState;
 import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
 import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo.AllocationFailure;
@@ -133,11 +134,20 @@ public final class SnapshotCollector {
     private IgnoredRequests ignoredRequests(Config config) {
         List<UnmanagedService> otherClass = new ArrayList<>();
         List<ExternalIp> externalIps = new ArrayList<>();
+        List<UnmanagedIp> unmanagedIps = new ArrayList<>();
         for (Service service : caches.services().services()) {
-            if (service.getSpec().type().equals("LoadBalancer")
-                    && !isManaged(service)
-                    && service.getStatus().loadBalancer().ingress().isEmpty()) {
-                otherClass.add(unmanaged(service));
+            if (service.getSpec().type().equals("LoadBalancer") && !isManaged(service)) {
+                List<LoadBalancerIngress> ingress =
+                        service.getStatus().loadBalancer().ingress();
+                if (ingress.isEmpty()) {
+                    otherClass.add(unmanaged(service));
+                }
+                for (LoadBalancerIngress entry : ingress) {
+                    IpAddress.tryParse(entry.ip())
+                            .flatMap(ip ->
+                                    config.poolOf(ip).map(pool -> new UnmanagedIp(unmanaged(service), ip, pool.name())))
+                            .ifPresent(unmanagedIps::add);
+                }
             }
             for (String text : service.getSpec().externalIPs()) {
                 ServiceKey key = new ServiceKey(service.namespace(), service.name());
@@ -148,7 +158,8 @@ public final class SnapshotCollector {
         }
         otherClass.sort(Comparator.comparing(UnmanagedService::key));
         externalIps.sort(Comparator.comparing(ExternalIp::service));
-        return new IgnoredRequests(otherClass, externalIps);
+        unmanagedIps.sort(Comparator.comparing(entry -> entry.service().key()));
+        return new IgnoredRequests(otherClass, externalIps, unmanagedIps);
     }
 
     private Map<String, NodeInfo> nodes() {
