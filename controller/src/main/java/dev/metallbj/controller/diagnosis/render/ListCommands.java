@@ -5,6 +5,7 @@ import dev.metallbj.config.Pool;
 import dev.metallbj.controller.diagnosis.check.Diagnosis;
 import dev.metallbj.controller.diagnosis.check.ServiceStatus;
 import dev.metallbj.controller.diagnosis.problem.Level;
+import dev.metallbj.controller.diagnosis.problem.ObjectName;
 import dev.metallbj.controller.diagnosis.problem.Phrases;
 import dev.metallbj.controller.diagnosis.problem.Problem;
 import dev.metallbj.controller.diagnosis.row.MoveRow;
@@ -23,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The commands {@code services}, {@code nodes}, {@code pools}, {@code peers} and {@code history}. An empty filter matches all. */
 public final class ListCommands {
@@ -90,13 +93,7 @@ public final class ListCommands {
                         .column("PEER", PeerRow::name)
                         .column("ROUTER", PeerRow::router)
                         .column("ESTABLISHED", row -> row.established() + "/" + row.sessions())
-                        .column(
-                                "NOTE",
-                                row -> diagnosis
-                                        .problems(problem -> row.problems().contains(problem.id()))
-                                        .stream()
-                                        .map(Problem::title)
-                                        .findFirst())
+                        .column("NOTE", row -> note(diagnosis, row))
                         .print());
     }
 
@@ -145,7 +142,19 @@ public final class ListCommands {
 
     private static String note(NodeRow row) {
         int problems = row.problems().size();
-        return row.text().isEmpty() && problems > 0 ? Phrases.count(problems, "problem") : row.text();
+        boolean showsProblems =
+                problems > 0 && (row.text().isEmpty() || row.status().equals("Announcing"));
+        return showsProblems ? (row.text() + " " + Phrases.count(problems, "problem")).strip() : row.text();
+    }
+
+    private static String note(Diagnosis diagnosis, PeerRow row) {
+        Stream<String> problem = diagnosis.problems(one -> one.about().equals(ObjectName.peer(row.name()))).stream()
+                .limit(1)
+                .map(Problem::title);
+        Stream<String> nodes = row.nodesWithoutSpeaker().isEmpty()
+                ? Stream.of()
+                : Stream.of("No live speaker on " + Phrases.list(row.nodesWithoutSpeaker()));
+        return Stream.concat(problem, nodes).collect(Collectors.joining(". "));
     }
 
     static void printPools(TextPrinter out, List<PoolRow> pools) {

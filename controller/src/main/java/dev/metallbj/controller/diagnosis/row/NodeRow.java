@@ -16,7 +16,10 @@ import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.text.GoDuration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -25,7 +28,7 @@ import java.util.stream.Stream;
  * A node, as the views show it.
  *
  * @param state {@code announces}, {@code ready} or {@code out}
- * @param text why the node does not announce, if it cannot
+ * @param text why the node does not announce, if it cannot, and whether it is cordoned
  * @param addresses the number of Service IPs that it announces
  * @param status a more specific state, for display
  * @param ips the node's own addresses
@@ -45,6 +48,8 @@ public record NodeRow(
         List<String> problems) {
 
     private static final Condition NOT_READY = new Condition("NotReady", false, Level.UNKNOWN, "The node is NotReady.");
+    private static final Condition CORDONED =
+            new Condition("Cordoned", true, Level.OK, "It announces only the IPs that no other node can.");
 
     /**
      * The node's speaker Pod.
@@ -59,18 +64,27 @@ public record NodeRow(
     /** Returns all nodes, sorted by name. */
     public static List<NodeRow> all(Diagnosis diagnosis) {
         IpCounter counter = new IpCounter();
+        // A problem is about the object of only one of its causes.
+        Map<ObjectName, Set<String>> causeIds = new HashMap<>();
         for (ServiceStatus status : diagnosis.services()) {
+            status.causes()
+                    .forEach(cause -> causeIds.computeIfAbsent(cause.about(), _ -> new HashSet<>())
+                            .add(cause.id()));
             status.routingNodes().forEach(node -> counter.add(node, status.service(), status.announced()));
             if (!status.node().isEmpty() && !status.routingNodes().contains(status.node())) {
                 counter.add(status.node(), status.service(), status.announced());
             }
         }
         return diagnosis.snapshot().nodes().values().stream()
-                .map(node -> of(diagnosis, node, counter.count(node.name())))
+                .map(node -> of(
+                        diagnosis,
+                        node,
+                        counter.count(node.name()),
+                        causeIds.getOrDefault(ObjectName.node(node.name()), Set.of())))
                 .toList();
     }
 
-    private static NodeRow of(Diagnosis diagnosis, NodeInfo node, int addresses) {
+    private static NodeRow of(Diagnosis diagnosis, NodeInfo node, int addresses, Set<String> causeIds) {
         ClusterSnapshot snapshot = diagnosis.snapshot();
         SpeakerReport report = snapshot.report(node.name());
         String failoverTime = report.settings()
@@ -80,13 +94,16 @@ public record NodeRow(
         Optional<Speaker> speaker = Optional.ofNullable(snapshot.speakers().get(node.name()))
                 .map(pod -> new Speaker(pod.pod(), snapshot.version(pod), pod.isReady(), failoverTime));
         List<BgpState.Session> sessions = diagnosis.bgp().sessions(node.name());
-        List<Problem> problems = diagnosis.problems(problem -> concerns(diagnosis, problem, node.name(), sessions));
+        List<Problem> problems = diagnosis.problems(
+                problem -> causeIds.contains(problem.id()) || concerns(diagnosis, problem, node.name(), sessions));
         Condition condition = condition(diagnosis, node, addresses);
         return new NodeRow(
                 node.name(),
                 condition.level.worse(Problem.worst(problems)),
                 !condition.isEligible ? "out" : addresses > 0 ? "announces" : "ready",
-                condition.text,
+                node.view().unschedulable() && !condition.equals(CORDONED)
+                        ? (condition.text + " It is cordoned.").strip()
+                        : condition.text,
                 addresses,
                 report.links(),
                 speaker,
@@ -142,8 +159,6 @@ public record NodeRow(
         if (!selectors.isEmpty() && !node.matchesAny(selectors)) {
             return new Condition("NotSelected", false, Level.OK, "No advertisement selects it.");
         }
-        return node.view().unschedulable()
-                ? new Condition("Cordoned", true, Level.OK, "It announces only the IPs that no other node can.")
-                : new Condition("Ready", true, Level.OK, "");
+        return node.view().unschedulable() ? CORDONED : new Condition("Ready", true, Level.OK, "");
     }
 }
