@@ -51,11 +51,15 @@ function renderCard(card, { node, serviceCount, services }) {
   setContent(footer, others > 0 && element("button", showAll, `Show ${number(others)} more`));
 }
 
-function renderService(row, { name, level, addresses, node, routedBy }, thisNode) {
+function renderService(row, { name, level, addresses, unannounced, node, routedBy }, thisNode) {
   const protocol = routedBy.includes(thisNode) && (node === thisNode ? " (L2, BGP)" : " (BGP)");
+  // Of two IPs, only one that is not announced is known to be at fault. Any other problem marks the Service's name.
+  const marked = level === "ok" ? [] : addresses.length === 1 ? addresses : unannounced;
+  const ips = addresses.map((ip, index) => [index > 0 && "\n", marked.includes(ip) && icon(level), ip]);
   setContent(row, link("service", name, [
-    element("span", { className: "ip" }, level !== "ok" && icon(level), addresses.join("\n")),
-    element("small", {}, element("span", { className: "name" }, name), protocol),
+    element("span", { className: "ip" }, ips),
+    element("small", {}, level !== "ok" && marked.length === 0 && icon(level),
+      element("span", { className: "name" }, name), protocol),
   ]));
 }
 
