@@ -37,10 +37,14 @@ class ServiceFaultsTest {
     }
 
     private void assertEveryView(String problem, int whyExit, String cause) {
+        assertEveryView(problem, whyExit, cause, cause);
+    }
+
+    private void assertEveryView(String problem, int whyExit, String cause, String causeOfFirstService) {
         assertEquals(List.of(problem), cluster.problems());
         cluster.run("/status").assertHas(problem.startsWith("error") ? 1 : 0, cause);
         cluster.run("/doctor").assertHas(1, cause);
-        cluster.run("/why?service=shop/s0").assertHas(whyExit, cause);
+        cluster.run("/why?service=shop/s0").assertHas(whyExit, causeOfFirstService);
         Overview page = cluster.overview("");
         assertTrue(page.findings().getFirst().text().contains(cause), page.findings()::toString);
         assertEquals(page.findings().getFirst().level(), page.health().level());
@@ -244,7 +248,12 @@ class ServiceFaultsTest {
                 ProblemFormats.formatConflict(new ProblemFormats.ConflictingHost("02:00:00:00:00:99", "eth0")));
         cluster.reportProblem("b", true, "AddressConflict", "198.18.0.1", "");
         services(2, _ -> {});
-        assertEveryView("error AddressConflict", 1, "MAC 02:00:00:00:00:99");
+        assertEveryView(
+                "error AddressConflict",
+                1,
+                "MAC 02:00:00:00:00:99",
+                "198.18.0.1 (shop/s0) is also used by another host");
+        cluster.run("/why?service=shop/s1").assertHas(1, "MAC 02:00:00:00:00:99");
         assertEquals(
                 List.of(Level.ERROR, Level.ERROR, Level.OK),
                 cluster.overview("").nodes().stream().map(NodeRow::level).toList());
@@ -297,7 +306,10 @@ class ServiceFaultsTest {
     void messagesThatDifferOnlyInTheIpAreOneProblem() {
         IntStream.range(0, 3).forEach(i -> cluster.pending("s" + i, "NotAllowed", "192.0.2.10" + i + " is in no pool"));
         assertEveryView(
-                "error request-not-allowed", 1, "3 Services are pending. For example: 192.0.2.100 is in no pool.");
+                "error request-not-allowed",
+                1,
+                "3 Services are pending. For example: 192.0.2.100 is in no pool.",
+                "shop/s0 is pending: 192.0.2.100 is in no pool.");
         cluster.run("/why?service=shop/s2").assertHas(1, "192.0.2.102 is in no pool.");
     }
 

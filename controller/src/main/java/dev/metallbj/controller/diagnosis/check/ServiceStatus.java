@@ -4,13 +4,16 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.controller.diagnosis.problem.Cause;
 import dev.metallbj.controller.diagnosis.problem.Level;
 import dev.metallbj.controller.diagnosis.problem.Problem;
-import dev.metallbj.controller.diagnosis.problem.ProblemCode;
 import dev.metallbj.controller.diagnosis.snapshot.BgpState.Route;
 import dev.metallbj.controller.diagnosis.snapshot.OnDemandState.Announcement;
 import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
+import dev.metallbj.text.ProblemFormats;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The diagnosed state of one Service.
@@ -91,14 +94,42 @@ public record ServiceStatus(
     public ServiceStatus of(IpAddress ip) {
         if (unannounced.stream().anyMatch(other -> ServiceInfo.familyOf(other) == ip.family())) {
             return new ServiceStatus(
-                    service, state, Optional.empty(), List.of(), service.addresses(), causes, isBlocked);
+                    service,
+                    state,
+                    Optional.empty(),
+                    List.of(),
+                    service.addresses(),
+                    causesOfUnannounced(ip),
+                    isBlocked);
         }
         List<Cause> rest = causes.stream()
                 .skip(isBlocked ? 1 : 0)
-                .filter(cause -> cause.code() != ProblemCode.NO_FAMILY_ENDPOINTS
-                        || cause.value().equals(ip.family().toString()))
+                .filter(cause -> !isOfOtherIp(cause, ip))
                 .toList();
         return new ServiceStatus(service, State.ANNOUNCED, announcement, routes, List.of(), rest, false);
+    }
+
+    private List<Cause> causesOfUnannounced(IpAddress ip) {
+        List<Cause> own = new ArrayList<>(causes);
+        own.removeIf(cause -> isOfOtherIp(cause, ip));
+        if (!isBlocked) {
+            return own;
+        }
+        // The reason must stay first. If neither IP is announced, the checks may have explained only the other one.
+        Level level = causes.getFirst().level();
+        own.sort(Comparator.comparing(cause -> cause.level() != level));
+        return !own.isEmpty() && own.getFirst().level() == level ? own : causes;
+    }
+
+    /** Returns whether the cause's value is the Service's other IP, or that IP's family. */
+    private boolean isOfOtherIp(Cause cause, IpAddress ip) {
+        return service.ips().stream()
+                .filter(other -> other.family() != ip.family())
+                .flatMap(other -> Stream.of(
+                        other.toString(),
+                        other.family().toString(),
+                        ProblemFormats.formatPoolFamily(service.pool(), !other.isV4())))
+                .anyMatch(cause.value()::equals);
     }
 
     public boolean has(Problem problem) {

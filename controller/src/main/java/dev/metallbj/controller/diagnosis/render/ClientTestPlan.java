@@ -44,13 +44,16 @@ public final class ClientTestPlan {
 
     /** Plans the test of an IP, with the ports of all Services that share it. */
     public static Response forIp(Diagnosis diagnosis, IpAddress ip) throws RequestException {
-        ServiceKey key = DetailsCommands.requireServiceWith(diagnosis.snapshot(), ip);
         List<ServiceStatus> holders = DetailsCommands.holdersOf(diagnosis, ip);
+        if (holders.isEmpty()) {
+            throw RequestException.notFound(DetailsCommands.describeUnassigned(diagnosis.snapshot(), ip));
+        }
+        ServiceStatus first = holders.getFirst();
         List<String> ports = holders.stream()
                 .flatMap(status -> status.service().ports().stream())
                 .distinct()
                 .toList();
-        return plan(diagnosis, key, List.of(ipLine(diagnosis, ip, holders.getFirst(), ports)));
+        return plan(diagnosis, first.service().key(), List.of(ipLine(diagnosis, ip, first, ports)));
     }
 
     /** Reports that a Service has no IP from this installation. */

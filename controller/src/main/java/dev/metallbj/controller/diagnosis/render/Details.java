@@ -84,7 +84,6 @@ final class Details {
             out.line(level, title);
             out.problems(isErrorFirst ? List.of() : problems);
             out.problems(notes);
-            // A problem quotes the message of only one of its Services.
             if (Stream.concat(problems.stream(), notes.stream())
                     .noneMatch(problem -> problem.text().contains(text))) {
                 out.paragraph((text + " " + remedy).strip());

@@ -1,5 +1,7 @@
 package dev.metallbj.controller.diagnosis.render;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.diagnosis.check.Diagnosis;
@@ -52,12 +54,12 @@ public final class DetailsCommands {
         details.text = row.text();
         details.remedy = row.remedy();
         details.hint = hint(status);
-        details.problems = diagnosis.problems(status::has);
-        details.notes = diagnosis.notes().stream().filter(status::has).toList();
+        details.problems = OwnCauses.ofServices(diagnosis, diagnosis.problems(), List.of(status));
+        details.notes = OwnCauses.ofServices(diagnosis, diagnosis.notes(), List.of(status));
         // A problem that affects no particular Service may still be the root cause.
         details.otherProblems = diagnosis.problems().stream()
                 .filter(problem -> problem.serviceCount() == 0 || problem.code() == ProblemCode.NODE_DOWN)
-                .filter(problem -> !details.problems.contains(problem))
+                .filter(problem -> !status.has(problem))
                 .limit(MAX_OTHER_PROBLEMS)
                 .toList();
         details.moves = MoveRow.all(snapshot, events);
@@ -96,9 +98,16 @@ public final class DetailsCommands {
         String title = service.key() + " is not managed by this installation.";
         Details details = new Details(ObjectName.service(service.key()), Level.UNKNOWN, title);
         if (service.type().equals("LoadBalancer")) {
+            List<String> ips = snapshot.ignored().unmanagedIps().stream()
+                    .filter(entry -> entry.service().key().equals(service.key()))
+                    .map(entry -> entry.ip() + " of pool \"" + entry.pool() + "\"")
+                    .toList();
             String own = Phrases.loadBalancerClass(snapshot.installation().loadBalancerClass());
             details.text = "The Service has " + Phrases.loadBalancerClass(service.loadBalancerClass())
-                    + ", but this installation manages only Services with " + own + ".";
+                    + ", but this installation manages only Services with " + own + "."
+                    + (ips.isEmpty()
+                            ? ""
+                            : " Its status has " + Phrases.and(ips) + ", which the speakers do not announce for it.");
             details.remedy = "Check the load balancer that should manage it, or recreate it with " + own
                     + ", which releases any IP that it has.";
         } else {
@@ -114,10 +123,14 @@ public final class DetailsCommands {
         List<String> names = Response.mapLazily(rows, NodeRow::name);
         RequestException.require("node", name, names);
         NodeRow row = rows.get(names.indexOf(name));
-        String title = name + " announces " + Phrases.count(row.addresses(), "IP") + ".";
+        boolean isCordoned = requireNonNull(snapshot.nodes().get(name)).view().unschedulable();
+        String title = name + (isCordoned ? " is cordoned and" : "") + " announces "
+                + Phrases.count(row.addresses(), "IP") + ".";
         Details details = new Details(ObjectName.node(name), row.level(), title);
         details.node = row;
-        details.problems = diagnosis.problems(problem -> row.problems().contains(problem.id()));
+        details.problems = diagnosis.problems(problem -> row.problems().contains(problem.id())).stream()
+                .map(problem -> OwnCauses.ofNode(diagnosis, problem, name))
+                .toList();
         details.text = details.problems.isEmpty()
                 ? row.text()
                 : details.problems.getFirst().text();
@@ -152,8 +165,11 @@ public final class DetailsCommands {
         }
         ServiceStatus first = services.getFirst();
         List<Holder> holders = Response.mapLazily(services, status -> holder(snapshot, status));
-        List<Problem> problems = diagnosis.problems(problem -> services.stream().anyMatch(one -> one.has(problem)));
-        Who who = new Who(ip.toString(), ip + " " + predicate(first) + ".", holders, problems);
+        List<Problem> problems = OwnCauses.ofServices(diagnosis, diagnosis.problems(), services);
+        String others = describeUnmanaged(snapshot, ip)
+                .map(names -> " It is also in the status of " + names + ".")
+                .orElse("");
+        Who who = new Who(ip.toString(), ip + " " + predicate(first) + "." + others, holders, problems);
         return new Response(isFailure(first), who, out -> {
             out.line(first.level(), who.text);
             out.problems(problems);
@@ -201,12 +217,15 @@ public final class DetailsCommands {
         return new Holder(row.name(), row.node(), links, row.since(), status.routes());
     }
 
-    /** Returns the first Service that has the IP. */
+    /** Returns the first Service that has the IP. Services of another class come last. */
     public static ServiceKey requireServiceWith(ClusterSnapshot snapshot, IpAddress ip) throws RequestException {
         return snapshot.services().stream()
                 .filter(service -> service.ips().contains(ip))
                 .map(ServiceInfo::key)
                 .findFirst()
+                .or(() -> snapshot.ignored().unmanagedHoldersOf(ip).stream()
+                        .map(UnmanagedService::key)
+                        .findFirst())
                 .orElseThrow(() -> RequestException.notFound(describeUnassigned(snapshot, ip)));
     }
 
@@ -221,7 +240,23 @@ public final class DetailsCommands {
         });
     }
 
-    private static String describeUnassigned(ClusterSnapshot snapshot, IpAddress ip) {
+    /** Names the Services of another class that have the IP in their status, if there are any. */
+    private static Optional<String> describeUnmanaged(ClusterSnapshot snapshot, IpAddress ip) {
+        List<String> names = Response.mapLazily(
+                snapshot.ignored().unmanagedHoldersOf(ip),
+                service -> service.key().toString());
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Phrases.and(names) + ", which " + (names.size() == 1 ? "is" : "are")
+                        + " not managed by this installation");
+    }
+
+    /** Describes an IP that no Service of this installation has. */
+    static String describeUnassigned(ClusterSnapshot snapshot, IpAddress ip) {
+        Optional<String> unmanaged = describeUnmanaged(snapshot, ip);
+        if (unmanaged.isPresent()) {
+            return ip + " is in the status of " + unmanaged.get() + ". The speakers do not announce it.";
+        }
         for (NodeInfo node : snapshot.nodes().values()) {
             if (node.addresses().contains(ip)) {
                 return "No Service has " + ip + ": it is an address of node " + node.name() + ".";
