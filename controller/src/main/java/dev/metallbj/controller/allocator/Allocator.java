@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -40,6 +41,7 @@ public final class Allocator {
     private final Map<ServiceKey, Assignment> assignments = new HashMap<>();
     private final Map<ServiceKey, StoredAddresses> stored = new HashMap<>();
     private final Map<IpAddress, AddressUse> uses = new HashMap<>();
+    private final UnmanagedAddresses unmanaged = new UnmanagedAddresses();
     private PoolTable pools = new PoolTable(List.of(), Map.of());
     private Map<IpAddress, String> nodeByIp = Map.of();
 
@@ -79,17 +81,22 @@ public final class Allocator {
     public void setNodes(Map<IpAddress, String> newNodes) {
         Map<IpAddress, String> before = nodeByIp;
         nodeByIp = Map.copyOf(newNodes);
-        for (IpAddress address : before.keySet()) {
-            PoolRange range = nodeByIp.containsKey(address) ? null : pools.rangeOf(address);
-            if (range != null) {
-                range.unmarkLastResort(address);
-            }
-        }
-        for (IpAddress address : nodeByIp.keySet()) {
-            if (!before.containsKey(address)) {
-                setAside(address);
-            }
-        }
+        before.keySet().forEach(this::updateLastResort);
+        nodeByIp.keySet().forEach(this::updateLastResort);
+    }
+
+    /**
+     * Sets the IPs in the status of a Service that this installation does not manage. They are treated like node IPs.
+     *
+     * @param addresses empty if the Service has none, is managed, or no longer exists
+     */
+    public void setUnmanaged(ServiceKey service, List<IpAddress> addresses) {
+        unmanaged.set(service, addresses).forEach(this::updateLastResort);
+    }
+
+    /** Returns the unmanaged Services that have IPs. */
+    public Set<ServiceKey> unmanagedServices() {
+        return unmanaged.services();
     }
 
     /** Returns the node that has this IP, if there is one. */
@@ -97,10 +104,20 @@ public final class Allocator {
         return Optional.ofNullable(nodeByIp.get(address));
     }
 
-    private void setAside(IpAddress address) {
+    /** Returns an unmanaged Service that has this IP, if there is one. */
+    public Optional<ServiceKey> unmanagedServiceOf(IpAddress address) {
+        return unmanaged.serviceOf(address);
+    }
+
+    /** Returns whether a node or an unmanaged Service has this IP. */
+    public boolean isLastResort(IpAddress address) {
+        return nodeByIp.containsKey(address) || unmanaged.addresses().contains(address);
+    }
+
+    private void updateLastResort(IpAddress address) {
         PoolRange range = pools.rangeOf(address);
         if (range != null && !useOf(address).occupied()) {
-            range.markLastResort(address);
+            range.setLastResort(address, isLastResort(address));
         }
     }
 
@@ -513,8 +530,8 @@ public final class Allocator {
             uses.put(address, use);
             enterInPool(use);
         }
-        if (wasOccupied && nodeByIp.containsKey(address)) {
-            setAside(address);
+        if (wasOccupied && isLastResort(address)) {
+            updateLastResort(address);
         }
     }
 
@@ -547,7 +564,8 @@ public final class Allocator {
     private void switchTo(PoolTable next) {
         pools = next;
         uses.values().forEach(this::enterInPool);
-        nodeByIp.keySet().forEach(this::setAside);
+        nodeByIp.keySet().forEach(this::updateLastResort);
+        unmanaged.addresses().forEach(this::updateLastResort);
         for (Assignment assignment : assignments.values()) {
             poolOf(assignment).serviceAdded();
         }

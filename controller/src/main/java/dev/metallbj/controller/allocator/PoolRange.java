@@ -44,24 +44,24 @@ final class PoolRange {
         return free;
     }
 
-    /** Returns the free IPs that are assigned only if there are no others, because they belong to nodes. */
+    /** Returns the free IPs that are assigned only if there are no others, because nodes or unmanaged Services have them. */
     NavigableSet<IpAddress> lastResort() {
         return lastResort;
     }
 
-    /** Makes a free IP a last resort. */
-    void markLastResort(IpAddress address) {
-        free.take(address);
-        if (lastResort.isEmpty()) {
-            lastResort = new TreeSet<>();
+    /** Makes an IP that is not occupied a last resort, or an ordinary free IP. Idempotent. */
+    void setLastResort(IpAddress address, boolean isLastResort) {
+        if (isLastResort == lastResort.contains(address)) {
+            return;
         }
-        lastResort.add(address);
-        owner.lastResortAdded(this);
-    }
-
-    /** Makes a last-resort IP an ordinary free IP again. Does nothing for other IPs. */
-    void unmarkLastResort(IpAddress address) {
-        if (lastResort.contains(address)) {
+        if (isLastResort) {
+            free.take(address);
+            if (lastResort.isEmpty()) {
+                lastResort = new TreeSet<>();
+            }
+            lastResort.add(address);
+            owner.lastResortAdded(this);
+        } else {
             lastResort.remove(address);
             free.free(address);
             owner.lastResortRemoved(this);

@@ -173,7 +173,11 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         if (suspended || phase == Phase.WITHOUT_CONFIGURATION || phase == Phase.ENDED) {
             return;
         }
-        List<ServiceView> managed = managedServices();
+        allocator.unmanagedServices().forEach(key -> allocator.setUnmanaged(key, List.of()));
+        List<ServiceView> managed = new ArrayList<>();
+        for (Service service : services.all()) {
+            classify(ServiceViews.key(service), Optional.of(service)).ifPresent(managed::add);
+        }
         Set<ServiceKey> gone = new HashSet<>(uids.keySet());
         managed.forEach(service -> gone.remove(service.key()));
         gone.forEach(this::release);
@@ -283,14 +287,10 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     }
 
     private List<ServiceView> managedServices() {
-        List<ServiceView> managed = new ArrayList<>();
-        for (Service service : services.all()) {
-            ServiceView view = ServiceViews.of(service);
-            if (planner.isManaged(view)) {
-                managed.add(view);
-            }
-        }
-        return managed;
+        return services.all().stream()
+                .map(ServiceViews::of)
+                .filter(planner::isManaged)
+                .toList();
     }
 
     private void drainWorkQueue() {
@@ -326,7 +326,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     /** Reconciles a Service, unless it is not ours or must wait for a write or for the hint about missing pools. */
     private void process(ServiceKey key, boolean urgent) {
         Optional<Service> latest = services.latest(key);
-        Optional<ServiceView> managed = latest.map(ServiceViews::of).filter(planner::isManaged);
+        Optional<ServiceView> managed = classify(key, latest);
         if (managed.isEmpty()) {
             release(key);
             return;
@@ -352,10 +352,15 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     }
 
     private void recordLatest(ServiceKey key) {
-        services.latest(key)
-                .map(ServiceViews::of)
-                .filter(planner::isManaged)
-                .ifPresentOrElse(this::record, () -> release(key));
+        classify(key, services.latest(key)).ifPresentOrElse(this::record, () -> release(key));
+    }
+
+    /** Returns the Service if it is managed. Otherwise records its IPs, so that other Services avoid them. */
+    private Optional<ServiceView> classify(ServiceKey key, Optional<Service> service) {
+        Optional<ServiceView> view = service.map(ServiceViews::of);
+        Optional<ServiceView> unmanaged = view.filter(one -> one.isLoadBalancer() && !planner.isManaged(one));
+        allocator.setUnmanaged(key, unmanaged.map(ServiceView::addresses).orElse(List.of()));
+        return view.filter(planner::isManaged);
     }
 
     /** Records what this revision of the Service occupies, and queues the Services that its change affects. */

@@ -47,12 +47,16 @@ class AllocationHistoryTest {
         int restored = 0;
         int limited = 0;
         int awaiting = 0;
+        int lastResorts = 0;
         for (long seed = FIRST_SEED; seed < FIRST_SEED + HISTORIES && failures.size() < MAX_FAILURES; seed++) {
             boolean annotationCopies = seed % 4 != 0;
             List<Step> steps =
                     seed % 3 == 0 ? RandomHistory.withSlowWrites(seed, STEPS) : RandomHistory.of(seed, STEPS);
             if (seed % 5 < 2) {
                 steps = RandomHistory.withChartValues(seed, steps);
+            }
+            if (seed % 7 < 3) {
+                steps = RandomHistory.withOtherClass(seed, steps);
             }
             SimulatedCluster cluster = new SimulatedCluster(annotationCopies);
             if (run(steps, cluster).isPresent()) {
@@ -63,6 +67,7 @@ class AllocationHistoryTest {
             restored += cluster.invariants.restoredFromReservedPools;
             limited += cluster.limitedConflicts;
             awaiting += cluster.invariants.awaitingExpectedPools;
+            lastResorts += cluster.invariants.lastResorts;
         }
         assertEquals("", String.join("\n", failures));
         if (HISTORIES >= DEFAULT_HISTORIES) {
@@ -71,6 +76,7 @@ class AllocationHistoryTest {
             assertTrue(restored > 0, "no Service was restored from a reserved pool");
             assertTrue(limited > 0, "no history reached the write limit");
             assertTrue(awaiting > 0, "no Service waited for a pool from the chart values");
+            assertTrue(lastResorts > 0, "no Service needed an IP of another class");
         }
     }
 

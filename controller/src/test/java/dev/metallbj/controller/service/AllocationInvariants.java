@@ -70,6 +70,13 @@ final class AllocationInvariants {
     /** The IPs that a Service may get back from a pool that it could not use otherwise. */
     private final Map<ServiceKey, List<String>> restorable = new HashMap<>();
 
+    /** The IPs that Services of another class have had ever since the cluster last settled. */
+    private final Set<String> unmanagedIps = new HashSet<>();
+
+    /** The IPs that any Service has had or was sent since the cluster last settled. */
+    private final Set<String> usedIps = new HashSet<>();
+
+    int lastResorts;
     int lostIps;
     int pendingServices;
     int restoredFromReservedPools;
@@ -81,6 +88,10 @@ final class AllocationInvariants {
 
     void serviceStored(ServiceKey key) {
         services.remove(key);
+        cluster.services.get(key).map(ServiceViews::ingress).ifPresent(usedIps::addAll);
+        if (!unmanagedIps.isEmpty()) {
+            unmanagedIps.retainAll(ipsOfOtherClass());
+        }
         cluster.services
                 .get(key)
                 .map(ServiceViews::of)
@@ -144,6 +155,7 @@ final class AllocationInvariants {
      */
     void sent(StatusChange change) {
         List<String> ips = change.write().ingress();
+        usedIps.addAll(ips);
         List<ServiceView> holders = services.values().stream()
                 .filter(other -> !other.uid().equals(change.uid()) && !Collections.disjoint(other.ingress(), ips))
                 .toList();
@@ -166,6 +178,7 @@ final class AllocationInvariants {
         for (String ip : service.ingress()) {
             if (!change.before().contains(ip)) {
                 assertAllowed(service, ip, poolEdits.get(known.poolEdits()));
+                assertAvoidsOtherClass(service, ip);
                 for (ServiceView other : otherHolders(service, ip)) {
                     assertTrue(
                             couldShare(service, other, known.revision()),
@@ -176,6 +189,38 @@ final class AllocationInvariants {
         if (!service.ingress().isEmpty()) {
             restorable.remove(service.key());
         }
+    }
+
+    /** An IP of another class needs a request, a Service to share it with, or a pool without an unused IP. */
+    private void assertAvoidsOtherClass(ServiceView service, String ip) {
+        if (!unmanagedIps.contains(ip)
+                || RequestedAddresses.of(service) instanceof RequestedAddresses.Specific
+                || !service.annotations().allowSharedIp().isEmpty()) {
+            return;
+        }
+        // The controller may have reserved the unused IPs for Services whose writes it has not sent yet.
+        boolean mayHaveReservations = configurations.size() > 1
+                || versions.stream()
+                        .filter(other -> other.isLoadBalancer() && !other.uid().equals(service.uid()))
+                        .anyMatch(other -> modified.contains(other.uid())
+                                || other.ingress().isEmpty());
+        if (!mayHaveReservations) {
+            lastResorts++;
+            List<String> unused = poolOf(ip, validPools).orElseThrow().ranges().stream()
+                    .filter(range -> range.family() == IpFamily.IPV4)
+                    .flatMap(range -> Stream.iterate(range.first(), range::contains, IpAddress::next))
+                    .map(IpAddress::toString)
+                    .filter(other -> !usedIps.contains(other))
+                    .toList();
+            assertEquals(List.of(), unused, () -> describe(service) + " got " + ip + " of another class");
+        }
+    }
+
+    private List<String> ipsOfOtherClass() {
+        return cluster.services.all().stream()
+                .filter(service -> !service.getSpec().loadBalancerClass().equals(cluster.lbClass))
+                .flatMap(service -> ServiceViews.ingress(service).stream())
+                .toList();
     }
 
     /** An edit that has not reached the controller yet can make the sharing invalid. */
@@ -396,6 +441,10 @@ final class AllocationInvariants {
         deletions.clear();
         versions.clear();
         versions.addAll(services.values());
+        unmanagedIps.clear();
+        unmanagedIps.addAll(ipsOfOtherClass());
+        usedIps.clear();
+        cluster.keys().forEach(key -> usedIps.addAll(cluster.services.ips(key)));
         modified.clear();
         firstConflict.clear();
         earliestLoss.clear();

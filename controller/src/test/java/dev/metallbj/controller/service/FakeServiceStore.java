@@ -40,23 +40,27 @@ final class FakeServiceStore {
     private Consumer<ServiceKey> watcher = _ -> {};
 
     /** The fields of a Service's spec that tests edit. */
-    record Spec(String type, String familyPolicy, String trafficPolicy, List<Integer> ports) {
-        static final Spec DEFAULT = new Spec("LoadBalancer", "SingleStack", "Cluster", List.of(80));
+    record Spec(String type, String familyPolicy, String trafficPolicy, List<Integer> ports, String lbClass) {
+        static final Spec DEFAULT = new Spec("LoadBalancer", "SingleStack", "Cluster", List.of(80), "");
 
         Spec withType(String next) {
-            return new Spec(next, familyPolicy, trafficPolicy, ports);
+            return new Spec(next, familyPolicy, trafficPolicy, ports, next.equals("LoadBalancer") ? lbClass : "");
         }
 
         Spec withFamilyPolicy(String next) {
-            return new Spec(type, next, trafficPolicy, ports);
+            return new Spec(type, next, trafficPolicy, ports, lbClass);
         }
 
         Spec withTrafficPolicy(String next) {
-            return new Spec(type, familyPolicy, next, ports);
+            return new Spec(type, familyPolicy, next, ports, lbClass);
         }
 
         Spec withPorts(List<Integer> next) {
-            return new Spec(type, familyPolicy, trafficPolicy, next);
+            return new Spec(type, familyPolicy, trafficPolicy, next, lbClass);
+        }
+
+        Spec withClass(String next) {
+            return new Spec(type, familyPolicy, trafficPolicy, ports, next);
         }
     }
 
@@ -297,7 +301,7 @@ final class FakeServiceStore {
                 spec.familyPolicy(),
                 spec.trafficPolicy(),
                 "",
-                "",
+                spec.lbClass(),
                 spec.ports().stream()
                         .map(port -> new ServicePort("", "TCP", port))
                         .toList(),

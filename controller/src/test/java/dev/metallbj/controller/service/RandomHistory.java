@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Generates the steps of one history. The pools are small, so Services compete for IPs. Each history uses a random
@@ -94,6 +95,28 @@ final class RandomHistory {
         List<Step> steps = new ArrayList<>(plain);
         for (int i = 0; i < plain.size() / 20; i++) {
             steps.add(history.random.nextInt(steps.size()), history.editValues().shuffled(history.random.nextLong()));
+        }
+        return steps;
+    }
+
+    /** Adds Services of another class, which have IPs of the pools, to a history of this seed. */
+    static List<Step> withOtherClass(long seed, List<Step> plain) {
+        RandomHistory history = new RandomHistory(seed);
+        List<Step> steps = new ArrayList<>(plain);
+        for (int i = 0; i < plain.size() / 10; i++) {
+            String name = history.oneOf(List.of("x", "y"));
+            Step step = history.random.nextInt(4) == 0
+                    ? Step.delete(name)
+                    : Step.setIpsOfOtherClass(
+                            name,
+                            Stream.generate(history::ip)
+                                    .limit(history.random.nextInt(3))
+                                    .toList());
+            // The choice of an IP can only be judged after the cluster has settled.
+            List<Step> added = history.random.nextBoolean()
+                    ? List.of(step.shuffled(history.random.nextLong()))
+                    : List.of(step, Step.delete(history.service()), Step.SETTLE, history.create());
+            steps.addAll(history.random.nextInt(steps.size()), added);
         }
         return steps;
     }

@@ -69,6 +69,16 @@ record Step(String text, Consumer<SimulatedCluster> action) {
         });
     }
 
+    /** Creates the Service if it does not exist. No other step may edit it. */
+    static Step setIpsOfOtherClass(String name, List<String> ips) {
+        return new Step(name + " of another class has " + ips, cluster -> {
+            if (cluster.services.get(key(name)).isEmpty()) {
+                cluster.services.create(name, 0, new HashMap<>(), Spec.DEFAULT.withClass("example.com/other"));
+            }
+            cluster.services.setIps(key(name), ips);
+        });
+    }
+
     static Step delete(String name) {
         return onService("delete " + name, name, (cluster, key) -> cluster.services.delete(key));
     }

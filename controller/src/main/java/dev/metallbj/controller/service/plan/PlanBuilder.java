@@ -206,14 +206,18 @@ final class PlanBuilder {
         return true;
     }
 
-    /** Warns about a node IP, which is assigned only on request or as a last resort. */
-    private void warnAboutNodeIps(Assignment assignment) {
+    /** Warns about an IP of a node or an unmanaged Service, which is assigned only on request or as a last resort. */
+    private void warnAboutLastResorts(Assignment assignment) {
         for (IpAddress address : assignment.addresses()) {
             if (!service.ingress().contains(address.toString())) {
                 allocator
                         .nodeOf(address)
                         .ifPresent(node ->
                                 events.add(warning(EventReason.NODE_ADDRESS, PlanMessages.nodeAddress(address, node))));
+                allocator
+                        .unmanagedServiceOf(address)
+                        .ifPresent(other -> events.add(
+                                warning(EventReason.ADDRESS_CONFLICT, PlanMessages.unmanagedAddress(address, other))));
             }
         }
     }
@@ -224,7 +228,7 @@ final class PlanBuilder {
                 events.add(warning(
                         EventReason.DEPRECATED_ANNOTATION, PlanMessages.deprecated(annotation, service.annotations())));
             }
-            allocator.assignment(key).ifPresent(this::warnAboutNodeIps);
+            allocator.assignment(key).ifPresent(this::warnAboutLastResorts);
         }
         return new Plan(key, write, List.copyOf(events), waiting, before, allocator.assignment(key));
     }

@@ -5,6 +5,7 @@ import dev.metallbj.config.IpFamily;
 import dev.metallbj.controller.allocator.AllocationError;
 import dev.metallbj.controller.allocator.Assignment;
 import dev.metallbj.controller.allocator.Families;
+import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.allocator.SuggestedFix;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.text.Truncation;
@@ -78,6 +79,11 @@ public final class PlanMessages {
                 + node
                 + "\", so clients may reach the node instead of the Service. Remove node addresses from the"
                 + " pool, or request another IP";
+    }
+
+    static String unmanagedAddress(IpAddress address, ServiceKey other) {
+        return address + " is also in the status of the Service " + other + ", which has another loadBalancerClass, so"
+                + " clients may reach the wrong Service. Delete that Service, or request another IP for this one";
     }
 
     /** @param lost the Service's previous IPs; may be empty */

@@ -222,11 +222,11 @@ final class PlanningPass {
                 allocator, request, service.annotations().addressPool(), addresses);
     }
 
-    /** Returns the current and then the previous IPs, newest first, without previous IPs that now belong to nodes. */
+    /** Returns the current and then the previous IPs, newest first, without previous IPs that are now a last resort. */
     private SequencedSet<IpAddress> history(List<IpAddress> current) {
         SequencedSet<IpAddress> history = new LinkedHashSet<>(current);
         for (IpAddress address : AddressHistory.of(service, allocator)) {
-            if (allocator.nodeOf(address).isEmpty()) {
+            if (!allocator.isLastResort(address)) {
                 history.add(address);
             }
         }

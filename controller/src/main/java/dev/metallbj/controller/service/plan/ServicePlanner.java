@@ -202,9 +202,10 @@ public final class ServicePlanner {
             return;
         }
         List<IpAddress> wanted = new ArrayList<>(known);
-        wanted.removeIf(address -> allocator.nodeOf(address).isPresent());
         if (RequestedAddresses.of(service) instanceof RequestedAddresses.Specific(List<IpAddress> requested)) {
             wanted.retainAll(requested);
+        } else {
+            wanted.removeIf(allocator::isLastResort);
         }
         new PreviousAddressAssigner(
                         allocator,

@@ -63,7 +63,7 @@ public final class PlanFixtures {
             return this;
         }
 
-        TestService lbClass(String newClass) {
+        public TestService lbClass(String newClass) {
             lbClass = newClass;
             return this;
         }

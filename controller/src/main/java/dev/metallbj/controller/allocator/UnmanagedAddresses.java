@@ -1,0 +1,44 @@
+package dev.metallbj.controller.allocator;
+
+import dev.metallbj.config.IpAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Indexes the IPs in the statuses of Services that have another {@code loadBalancerClass}. */
+final class UnmanagedAddresses {
+    private final Map<ServiceKey, List<IpAddress>> byService = new HashMap<>();
+    private final Map<IpAddress, NavigableSet<ServiceKey>> byAddress = new HashMap<>();
+
+    /** Replaces the IPs of a Service, and returns its previous and its new ones. */
+    List<IpAddress> set(ServiceKey service, List<IpAddress> addresses) {
+        List<IpAddress> affected = new ArrayList<>(byService.getOrDefault(service, List.of()));
+        for (IpAddress address : affected) {
+            byAddress.computeIfPresent(address, (_, users) -> users.remove(service) && users.isEmpty() ? null : users);
+        }
+        for (IpAddress address : addresses) {
+            byAddress.computeIfAbsent(address, _ -> new TreeSet<>()).add(service);
+        }
+        byService.compute(service, (_, _) -> addresses.isEmpty() ? null : addresses);
+        affected.addAll(addresses);
+        return affected;
+    }
+
+    Set<ServiceKey> services() {
+        return Set.copyOf(byService.keySet());
+    }
+
+    /** Returns a view of all IPs. */
+    Set<IpAddress> addresses() {
+        return byAddress.keySet();
+    }
+
+    Optional<ServiceKey> serviceOf(IpAddress address) {
+        return Optional.ofNullable(byAddress.get(address)).map(NavigableSet::first);
+    }
+}
