@@ -87,7 +87,10 @@ final class AllocationInvariants {
     }
 
     void serviceStored(ServiceKey key) {
-        services.remove(key);
+        ServiceView replaced = services.remove(key);
+        if (replaced != null) {
+            allowForUnsentPlan(replaced);
+        }
         cluster.services.get(key).map(ServiceViews::ingress).ifPresent(usedIps::addAll);
         if (!unmanagedIps.isEmpty()) {
             unmanagedIps.retainAll(ipsOfOtherClass());
@@ -110,6 +113,23 @@ final class AllocationInvariants {
                     recordCauses(service);
                     service.ingress().forEach(ip -> otherHolders(service, ip).forEach(this::recordCauses));
                 });
+    }
+
+    /** As in {@link #sent}, but the Service was edited or deleted while its write waited for a backoff. */
+    private void allowForUnsentPlan(ServiceView replaced) {
+        String sharingKey = replaced.annotations().allowSharedIp();
+        boolean wasWritten = cluster.services
+                .get(replaced.key())
+                .filter(now -> ServiceViews.ingress(now).size() == 2)
+                .isPresent();
+        if (replaced.clusterIps().size() == 2
+                && replaced.ingress().size() < 2
+                && !sharingKey.isEmpty()
+                && !wasWritten) {
+            undisturbed
+                    .values()
+                    .removeIf(other -> other.annotations().allowSharedIp().equals(sharingKey));
+        }
     }
 
     void poolsStored() {
@@ -150,8 +170,8 @@ final class AllocationInvariants {
     }
 
     /**
-     * A dual-stack Service that shares each of its IPs with another Service gives them all one home node. The decision
-     * counts even if its write is never stored.
+     * A dual-stack Service joins the home nodes of its IPs if it shares both, or keeps one and shares the other. The
+     * decision counts even if its write is never stored.
      */
     void sent(StatusChange change) {
         List<String> ips = change.write().ingress();
@@ -159,7 +179,9 @@ final class AllocationInvariants {
         List<ServiceView> holders = services.values().stream()
                 .filter(other -> !other.uid().equals(change.uid()) && !Collections.disjoint(other.ingress(), ips))
                 .toList();
-        if (ips.size() > 1 && holders.size() > 1) {
+        boolean keepsOne = !Collections.disjoint(change.before(), ips);
+        if (ips.size() > 1
+                && (holders.size() > 1 || keepsOne && !change.before().containsAll(ips))) {
             holders.forEach(holder -> undisturbed.remove(holder.uid()));
         }
     }
