@@ -57,6 +57,8 @@ class ControllerVectorsTest {
     private static final String UNKNOWN = "an annotation that does not exist is called unknown, not deprecated";
     private static final String KEPT =
             "a Service keeps or gets back an address that it had, which MetalLB takes away though it is free and allowed: rest of the step";
+    private static final String OTHER_CLASS =
+            "a Service avoids the IP of a Service of another class, which MetalLB assigns: rest of the step";
     private static final String HEADLESS =
             "a Service without a cluster IP keeps the IP in its status: MetalLB does not count that IP as assigned";
     private static final String PORT_FREED = "a freed port wakes no Service in MetalLB: compared after the next step";
@@ -122,8 +124,9 @@ class ControllerVectorsTest {
                     SKIPPED.count(PORT_FREED);
                     continue;
                 }
-                if (keepsMoreThan(expect.get("services"))) {
-                    SKIPPED.count(KEPT);
+                boolean avoids = avoidsOtherClass(key(subject(step)), expect.get("services"));
+                if (avoids || keepsMoreThan(expect.get("services"))) {
+                    SKIPPED.count(avoids ? OTHER_CLASS : KEPT);
                     resetTo(expect.get("services"));
                     theirs.markEmitted(expect.get("events"));
                     ours.markEmitted(expect.get("events"));
@@ -198,6 +201,19 @@ class ControllerVectorsTest {
                 keeps |= kept;
             }
             return keeps;
+        }
+
+        /** Returns whether MetalLB gave the Service an IP of another class, while this controller gave it another. */
+        private boolean avoidsOtherClass(ServiceKey key, JsonNode recorded) {
+            List<String> unmanaged = store.all().stream()
+                    .filter(other -> !other.getSpec().loadBalancerClass().equals(cluster.lbClass))
+                    .flatMap(other -> ServiceViews.ingress(other).stream())
+                    .toList();
+            List<String> assigned =
+                    VectorFile.texts(recorded.path(key.toString()).path("ingress"));
+            return !Collections.disjoint(assigned, unmanaged)
+                    && store.ips(key).size() == assigned.size()
+                    && Collections.disjoint(store.ips(key), unmanaged);
         }
 
         /** Returns whether an edit of the ports let a Service join the IP that is still pending with MetalLB. */
