@@ -1,6 +1,5 @@
 package dev.metallbj.lab.demo;
 
-import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.apiserver.Binaries;
 import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.linux.Commands;
@@ -17,6 +16,9 @@ final class Playground {
     private static final InetSocketAddress STATUS_PAGE =
             new InetSocketAddress(InetAddress.getLoopbackAddress(), ComponentProcess.STATUS_PAGE_PORT);
 
+    /** Ends a command that may move the IP, and prints the node that then has it. */
+    private static final String CHECK = "; sleep 2; connect";
+
     private final StepRunner runner;
     private final DemoCluster demo;
 
@@ -27,17 +29,18 @@ final class Playground {
 
     /** Prints the commands, and waits for Enter or the end of standard input. */
     void open(ConnectionResult.Target service) {
-        runner.printUnindented("");
-        runner.printUnindented(
-                "The cluster from act 1 is still running. Try these commands as root in another terminal:");
-        kubernetes(service);
-        printFaultCommands(service);
-        client(service);
-        printLogCommands();
-        try (Relay page = Relay.start(demo.lab().segment().namespace(), STATUS_PAGE)) {
-            heading("Watch the changes live on the status page, in a browser on this machine");
-            command("http://localhost:" + page.port());
+        try (Relay relay = Relay.start(demo.lab().segment().namespace(), STATUS_PAGE)) {
+            String page = "http://localhost:" + relay.port();
             runner.printUnindented("");
+            runner.printUnindented("The cluster from act 1 is still running.");
+            runner.printUnindented("Run these commands from top to bottom, as root in another terminal.");
+            runner.printUnindented("To watch their effects, first open the status page: " + page);
+            printKubernetesCommands(service);
+            printClientCommands(service);
+            printLogCommands();
+            printFaultCommands(service);
+            runner.printUnindented("");
+            runner.printUnindented("Status page, for a browser on this machine: " + page);
             runner.printUnindented("Press Enter or Ctrl-C to stop the cluster and clean up.");
             awaitEnter();
         } catch (IOException e) {
@@ -45,7 +48,7 @@ final class Playground {
         }
     }
 
-    private void kubernetes(ConnectionResult.Target service) {
+    private void printKubernetesCommands(ConnectionResult.Target service) {
         Path directory = Binaries.find().kubectl().getParent();
         heading("Inspect the cluster");
         command("export KUBECONFIG=" + demo.lab().apiServer().kubeconfig() + " PATH=" + directory + ":$PATH");
@@ -56,40 +59,46 @@ final class Playground {
         command("kubectl create service loadbalancer more --tcp=8080");
         command("kubectl get endpointslice " + service.name() + "-lab -o yaml | sed '/resourceVersion:/d; /uid:/d; s/"
                 + service.name() + "/more/' | kubectl create -f -");
-        heading("Exclude a node from load balancing, then include it again");
-        String label =
-                "kubectl label node " + demo.visitor().visit(service).node().name() + " " + PlannedMove.LABEL;
-        command(label + "=true");
-        command(label + "-");
     }
 
-    /** Prints commands that cause faults. Each is undone by the command after it, or lasts until the demo ends. */
-    private void printFaultCommands(ConnectionResult.Target service) {
-        LabNode node = demo.visitor().visit(service).node();
-        String cable = "ip -n " + demo.lab().segment().namespace().name() + " link set "
-                + node.host().port().bridgePort();
-        heading("Simulate a failure: unplug " + node.name() + " for 5 seconds, or kill its speaker permanently");
-        command(cable + " down; sleep 5; " + cable + " up");
-        command("kill -9 " + demo.speaker(node).process().pid());
-        heading("Cordon and uncordon the node; the IP moves before any Pod is evicted");
-        command("kubectl cordon " + node.name());
-        command("kubectl uncordon " + node.name());
-    }
-
-    private void client(ConnectionResult.Target service) {
-        Lab lab = demo.lab();
-        String namespace = lab.client().host().namespace().name();
+    private void printClientCommands(ConnectionResult.Target service) {
+        String namespace = demo.lab().client().host().namespace().name();
         String inClient = "ip netns exec " + namespace + " ";
-        heading("On the client: connect, flush and show the neighbor table, and watch ARP traffic");
-        command(inClient + connect(service));
-        command("ip -n " + namespace + " neigh flush all");
+        heading("Connect from the client, which prints the node that has the IP, and show its neighbor table");
+        command("connect() { " + inClient + connect(service) + "; }");
+        command("connect");
         command("ip -n " + namespace + " neigh");
-        if (Commands.find("tcpdump").isPresent()) {
-            command(inClient + "tcpdump -nei eth0 arp");
-        }
         if (Commands.find("arping").isPresent()) {
             command(inClient + "arping -c 3 -I eth0 " + service.ip());
         }
+        if (Commands.find("tcpdump").isPresent()) {
+            heading("Flush the neighbor table, and watch the ARP request and its reply");
+            command("(sleep 1; ip -n " + namespace + " neigh flush all; connect >/dev/null) & " + inClient
+                    + "timeout --foreground 3 tcpdump -lnei eth0 arp");
+        }
+    }
+
+    /** All faults hit the same node, so the IP is moved back in between. The permanent fault comes last. */
+    private void printFaultCommands(ConnectionResult.Target service) {
+        LabNode node = demo.visitor().visit(service).node();
+        String name = node.name();
+        String moveBack = "kubectl annotate service " + service.name() + " --overwrite metallb.io/home=" + name + CHECK;
+        heading("Exclude " + name + " from load balancing. Then include it again, and move the IP back");
+        command("kubectl label node " + name + " " + PlannedMove.LABEL + "=true" + CHECK);
+        command("kubectl label node " + name + " " + PlannedMove.LABEL + "-");
+        command(moveBack);
+        heading("Cordon " + name + "; the IP moves before any Pod is evicted. Then uncordon it, and move the IP back");
+        command("kubectl cordon " + name + CHECK);
+        command("kubectl uncordon " + name);
+        command(moveBack);
+        String cable = "ip -n " + demo.lab().segment().namespace().name() + " link set "
+                + node.host().port().bridgePort();
+        heading("Unplug " + name + ". Then plug it in, wait until its speaker has rejoined, and move the IP back");
+        command(cable + " down" + CHECK);
+        command(cable + " up; sleep 5");
+        command(moveBack);
+        heading("Kill the speaker of " + name + "; the IP stays there for now, because another speaker stands in");
+        command("kill -9 " + demo.speaker(node).process().pid() + CHECK);
     }
 
     /** Returns a command that prints the name of the serving node. Falls back to bash if curl is missing. */
@@ -104,12 +113,14 @@ final class Playground {
     private void printLogCommands() {
         heading("View logs and metrics");
         Path logs = demo.lab().run().directory();
-        command("tail -f " + logs.resolve("controller.log") + " " + logs.resolve("speaker-*.log"));
+        command("tail -n 5 " + logs.resolve("controller.log") + " " + logs.resolve("speaker-*.log"));
         LabNode node = demo.lab().nodes().getFirst();
         String scrape = "http://127.0.0.1:" + ComponentProcess.METRICS_PORT + "/metrics";
         if (Commands.find("curl").isPresent()) {
-            command("ip netns exec " + node.host().namespace().name() + " curl -s " + scrape);
-            command("ip netns exec " + demo.lab().segment().namespace().name() + " curl -s " + scrape);
+            command("ip netns exec " + node.host().namespace().name() + " curl -s " + scrape
+                    + " | grep ^metallb_speaker");
+            command("ip netns exec " + demo.lab().segment().namespace().name() + " curl -s " + scrape
+                    + " | grep ^metallb_allocator");
         }
     }
 
