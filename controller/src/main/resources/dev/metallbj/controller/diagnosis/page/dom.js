@@ -1,4 +1,5 @@
 // Builds DOM nodes. Strings always become text nodes; no module parses HTML.
+import { withLocalTimes } from "./time.js";
 
 /** Control and formatting characters, except the line feed. Some of them could reorder or hide the text nearby. */
 const INVISIBLE = /(?!\n)[\p{Cc}\p{Cf}]/gu;
@@ -6,17 +7,65 @@ const SHOW_MORE_STEP = 100;
 
 export const byId = id => document.getElementById(id);
 
-/** Replaces the children of an element. Nested arrays are flattened, and false, null and "" are skipped. */
-export function setContent(parent, ...children) {
+/** Returns a text node whose times are not converted, for example for a command. */
+export function verbatim(text) {
   const escape = character => `\\u${character.codePointAt(0).toString(16).padStart(4, "0")}`;
+  return new Text(text.replace(INVISIBLE, escape));
+}
+
+/**
+ * Replaces the children of an element. Nested arrays are flattened, and false, null and "" are skipped. Times in
+ * strings are converted to the browser's time zone.
+ */
+export function setContent(parent, ...children) {
   parent.replaceChildren(...children.flat(Infinity).filter(Boolean)
-    .map(child => (typeof child === "string" ? child.replace(INVISIBLE, escape) : child)));
+    .map(child => (typeof child === "string" ? verbatim(withLocalTimes(child)) : child)));
   return parent;
 }
 
 /** Creates an element with the given properties, and children as in setContent. */
 export function element(tag, properties = {}, ...children) {
   return setContent(Object.assign(document.createElement(tag), properties), children);
+}
+
+/**
+ * Has the result of setContent, but changes only the nodes that differ, which preserves the keyboard focus, a text
+ * selection and the scroll position. An element with a "key" property only takes the place of one with the same key.
+ */
+export function patchContent(parent, ...children) {
+  patchChildren(parent, [...element("div", {}, children).childNodes]);
+}
+
+function patchChildren(parent, wanted) {
+  const unused = [...parent.childNodes];
+  const take = matches => {
+    const index = unused.findIndex(matches);
+    return index < 0 ? null : unused.splice(index, 1)[0];
+  };
+  const reused = wanted.map(node => take(old => old.key === node.key && old.isEqualNode(node)))
+    .map((equal, i) => equal ?? take(old => old.key === wanted[i].key && old.nodeName === wanted[i].nodeName));
+  unused.forEach(old => old.remove());
+  let next = parent.firstChild;
+  wanted.forEach((node, i) => {
+    if (reused[i]) patchNode(reused[i], node);
+    if (next && reused[i] === next) next = next.nextSibling;
+    else parent.insertBefore(reused[i] ?? node, next);
+  });
+}
+
+function patchNode(old, node) {
+  if (node instanceof Text) {
+    if (old.data !== node.data) old.data = node.data;
+    return;
+  }
+  old.getAttributeNames().filter(name => !node.hasAttribute(name)).forEach(name => old.removeAttribute(name));
+  for (const { name, value } of node.attributes) {
+    // The Content Security Policy forbids setting "style" as an attribute.
+    if (name === "style") old.style.cssText = value;
+    else if (old.getAttribute(name) !== value) old.setAttribute(name, value);
+  }
+  old.onclick = node.onclick;
+  patchChildren(old, [...node.childNodes]);
 }
 
 /**

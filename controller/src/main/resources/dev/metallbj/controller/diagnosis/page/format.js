@@ -1,5 +1,6 @@
 // Formats numbers, times, severities, links and commands.
-import { element } from "./dom.js";
+import { element, verbatim } from "./dom.js";
+import { localTime } from "./time.js";
 
 const ICONS = { error: "✕", warning: "!", unknown: "?", note: "i", ok: "✓" };
 const SEVERITY_ORDER = Object.keys(ICONS);
@@ -9,11 +10,6 @@ const COPIED_NOTICE_MILLIS = 2000;
 export const CONTEXT = new URLSearchParams(location.search).get("context");
 
 const NUMBER = new Intl.NumberFormat("en");
-// This locale writes dates in ISO 8601 order.
-const TIMESTAMP = new Intl.DateTimeFormat("sv-SE", {
-  year: "numeric", month: "2-digit", day: "2-digit", hour: "2-digit", minute: "2-digit", second: "2-digit",
-  timeZoneName: "short",
-});
 
 export const number = value => NUMBER.format(value);
 
@@ -58,10 +54,10 @@ export const links = (kind, names) => names.map((name, index) => [index > 0 && "
 
 /** Returns a definition list from [term, value] pairs, without those that have no value. */
 export const definitions = pairs => pairs.filter(([, value]) => value && value.length !== 0)
-  .map(([term, value]) => element("div", {}, element("dt", {}, term), element("dd", {}, value)));
+  .map(([term, value]) => element("div", { key: term }, element("dt", {}, term), element("dd", {}, value)));
 
 /** Returns a date and time in the browser's time zone. */
-export const timestamp = time => element("time", { dateTime: time }, TIMESTAMP.format(new Date(time)));
+export const timestamp = time => element("time", { dateTime: time }, localTime(time));
 
 /** Returns a duration as kubectl writes ages: "45s", "5m", "3h" or "12d". */
 export function age(millis) {
@@ -81,20 +77,21 @@ function inContext(text) {
 
 /** Returns a command in monospace, with a button that copies it. */
 export function command(line) {
-  const text = inContext(line);
-  const code = element("code", {}, text.split(/(\s+)/).map(word => (word.trim() ? element("span", {}, word) : word)));
-  const button = element("button", {}, "Copy");
-  button.onclick = async () => {
-    try {
-      await navigator.clipboard.writeText(code.textContent);
-      button.textContent = "Copied";
-    } catch {
-      getSelection().selectAllChildren(code);
-      button.textContent = "Selected";
-    }
-    setTimeout(() => (button.textContent = "Copy"), COPIED_NOTICE_MILLIS);
-  };
-  return element("span", { className: "command" }, code, button);
+  const words = inContext(line).split(/(\s+)/).map(word => (word.trim() ? element("span", {}, verbatim(word)) : word));
+  return element("span", { className: "command" },
+    element("code", {}, words), element("button", { onclick: copyCommand }, "Copy"));
+}
+
+async function copyCommand({ currentTarget: button }) {
+  const code = button.previousSibling;
+  try {
+    await navigator.clipboard.writeText(code.textContent);
+    button.textContent = "Copied";
+  } catch {
+    getSelection().selectAllChildren(code);
+    button.textContent = "Selected";
+  }
+  setTimeout(() => (button.textContent = "Copy"), COPIED_NOTICE_MILLIS);
 }
 
 /** Formats a fix from the controller, in which commands are between backticks. A period after one is dropped. */
