@@ -1,13 +1,16 @@
-// The Services table. Its filters and sort order are kept in the URL's query, so that a view can be shared.
-import { byId, element, renderList, setContent } from "./dom.js";
+// The Services table. Its filters, sort order and page are kept in the URL's query, so that a view can be shared.
+import { byId, element, patchContent, renderList, setContent } from "./dom.js";
 import {
   age, compare, link, links, naturalKey, number, plural, severityRank, stateLabel, statusText,
 } from "./format.js";
 import { cluster } from "./model.js";
+import { isCompleteIp, matchRank, parseSearch } from "./search.js";
+import { localTime } from "./time.js";
 
 const PAGE_SIZE = 50;
 const NAMED_NODES = 3;
-const IP_PATTERN = /^(\d+\.){3}\d+$|^[\da-f]*:[\da-f:.]+$/;
+/** A cell wraps only if it has more characters than this, which is the length of an IPv4 address. */
+const SHORT_TEXT_LENGTH = 15;
 
 /** For each column: its heading, the key by which it sorts, and the content of a cell. */
 const COLUMNS = {
@@ -37,7 +40,8 @@ const COLUMNS = {
   age: {
     title: "Age",
     key: service => -Date.parse(service.created) || 0,
-    cell: ({ created }) => created && element("time", { dateTime: created, title: created }, ageSince(created)),
+    cell: ({ created }) => created
+      && element("time", { dateTime: created, title: localTime(created) }, ageSince(created)),
   },
 };
 
@@ -55,7 +59,7 @@ let page = 0;
 let matches = [];
 
 const parameter = name => query.get(name) ?? "";
-const searchText = () => parameter("search").trim().toLowerCase();
+const search = () => parseSearch(parameter("search"));
 const ageSince = time => age(Date.now() + cluster.clockOffset - Date.parse(time));
 
 /** Returns the sort column, and 1 or -1 for its direction. By default, Services with a problem come first. */
@@ -72,18 +76,19 @@ export function filterServices(filters) {
   section.dispatchEvent(new Event("filter", { bubbles: true }));
 }
 
+/** Returns to the first page, unless the changes name another. */
 function changeQuery(changes) {
-  const parameters = { ...Object.fromEntries(query), ...changes };
+  const parameters = { ...Object.fromEntries(query), page: "", ...changes };
   query = new URLSearchParams(Object.entries(parameters).filter(([, value]) => value));
   history.replaceState(null, "", `${location.pathname}${query.size ? `?${query}` : ""}${location.hash}`);
-  page = 0;
   renderServices();
 }
 
 export function renderServices() {
   const services = [...cluster.services.values()];
-  matches = sorted(filtered(services));
-  page = Math.max(0, Math.min(page, Math.ceil(matches.length / PAGE_SIZE) - 1));
+  matches = searchAndSort(filtered(services));
+  // The URL keeps a page that does not exist, because more Services may still be loading.
+  page = Math.max(0, Math.min(parseInt(parameter("page"), 10) || 1, Math.ceil(matches.length / PAGE_SIZE)) - 1);
   const rows = matches.slice(page * PAGE_SIZE, (page + 1) * PAGE_SIZE);
   renderList(section.querySelector("tbody"), rows, service => service.name, renderRow, "tr");
   renderControls(services);
@@ -93,23 +98,26 @@ export function renderServices() {
 function filtered(services) {
   const selected = Object.entries(FILTERS).filter(([name]) => parameter(name))
     .map(([name, { values }]) => [values, parameter(name)]);
-  const [text, problem] = [searchText(), parameter("problem")];
-  const hasText = service => [service.name, ...service.addresses, service.pool, ...service.nodes, service.text]
-    .some(value => value.toLowerCase().includes(text));
+  const problem = parameter("problem");
   return services.filter(service => selected.every(([values, wanted]) => values(service).includes(wanted))
-    && (!problem || service.problems.includes(problem) || service.notes.includes(problem))
-    && (!text || hasText(service)));
+    && (!problem || service.problems.includes(problem) || service.notes.includes(problem)));
 }
 
-function sorted(services) {
-  const [column, direction] = sortOrder();
-  return services.map(service => [COLUMNS[column].key(service), service])
-    .sort(([keyA, a], [keyB, b]) => direction * compare(keyA, keyB) || compare(a.nameKey, b.nameKey))
-    .map(([, service]) => service);
+/** Returns the Services that match the search: the best matches first, and equal ones in the selected order. */
+function searchAndSort(services) {
+  const [[column, direction], wanted] = [sortOrder(), search()];
+  return services.map(service => ({ service, rank: matchRank(wanted, service), key: COLUMNS[column].key(service) }))
+    .filter(({ rank }) => rank >= 0)
+    .sort((a, b) =>
+      a.rank - b.rank || direction * compare(a.key, b.key) || compare(a.service.nameKey, b.service.nameKey))
+    .map(({ service }) => service);
 }
 
 function renderRow(row, service) {
   setContent(row, Object.values(COLUMNS).map(({ cell }) => element("td", {}, cell(service) || "–")));
+  for (const cell of row.cells) {
+    cell.classList.toggle("long", cell.textContent.split("\n").some(line => line.length > SHORT_TEXT_LENGTH));
+  }
 }
 
 function reason({ text }) {
@@ -150,25 +158,28 @@ function renderPager(shown) {
   const problem = parameter("problem") && (finding?.title ?? "resolved");
   const text = (isPaged ? `${number(first + 1)}–${number(first + shown)} of ` : "")
     + plural(matches.length, "Service") + (problem && ` with the ${kind}: ${problem}`);
-  const lookup = shown === 0 && IP_PATTERN.test(searchText()) ? [". ", `Look up ${searchText()}`] : [];
-  if (byId("matches").textContent !== text + lookup.join("")) {
-    setContent(byId("matches"), text, lookup.length > 0 && [lookup[0], link("address", searchText(), lookup[1])]);
-  }
+  const ip = searchedIp();
+  const isUnlisted = ip && !matches[0]?.addresses.includes(ip);
+  patchContent(byId("matches"), text, isUnlisted && [". ", link("address", ip, `Look up ${ip}`)]);
   Object.assign(byId("previous-page"), { hidden: !isPaged, disabled: page === 0 });
   Object.assign(byId("next-page"), { hidden: !isPaged, disabled: first + shown >= matches.length });
 }
 
+/** Returns the IP in the search field, or "" if it has none or only a part of a listed one. */
+function searchedIp() {
+  const wanted = search();
+  return isCompleteIp(wanted) || matches.length === 0 ? wanted.ip : "";
+}
+
 /** Opens the IP or node that the search field names exactly, or else the first matching Service. */
 function openSearchResult() {
-  if (IP_PATTERN.test(searchText())) link("address", searchText()).click();
-  else if (cluster.nodes.has(searchText())) link("node", searchText()).click();
+  const [ip, node] = [searchedIp(), search().terms.find(term => cluster.nodes.has(term))];
+  if (ip) link("address", ip).click();
+  else if (node) link("node", node).click();
   else if (matches.length > 0) link("service", matches[0].name).click();
 }
 
-function turnPage(step) {
-  page += step;
-  renderServices();
-}
+const turnPage = step => changeQuery({ page: page + step > 0 && page + step + 1 });
 
 setContent(section.querySelector("thead tr"), Object.entries(COLUMNS).map(([column, { title }]) => {
   const onclick = () => changeQuery({ sort: sortOrder().join() === `${column},1` ? `-${column}` : column });
