@@ -1,16 +1,19 @@
 // The details view beside the page. The URL's fragment selects its subject, for example #service=shop%2Fweb.
-import { byId, element, setContent } from "./dom.js";
-import { definitions, icon, link, plural, timestamp, withCommands } from "./format.js";
+import { byId, element, patchContent, setContent } from "./dom.js";
+import { age, definitions, icon, link, plural, timestamp, withCommands } from "./format.js";
 import { troubleshootingSection } from "./help.js";
 import { historyLines } from "./history.js";
-import { cluster, get, RequestError } from "./model.js";
+import { cluster, connection, get, isStale, millisSince, REQUEST_TIMEOUT_MILLIS, RequestError } from "./model.js";
 import { sessionCount, sessionSummary } from "./peers.js";
 import { poolUsage } from "./pools.js";
 import { renderProblem } from "./problems.js";
 import { filterServices } from "./services.js";
 
-const CHECK_RESULTS = { ok: "passed", warning: "warning", error: "failed", unknown: "unknown" };
-const TIMESTAMP_PATTERN = /^\d{4}-\d\d-\d\dT[\d:.]+Z$/;
+const CHECK_RESULTS = {
+  ok: "passed", note: "passed, with a note", warning: "warning", error: "failed", unknown: "unknown",
+};
+/** Endpoints and Events can change while the overview does not. Each refresh of a Service costs an API request. */
+const REFRESH_INTERVAL_MILLIS = 10000;
 
 /** Each view takes a name, and returns a title and a body. */
 const VIEWS = {
@@ -25,57 +28,73 @@ const VIEWS = {
 
 const panel = byId("details");
 const [title, body] = [panel.querySelector("h2"), panel.querySelector("div")];
-let shown = { hash: "", html: "" };
+/** The open view, or null. Its times are from Date.now(), and "error" is why its last request got no response. */
+let current = null;
 let opener = null;
-let isLoading = false;
-let isOutdated = false;
 
-/** Shows the view that the URL selects. At most one request is in flight, however often the cluster changes. */
-export async function renderDetails() {
+/** Shows the view that the URL selects, and loads its content again. */
+export function renderDetails() {
   const [[kind, name] = []] = new URLSearchParams(location.hash.slice(1));
   const isOpen = Object.hasOwn(VIEWS, kind) && cluster.health !== null;
   if (isOpen && panel.hidden) opener = document.activeElement;
   panel.hidden = !isOpen;
   document.body.classList.toggle("with-details", isOpen);
   if (!isOpen) {
-    if (shown.hash) opener?.focus({ preventScroll: true });
-    shown = { hash: "", html: "" };
+    if (current) opener?.focus({ preventScroll: true });
+    current = null;
     return;
   }
-  if (shown.hash !== location.hash) show(location.hash, { title: name, body: "Loading…" });
-  isOutdated = isLoading;
-  if (isLoading) return;
-  isLoading = true;
-  await load(location.hash, kind, name);
-  isLoading = false;
-  if (isOutdated) renderDetails();
-}
-
-async function load(hash, kind, name) {
-  let view;
-  try {
-    view = await VIEWS[kind](name);
-  } catch (e) {
-    // If the controller is unreachable, the old content stays, and the page's banner shows its age.
-    if (!(e instanceof RequestError) && body.firstElementChild) return;
-    view = { title: [icon("unknown"), name], body: e.message };
-  }
-  if (hash === location.hash) show(hash, view);
-}
-
-function show(hash, view) {
-  const [newTitle, newBody] = [element("h2", {}, view.title), element("div", {}, view.body)];
-  // Equal content is kept, with its focus and text selection.
-  const html = newTitle.outerHTML + newBody.outerHTML;
-  if (html !== shown.html) {
-    setContent(title, [...newTitle.childNodes]);
-    setContent(body, [...newBody.childNodes]);
-  }
-  if (hash !== shown.hash) {
+  if (current?.hash !== location.hash) {
+    current = { hash: location.hash, kind, name, requested: 0, loaded: 0, error: "" };
+    setContent(title, name);
+    setContent(body, "Loading…");
+    renderDetailsAge();
     panel.scrollTop = 0;
     title.focus({ preventScroll: true });
   }
-  shown = { hash, html };
+  load(current);
+}
+
+export function refreshDetailsIfDue() {
+  if (current && millisSince(current.requested) >= REFRESH_INTERVAL_MILLIS) load(current);
+}
+
+/** A view has at most one request in flight, however often the cluster changes. */
+async function load(view) {
+  view.needsReload = view.isLoading;
+  if (view.isLoading) return;
+  Object.assign(view, { isLoading: true, requested: Date.now() });
+  let content;
+  try {
+    content = await VIEWS[view.kind](view.name);
+    Object.assign(view, { loaded: view.requested, error: "" });
+  } catch (e) {
+    // An error response replaces the content. Without a response, the old content stays, and a notice shows its age.
+    if (e instanceof RequestError) Object.assign(view, { loaded: view.requested, error: "" });
+    else view.error = e.message;
+    if (!view.error || !view.loaded) content = { title: [icon("unknown"), view.name], body: e.message };
+  }
+  view.isLoading = false;
+  if (view !== current) return;
+  if (content) {
+    patchContent(title, content.title);
+    patchContent(body, content.body);
+  }
+  renderDetailsAge();
+  if (view.needsReload) load(view);
+}
+
+/** Marks the view if its content is old. On a narrow screen, it covers the page's own notice. */
+export function renderDetailsAge() {
+  if (!current) return;
+  const { loaded } = current;
+  const error = loaded > 0 && (current.error || (isStale() && connection.error));
+  const isOverdue = loaded > 0 && millisSince(loaded) > REFRESH_INTERVAL_MILLIS + REQUEST_TIMEOUT_MILLIS;
+  panel.classList.toggle("stale", Boolean(error) || isOverdue);
+  byId("details-stale").hidden = !error;
+  // Some views are built from the overview, so they are as old as its data.
+  const contentAge = millisSince(Math.min(loaded, connection.lastResponse));
+  if (error) patchContent(byId("details-stale"), `${error} This view is ${age(contentAge)} old.`);
 }
 
 /** Closes the view without scrolling the page, which an empty fragment would do. */
@@ -86,9 +105,11 @@ export function closeDetails() {
 }
 
 const list = (heading, items, className = "") =>
-  items.length > 0 && element("section", {}, element("h3", {}, heading), element("ul", { className }, items));
+  items.length > 0 && element("section", { key: heading },
+    element("h3", {}, heading), element("ul", { className }, items));
 const item = (...content) => element("li", {}, content);
-const problemCards = problems => problems.filter(Boolean).map(problem => renderProblem(element("div"), problem));
+const problemCards = problems =>
+  problems.filter(Boolean).map(problem => renderProblem(element("div", { key: problem.id }), problem));
 const problemsOf = row => problemCards(row.problems.map(id => cluster.findings.get(id)));
 
 function servicesButton(filter, belongs) {
@@ -102,7 +123,7 @@ const sessionItem = session => item(sessionSummary(session, link("node", session
 
 /** Shows the controller's explanation of a Service, an IP or a node. */
 async function explanationView(kind, name) {
-  const details = await (await get(`story?${kind}=${encodeURIComponent(name)}`)).json();
+  const details = JSON.parse(await get(`story?${kind}=${encodeURIComponent(name)}`));
   return {
     title: [icon(details.level), details.title],
     body: [
@@ -124,8 +145,7 @@ async function explanationView(kind, name) {
 
 function factValue({ name, value }) {
   if (name === "Pool" && cluster.pools.has(value)) return link("pool", value);
-  if (cluster.nodes.has(value)) return link("node", value);
-  return TIMESTAMP_PATTERN.test(value) ? timestamp(value) : value;
+  return cluster.nodes.has(value) ? link("node", value) : value;
 }
 
 function findRow(rows, kind, name) {

@@ -5,6 +5,7 @@ import { command, link } from "./format.js";
 import { get, RequestError } from "./model.js";
 
 const BLOCK = /^ *```\w*\n[^]*?^ *```$|^ *\S.*(?:\n(?! *```) *\S.*)*/gm;
+const CODE_OR_COMMENT = /(```[^]*?```|`[^`]+`)|<!--[^]*?-->/g;
 const LIST_MARKER = /^(?:-|\d+\.) /m;
 const INLINE = /(`[^`]+`|\*\*[^*]+\*\*|\[[^\]]+\]\([^)]+\))/;
 const COMMAND = /^(kubectl|helm|arping|sysctl|tcpdump|ip) /;
@@ -13,7 +14,7 @@ let markdown = "";
 
 /** Returns the DOM nodes of the section whose heading is a problem code. */
 export async function troubleshootingSection(code) {
-  markdown ||= await (await get("problems.md")).text();
+  markdown ||= (await get("problems.md")).replace(CODE_OR_COMMENT, "$1");
   const section = findSection(code);
   if (!section) throw new RequestError(`The troubleshooting guide has no section for "${code}".`);
   return section.match(BLOCK).map(renderBlock);

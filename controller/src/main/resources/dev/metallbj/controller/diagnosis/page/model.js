@@ -1,8 +1,13 @@
 // Keeps a copy of the controller's view of the cluster by polling /overview. Does not touch the DOM.
 import { compare, naturalKey } from "./format.js";
+import { withLocalTimes } from "./time.js";
 
 const POLL_INTERVAL_MILLIS = 500;
-const REQUEST_TIMEOUT_MILLIS = 5000;
+export const REQUEST_TIMEOUT_MILLIS = 5000;
+/** How long polls may fail before the data is stale. */
+const FAILURE_GRACE_MILLIS = 3000;
+/** The age at which data is stale even if no poll has failed. A busy controller may need the whole timeout. */
+const MAX_AGE_MILLIS = POLL_INTERVAL_MILLIS + REQUEST_TIMEOUT_MILLIS;
 /** The controller sends many Services in batches. After a response with more than this, the next is ready at once. */
 const BATCH_THRESHOLD = 1000;
 const MAX_MOVES = 1000;
@@ -26,46 +31,57 @@ export const cluster = {
 
 export const connection = {
   revision: "",
-  /** The time of the last successful poll, from performance.now(). */
+  /** The time of the last successful poll, from Date.now(). */
   lastResponse: 0,
   /** Why the last poll failed, or "". */
   error: "",
   command: "kubectl -n metallb-system port-forward deployment/metallb-controller 7480",
 };
 
+/** Uses the wall clock, because performance.now() can stop while a computer sleeps. That clock can also be set back. */
+export const millisSince = time => Math.abs(Date.now() - time);
+
+/** Returns whether the data is too old to describe the cluster. */
+export const isStale = () =>
+  millisSince(connection.lastResponse) > (connection.error ? FAILURE_GRACE_MILLIS : MAX_AGE_MILLIS);
+
 /** An error response, as opposed to no response. */
 export class RequestError extends Error {}
 
-/** Sends a GET request to the controller, and returns a successful response. */
+/** Sends a GET request to the controller, and returns the body of a successful response. */
 export async function get(path) {
-  let response;
+  let response, body;
   try {
     response = await fetch(path, { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MILLIS), cache: "no-store" });
+    body = await response.text();
   } catch {
     throw new Error("The controller is not responding.");
   }
-  if (!response.ok) {
-    const [message] = (await response.text()).split("\n");
-    throw new RequestError(message || `The controller responded with HTTP ${response.status}.`);
-  }
-  return response;
+  if (response.ok) return body;
+  throw new RequestError(body.split("\n")[0] || `The controller responded with HTTP ${response.status}.`);
 }
 
-/** Polls while the page is visible, and calls onChange after each change. Never returns. */
-export async function poll(onChange) {
+/**
+ * Polls while the page is visible, so that a hidden tab does not keep the controller's watches open. Calls onChange
+ * after each change and after a reconnection, and then onResponse after each successful poll. Never returns.
+ */
+export async function poll(onChange, onResponse) {
   for (;;) {
     if (document.hidden) {
       await new Promise(resolve => document.addEventListener("visibilitychange", resolve, { once: true }));
     }
     let delay = POLL_INTERVAL_MILLIS;
     try {
-      const update = await (await get(`overview?after=${encodeURIComponent(connection.revision)}`)).json();
-      if (update.whole || update.revision !== connection.revision) {
+      const deadline = Date.now() + REQUEST_TIMEOUT_MILLIS;
+      const update = JSON.parse(await get(`overview?after=${encodeURIComponent(connection.revision)}`));
+      if (update.whole || update.revision !== connection.revision || connection.error) {
         apply(update);
         onChange();
       }
-      // The revision advances only after rendering, so that an update that failed is requested again.
-      Object.assign(connection, { revision: update.revision, lastResponse: performance.now(), error: "" });
+      // The revision advances only after rendering, so that an update that failed is requested again. A response that
+      // arrives after the deadline may be from before the computer slept.
+      Object.assign(connection, { revision: update.revision, lastResponse: Math.min(Date.now(), deadline), error: "" });
+      onResponse();
       if (update.services.length > BATCH_THRESHOLD) delay = 0;
     } catch (e) {
       connection.error = e.message;
@@ -98,6 +114,7 @@ function apply(update) {
 /** Adds the derived fields that sorting and filtering use, and records a move. */
 function prepareService(service) {
   [service.namespace, service.shortName] = service.name.split("/");
+  service.text = withLocalTimes(service.text);
   service.nodes = [...new Set([service.node, ...service.routedBy])].filter(Boolean);
   service.nameKey = `${naturalKey(service.namespace)} ${naturalKey(service.shortName)}`;
   service.ipKey = service.addresses.length ? ipKey(service.addresses[0]) : "~";

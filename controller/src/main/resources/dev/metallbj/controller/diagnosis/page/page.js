@@ -1,17 +1,16 @@
 // Entry point: renders the header and each section whenever the cluster changes.
-import { closeDetails, renderDetails } from "./details.js";
+import { closeDetails, refreshDetailsIfDue, renderDetails, renderDetailsAge } from "./details.js";
 import { byId, setContent } from "./dom.js";
 import { age, command, CONTEXT, definitions, icon, link, plural } from "./format.js";
 import { renderHistory } from "./history.js";
-import { cluster, connection, poll } from "./model.js";
+import { cluster, connection, isStale, millisSince, poll } from "./model.js";
 import { renderNodes } from "./nodes.js";
 import { renderPeers } from "./peers.js";
 import { renderPools } from "./pools.js";
 import { renderProblems } from "./problems.js";
 import { renderServices } from "./services.js";
 
-/** How long polls may fail before the page marks its data as stale. */
-const STALE_AFTER_MILLIS = 3000;
+const UNKNOWN_HEALTH = { level: "unknown", headline: "Status unknown" };
 
 /** Skips equal content, which a screen reader would announce again. */
 function update(target, value, render) {
@@ -21,15 +20,14 @@ function update(target, value, render) {
 }
 
 function renderHeader() {
-  const { health, installation, services, nodes, checks } = cluster;
+  const { installation, services, nodes, checks } = cluster;
   update(byId("installation"), installation, () => definitions([
     ["Context", CONTEXT], ["Namespace", installation.namespace], ["Class", installation.loadBalancerClass],
     ["Version", installation.version],
   ]));
-  byId("health").className = health.level;
-  update(document.querySelector("h1"), health, () => [icon(health.level), health.headline]);
   const summary = `${plural(services.size, "Service")}, ${plural(nodes.size, "node")}, `;
-  const passed = `${checks.filter(check => check.level === "ok").length} of ${plural(checks.length, "check")} passed`;
+  const passedCount = checks.filter(({ level }) => level === "ok" || level === "note").length;
+  const passed = `${passedCount} of ${plural(checks.length, "check")} passed`;
   update(byId("summary"), summary + passed, () => [summary, link("checks", "all", passed)]);
 }
 
@@ -43,18 +41,29 @@ function render() {
   renderPools();
   renderPeers();
   renderDetails();
-  renderConnection();
 }
 
-function renderConnection() {
-  const dataAge = performance.now() - connection.lastResponse;
-  const isStale = connection.error !== "" && dataAge > STALE_AFTER_MILLIS;
-  document.body.classList.toggle("stale", isStale);
-  byId("stale").hidden = !isStale;
-  document.title = [isStale ? "Disconnected" : cluster.health?.headline, CONTEXT, "metallb-java"]
-    .filter(Boolean).join(" · ");
-  if (!isStale) return;
-  setContent(byId("stale-title"), connection.error, cluster.health && ` The data below is ${age(dataAge)} old.`);
+/** Renders everything that depends on the age of the data. */
+function renderHealth() {
+  const isUnknown = isStale();
+  const health = isUnknown ? UNKNOWN_HEALTH : cluster.health;
+  const isDisconnected = isUnknown && connection.error !== "";
+  // A hidden tab does not poll, and the browser may stop its timers before the data is stale.
+  const title = isDisconnected ? "Disconnected" : (document.hidden ? UNKNOWN_HEALTH : health).headline;
+  document.title = [title, CONTEXT, "metallb-java"].filter(Boolean).join(" · ");
+  document.body.classList.toggle("stale", isUnknown);
+  if (cluster.health) {
+    byId("health").className = health.level;
+    update(document.querySelector("h1"), health, () => [icon(health.level), health.headline]);
+  }
+  byId("stale").hidden = !isDisconnected;
+  if (isDisconnected) renderDisconnected();
+  renderDetailsAge();
+}
+
+function renderDisconnected() {
+  setContent(byId("stale-title"), connection.error,
+    cluster.health && ` The data below is ${age(millisSince(connection.lastResponse))} old.`);
   const text = connection.command.replace(/\d+$/, port => (port === location.port ? port : `${location.port}:${port}`));
   update(byId("stale-command"), text, () => command(text));
 }
@@ -67,5 +76,9 @@ addEventListener("keydown", event => {
     closeDetails();
   }
 });
-setInterval(renderConnection, 500);
-poll(render);
+document.addEventListener("visibilitychange", renderHealth);
+setInterval(renderHealth, 500);
+poll(render, () => {
+  renderHealth();
+  refreshDetailsIfDue();
+});
