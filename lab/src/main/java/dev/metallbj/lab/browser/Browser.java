@@ -118,6 +118,19 @@ public final class Browser implements AutoCloseable {
         send("Emulation.setEmulatedMedia", Map.of("features", features));
     }
 
+    /** Emulates a time zone, such as {@code Asia/Tokyo}. */
+    public void setTimeZone(String zone) {
+        send("Emulation.setTimezoneOverride", Map.of("timezoneId", zone));
+    }
+
+    /** Hides the page by minimizing its window, or shows it again. */
+    public void setHidden(boolean isHidden) {
+        JsonNode window = send("Browser.getWindowForTarget", Map.of()).get("windowId");
+        Map<String, String> bounds = Map.of("windowState", isHidden ? "minimized" : "normal");
+        send("Browser.setWindowBounds", Map.of("windowId", window, "bounds", bounds));
+        await("document.hidden === " + isHidden, START_TIMEOUT);
+    }
+
     /** Navigates to a URL, and returns once the response has started or the request has failed. */
     public void open(String url) {
         send("Page.navigate", Map.of("url", url));

@@ -44,6 +44,16 @@ public final class PageDriver {
                 + "}).dispatchEvent(new Event('input', {bubbles: true}))");
     }
 
+    /** Presses Enter in the search field. */
+    public void submitSearch() {
+        browser.evaluate(find("#search") + ".dispatchEvent(new KeyboardEvent('keydown', {key: 'Enter'}))");
+    }
+
+    /** Advances the page's wall clock, but not its timers or its monotonic clock, as a laptop's sleep does. */
+    public void advanceClock(Duration step) {
+        browser.evaluate("{ const now = Date.now; Date.now = () => now() + " + step.toMillis() + " }");
+    }
+
     /** Returns the number of elements that match a CSS selector. */
     public int count(String selector) {
         return browser.evaluate("document.querySelectorAll(" + quote(selector) + ").length")

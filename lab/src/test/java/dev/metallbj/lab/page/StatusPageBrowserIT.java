@@ -114,7 +114,7 @@ class StatusPageBrowserIT {
             String text = browser.evaluate("""
                     import("./help.js").then(help => help.troubleshootingSection("%s"))
                         .then(nodes => nodes.map(node => node.textContent).join(" "))""".formatted(code)).asText();
-            assertFalse(text.isBlank() || text.matches("(?s).*(`|\\*\\*|]\\(|\\|---).*"), code + ": " + text);
+            assertFalse(text.isBlank() || text.matches("(?s).*(`|\\*\\*|]\\(|\\|---|<!--|-->).*"), code + ": " + text);
         }
     }
 
@@ -161,8 +161,7 @@ class StatusPageBrowserIT {
 
         page.filter("search", cluster.awaitAddress("mail/smtp"));
         page.awaitRows(List.of("mail/smtp"));
-        browser.evaluate(
-                "document.querySelector('#search').dispatchEvent(new KeyboardEvent('keydown', {key: 'Enter'}))");
+        page.submitSearch();
         page.awaitText("#details", "mail/smtp is announced by");
         page.filter("search", "198.51.100.240");
         page.click("#matches a");
@@ -185,9 +184,20 @@ class StatusPageBrowserIT {
 
     @Test
     @Order(8)
-    void detailsViewsHaveUrlsAndTheBackButtonWorks() {
+    void detailsViewsStayCurrentAndHaveUrls() {
         page.click("#services a[href='#service=mail%2Fsmtp']");
         page.awaitText("#details", "mail/smtp is announced by", cluster.awaitAddress("mail/smtp"), "80/TCP");
+        // The overview does not show endpoints, so only the periodic refresh can notice this change.
+        cluster.runPodsOn("mail/smtp", List.of(cluster.lab().node("node-b")));
+        Await.require(
+                Duration.ofMillis(500),
+                TIMEOUT,
+                () -> {
+                    page.advanceClock(Duration.ofSeconds(10));
+                    return browser.evaluate("/Ready endpoints\\s+on node-b\\n/.test(document.body.innerText)")
+                            .asBoolean();
+                },
+                () -> "the details view shows the old endpoints");
         browser.evaluate("history.back()");
         browser.await("document.querySelector('#details').hidden", TIMEOUT);
 
