@@ -134,6 +134,19 @@ class RequestedObjectTest {
     }
 
     @Test
+    void eachNodeWithoutIpv6ShowsThatItCannotAnnounceIt() {
+        cluster.service("mail").on("a").addresses = List.of(IPV4, IPV6);
+        cluster.service("web").on("b").addresses = List.of("198.18.0.2", "2001:db8::2");
+        List.of("a", "b").forEach(node -> cluster.report(node).families = Set.of(IpFamily.IPV4));
+        cluster.waitForGracePeriod();
+
+        Output node = cluster.run("/story?node=b");
+        node.assertHas(1, "node b has no interface that can announce IPv6 addresses");
+        assertLacks(node, "node a has");
+        cluster.run("/story?node=c").assertHas(0);
+    }
+
+    @Test
     void eachIpThatIsNotAnnouncedShowsItsOwnCause() {
         cluster.service("web").addresses = List.of(IPV4, IPV6);
         List.of(IPV4, IPV6).forEach(ip -> cluster.reportProblem("a", false, "GatewayAddress", ip, "a gateway"));

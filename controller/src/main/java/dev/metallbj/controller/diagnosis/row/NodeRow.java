@@ -6,6 +6,7 @@ import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.bgp.Advertisement;
 import dev.metallbj.controller.diagnosis.check.Diagnosis;
 import dev.metallbj.controller.diagnosis.check.ServiceStatus;
+import dev.metallbj.controller.diagnosis.problem.Cause;
 import dev.metallbj.controller.diagnosis.problem.Level;
 import dev.metallbj.controller.diagnosis.problem.ObjectName;
 import dev.metallbj.controller.diagnosis.problem.Problem;
@@ -64,12 +65,14 @@ public record NodeRow(
     /** Returns all nodes, sorted by name. */
     public static List<NodeRow> all(Diagnosis diagnosis) {
         IpCounter counter = new IpCounter();
-        // A problem is about the object of only one of its causes.
+        // A grouped problem is about the object of its first cause, or about the cluster.
         Map<ObjectName, Set<String>> causeIds = new HashMap<>();
         for (ServiceStatus status : diagnosis.services()) {
-            status.causes()
-                    .forEach(cause -> causeIds.computeIfAbsent(cause.about(), _ -> new HashSet<>())
-                            .add(cause.id()));
+            for (Cause cause : status.causes()) {
+                ObjectName about =
+                        cause.code() == ProblemCode.NO_IP_FAMILY ? ObjectName.node(status.node()) : cause.about();
+                causeIds.computeIfAbsent(about, _ -> new HashSet<>()).add(cause.id());
+            }
             status.routingNodes().forEach(node -> counter.add(node, status.service(), status.announced()));
             if (!status.node().isEmpty() && !status.routingNodes().contains(status.node())) {
                 counter.add(status.node(), status.service(), status.announced());
