@@ -125,7 +125,7 @@ class BgpCommandsTest {
     @Test
     void anIpCountsOnceWithBothProtocolsAndTwoServices() {
         cluster.advertisements = List.of(TestCluster.advertisement("all", List.of(), List.of(), List.of()));
-        TestService dns = cluster.service("dns");
+        TestService dns = cluster.service("dns").on("a");
         dns.addresses = web.on("a").addresses;
         dns.routedBy("a", "b");
         dns.sharesIp = true;

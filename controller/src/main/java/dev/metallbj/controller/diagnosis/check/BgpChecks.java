@@ -46,9 +46,12 @@ final class BgpChecks {
         context.bgp.sessionsByPeer().forEach((peer, sessions) -> {
             sessionDown(context, peer).ifPresent(context::add);
             BgpState.PeerInfo info = bgp.peers().get(peer);
-            boolean isDue = info == null || context.snapshot.hasElapsed(info.created(), CONNECT_TIMEOUT);
-            boolean mayBeUnreported = context.nodes.isAnyRestarting() || !context.metalLbNodes.isEmpty();
-            if (sessions.isEmpty() && isComplete && isDue && !mayBeUnreported) {
+            // MetalLB's speakers may have sessions without reporting them.
+            if (sessions.isEmpty()
+                    && isComplete
+                    && context.metalLbNodes.isEmpty()
+                    && (info == null || context.hasLasted(info.created(), CONNECT_TIMEOUT))
+                    && !context.awaitsRestart()) {
                 String text = "No speaker has a session with BGPPeer \"" + peer + "\"";
                 context.add(Cause.warning(ProblemCode.NO_SESSION, ObjectName.peer(peer), text)
                         .fix("check that spec.nodeSelectors selects a node, and that BGP is enabled in the speakers"));
@@ -65,7 +68,7 @@ final class BgpChecks {
         int down = 0;
         for (Session session : sessions) {
             boolean hasFailed = !session.reason().isEmpty();
-            if (!session.isUp() && (hasFailed || context.snapshot.hasElapsed(session.since(), CONNECT_TIMEOUT))) {
+            if (!session.isUp() && (hasFailed || context.hasLasted(session.since(), CONNECT_TIMEOUT))) {
                 String reason = hasFailed ? session.reason() : "the session stays in state " + session.state();
                 byReason.computeIfAbsent(reason, _ -> new ArrayList<>()).add(session.node());
                 down++;
@@ -156,7 +159,7 @@ final class BgpChecks {
 
     private static Optional<Cause> noRoute(CheckContext context, ServiceInfo service) {
         ClusterSnapshot snapshot = context.snapshot;
-        if (!context.hasPersisted(service.key()) || context.nodes.isAnyRestarting()) {
+        if (!context.hasPersisted(service.key()) || context.awaitsRestart()) {
             return Optional.empty();
         }
         TreeMap<Obstacle, List<String>> nodes = new TreeMap<>();
@@ -169,8 +172,10 @@ final class BgpChecks {
         }
         // The nodes that pass the most conditions show what is missing.
         Obstacle last = nodes.lastKey();
-        boolean isStillWriting = !snapshot.hasElapsed(snapshot.bgp().lastRouteChange(), Diagnosis.GRACE_PERIOD);
-        if (last == Obstacle.SESSIONS_DOWN || (last == Obstacle.NOT_REPORTED && isStillWriting)) {
+        // While routes change, the speakers may still be writing statuses.
+        if (last == Obstacle.SESSIONS_DOWN
+                || (last == Obstacle.NOT_REPORTED
+                        && !context.hasLasted(snapshot.bgp().lastRouteChange(), Diagnosis.GRACE_PERIOD))) {
             return Optional.empty();
         }
         List<Cause> missingPeers = noPeer(snapshot.bgp(), context.bgp.advertisements(service));

@@ -6,6 +6,7 @@ import dev.metallbj.controller.diagnosis.model.ClientNetworks;
 import dev.metallbj.controller.diagnosis.model.ElectionModel;
 import dev.metallbj.controller.diagnosis.model.NodeHealth;
 import dev.metallbj.controller.diagnosis.problem.Cause;
+import dev.metallbj.controller.diagnosis.problem.Check;
 import dev.metallbj.controller.diagnosis.problem.Level;
 import dev.metallbj.controller.diagnosis.problem.Phrases;
 import dev.metallbj.controller.diagnosis.problem.Problem;
@@ -13,10 +14,12 @@ import dev.metallbj.controller.diagnosis.problem.ProblemCode;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
 import dev.metallbj.text.ProblemFormats;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -44,9 +47,14 @@ final class CheckContext {
     final Map<String, Cause> speakerFailures = new HashMap<>();
     final Map<Object, Instant> observedSince = new HashMap<>();
 
+    /** The checks that met a possible fault in its grace period. */
+    final Set<Check> undecided = EnumSet.noneOf(Check.class);
+
     private final Map<Object, Instant> previous;
     private final Map<String, ProblemBuilder> builders = new HashMap<>();
     private final Map<String, List<Cause>> bySubject = new HashMap<>();
+
+    private int deferrals;
 
     CheckContext(ClusterSnapshot snapshot, Map<Object, Instant> previous) {
         this.snapshot = snapshot;
@@ -58,11 +66,43 @@ final class CheckContext {
         metalLbNodes = MigrationChecks.findMetalLbNodes(snapshot);
     }
 
-    /** Records that a possibly transient condition holds now, and returns whether it has outlasted the grace period. */
+    /** Runs a part of a check. If the part defers a verdict, returns false and leaves the check undecided. */
+    boolean decide(Check check, Runnable part) {
+        int before = deferrals;
+        part.run();
+        if (deferrals > before) {
+            undecided.add(check);
+        }
+        return deferrals == before;
+    }
+
+    /** Records that a possible fault is not reported because it may still end. Call it within {@link #decide}. */
+    void defer() {
+        deferrals++;
+    }
+
+    /** Returns whether a possible fault has lasted for this long, and defers the verdict if it has not. */
+    boolean hasLasted(Instant since, Duration gracePeriod) {
+        boolean hasLasted = snapshot.hasElapsed(since, gracePeriod);
+        if (!hasLasted) {
+            defer();
+        }
+        return hasLasted;
+    }
+
+    /** Returns whether a speaker's restart may explain a missing report, and defers the verdict if it may. */
+    boolean awaitsRestart() {
+        if (nodes.isAnyRestarting()) {
+            defer();
+        }
+        return nodes.isAnyRestarting();
+    }
+
+    /** As {@link #hasLasted}, for a condition whose start is not known. It counts from its first observation. */
     boolean hasPersisted(Object condition) {
         Instant since = previous.getOrDefault(condition, snapshot.time());
         observedSince.put(condition, since);
-        return snapshot.hasElapsed(since, Diagnosis.GRACE_PERIOD);
+        return hasLasted(since, Diagnosis.GRACE_PERIOD);
     }
 
     void add(Cause cause) {
@@ -111,9 +151,10 @@ final class CheckContext {
         return builder;
     }
 
-    /** Returns the problems and the notes, worst first. */
+    /** Returns the problems and the notes, worst first. A cause that is only unknown is neither. */
     List<Problem> findings() {
         return builders.values().stream()
+                .filter(builder -> builder.level != Level.UNKNOWN)
                 .map(ProblemBuilder::build)
                 .sorted(Comparator.comparing(Problem::level)
                         .thenComparingInt(Problem::serviceCount)

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
  * @param problems errors first
  * @param notes the facts that are good to know, but are not problems
  * @param problemsByNode the IDs of the problems that concern a node, although they are about another object
+ * @param undecided the checks that met a possible fault in its grace period
  * @param observedSince when each condition that may be transient was first observed; an input of the next diagnosis
  */
 public record Diagnosis(
@@ -36,6 +37,7 @@ public record Diagnosis(
         List<Problem> problems,
         List<Problem> notes,
         Map<String, Set<String>> problemsByNode,
+        Set<Check> undecided,
         Map<Object, Instant> observedSince) {
 
     /** How long a condition that is normal during a move or a rollout must last to become a problem. */
@@ -61,24 +63,30 @@ public record Diagnosis(
                 byIsNote.getOrDefault(false, List.of()),
                 byIsNote.getOrDefault(true, List.of()),
                 context.problemsByNode,
+                context.undecided,
                 context.observedSince);
     }
 
     private static List<ServiceStatus> check(CheckContext context) {
-        InstallationChecks.run(context);
+        context.decide(Check.INSTALLATION, () -> InstallationChecks.run(context));
         MigrationChecks.run(context);
-        NodeChecks.run(context);
+        context.decide(Check.NODES, () -> NodeChecks.run(context));
         new ReportChecks(context).run();
         IgnoredRequestChecks.run(context);
         // The Service checks link each Service to the problems that were found above.
         List<ServiceStatus> services = ServiceChecks.run(context);
-        BgpChecks.run(context);
+        context.decide(Check.BGP, () -> BgpChecks.run(context));
         ConfigurationChecks.run(context);
         return services;
     }
 
-    /** Returns the worst severity that a check found. Without a problem, it is unknown if the check lacked data. */
+    /** As {@link #resultSoFar}, but a check has not passed while a possible fault is in its grace period. */
     public Level result(Check check) {
+        return resultSoFar(check).worse(undecided.contains(check) ? Level.UNKNOWN : Level.OK);
+    }
+
+    /** Returns the worst severity that a check found. Without a problem, it is unknown if the check lacked data. */
+    public Level resultSoFar(Check check) {
         Level level = !snapshot.isOutdated() && check.inputs().stream().allMatch(snapshot.onDemand()::knows)
                 ? Level.OK
                 : Level.UNKNOWN;

@@ -144,9 +144,9 @@ final class InstallationChecks {
         context.nodes
                 .groupRunningBy(SpeakerReport::version, own)
                 .forEach((version, nodes) -> others.add(version + " on " + Phrases.and(nodes)));
-        boolean isRolledOut = snapshot.speakers().values().stream()
-                .allMatch(speaker -> snapshot.hasElapsed(speaker.since(), ROLLOUT_WINDOW));
-        if (others.length() > 0 && isRolledOut) {
+        if (others.length() > 0
+                && snapshot.speakers().values().stream()
+                        .allMatch(speaker -> context.hasLasted(speaker.since(), ROLLOUT_WINDOW))) {
             String text = "The controller has version " + own + ", but speakers have " + others;
             String command = context.kubectl("get pods -l app.kubernetes.io/component=speaker -o wide");
             context.add(Cause.warning(ProblemCode.VERSIONS, ObjectName.CLUSTER, text)

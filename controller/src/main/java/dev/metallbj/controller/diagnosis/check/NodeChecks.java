@@ -99,12 +99,14 @@ final class NodeChecks {
             if (!node.view().unschedulable() || !withEndpoints.isEmpty()) {
                 addNodeDown(context, node.name(), state, withEndpoints);
             }
+        } else if (state == State.RESTARTING) {
+            context.defer(); // The speaker counts as failed if it does not become ready in time.
         } else if (state == State.RUNNING && node.view().networkUnavailable()) {
             checkUnavailableNetwork(context, node.name());
         } else if (state == State.RUNNING
                 && !hasReported
                 && !context.metalLbNodes.contains(node.name())
-                && context.snapshot.hasElapsed(speaker.since(), REPORT_TIMEOUT)) {
+                && context.hasLasted(speaker.since(), REPORT_TIMEOUT)) {
             String text = pod + " is ready but has not reported its node's status";
             context.add(Cause.warning(ProblemCode.NO_REPORT, ObjectName.node(node.name()), text)
                     .fix("upgrade the speaker and its RBAC roles, and check its log for API errors: " + logs));

@@ -5,6 +5,7 @@ import dev.metallbj.config.IpFamily;
 import dev.metallbj.controller.diagnosis.check.ServiceStatus.State;
 import dev.metallbj.controller.diagnosis.model.ElectionModel;
 import dev.metallbj.controller.diagnosis.problem.Cause;
+import dev.metallbj.controller.diagnosis.problem.Check;
 import dev.metallbj.controller.diagnosis.problem.Level;
 import dev.metallbj.controller.diagnosis.problem.ObjectName;
 import dev.metallbj.controller.diagnosis.problem.ProblemCode;
@@ -36,6 +37,12 @@ import java.util.stream.Stream;
  */
 final class ServiceChecks {
     private static final int MAX_NAMED_SHARERS = 5;
+
+    /** Keeps an announced Service from being green. It is not a problem. */
+    private static final Cause UNDECIDED = Cause.error(
+                    ProblemCode.STATUS_UNKNOWN, "A possible fault is in its grace period, so a check has no result yet")
+            .withLevel(Level.UNKNOWN)
+            .groupedBy("grace-period");
 
     private final CheckContext context;
     private final ClusterSnapshot snapshot;
@@ -76,21 +83,24 @@ final class ServiceChecks {
         List<ServiceStatus> services =
                 context.snapshot.services().stream().map(checks::check).toList();
         services.forEach(context::link);
+        if (!context.snapshot.onDemand().knows(Topic.ENDPOINTS)
+                && services.stream().anyMatch(status -> status.state() == State.ANNOUNCED)) {
+            context.undecided.add(Check.ANNOUNCEMENTS); // Their ports and IP families have not been checked.
+        }
         return services;
     }
 
     private ServiceStatus check(ServiceInfo service) {
         List<Cause> causes = new ArrayList<>(context.causesFor(service));
         Optional<Cause> allocation = AllocationCauses.find(context, service, processed);
-        Optional<Announcement> announcement = Optional.empty();
-        List<Route> routes = List.of();
+        boolean hasIp = !service.addresses().isEmpty();
+        Optional<Announcement> announcement = hasIp ? announcement(service) : Optional.empty();
+        List<Route> routes = hasIp ? context.bgp.sentRoutes(service) : List.of();
         List<String> unannounced = List.of();
         Optional<Cause> reason = allocation;
         State state = State.WAITING;
-        if (!service.addresses().isEmpty()) {
-            interfaces.checkFailover(service);
-            announcement = announcement(service);
-            routes = context.bgp.sentRoutes(service);
+        if (hasIp) {
+            context.decide(Check.NODE_NETWORKING, () -> interfaces.checkFailover(service));
             List<String> noLayer2 = withoutLayer2(service, announcement);
             List<String> noBgp = withoutBgp(service, routes);
             List<Cause> gateways = causes.stream()
@@ -105,7 +115,12 @@ final class ServiceChecks {
                                     || gateways.stream()
                                             .anyMatch(cause -> cause.value().equals(ip)))
                             .toList();
-            List<Cause> gaps = gateways.isEmpty() ? explain(service, announcement, noLayer2, noBgp) : gateways;
+            List<Cause> gaps = new ArrayList<>(gateways);
+            List<Cause> risks = new ArrayList<>();
+            boolean isDecided = context.decide(Check.ANNOUNCEMENTS, () -> {
+                gaps.addAll(gateways.isEmpty() ? explain(service, announcement, noLayer2, noBgp) : List.of());
+                risks.addAll(reachability.find(service, announcement.isPresent(), routes));
+            });
             if (unannounced.isEmpty()) {
                 state = State.ANNOUNCED;
                 reason = Optional.empty();
@@ -117,7 +132,10 @@ final class ServiceChecks {
                 reason = gaps.stream().findFirst().map(cause -> allowForSplit(service, cause));
                 causes.addAll(gaps);
             }
-            causes.addAll(reachability.find(service, announcement.isPresent(), routes));
+            causes.addAll(risks);
+            if (state == State.ANNOUNCED && !isDecided) {
+                causes.add(UNDECIDED);
+            }
             allocation.ifPresent(cause -> causes.add(cause.withLevel(Level.WARNING)));
         }
         AllocationCauses.deletion(service).ifPresent(causes::add);
@@ -247,10 +265,7 @@ final class ServiceChecks {
             whyNoLayer2(service, announcement, noLayer2.getFirst()).ifPresent(causes::add);
         }
         if (lacksBgp) {
-            Optional<Cause> cause = noBgp.equals(service.addresses())
-                    ? BgpChecks.whyNotAdvertised(context, service)
-                    : BgpChecks.whyFamilyMissing(context, service, ServiceInfo.familyOf(noBgp.getFirst()));
-            cause.ifPresent(causes::add);
+            context.decide(Check.BGP, () -> whyNoBgp(service, noBgp).ifPresent(causes::add));
         }
         return causes;
     }
@@ -292,6 +307,12 @@ final class ServiceChecks {
                                 "unless the workload is scaled to zero, check the selector and the Pods: `kubectl get endpointslices -A`");
     }
 
+    private Optional<Cause> whyNoBgp(ServiceInfo service, List<String> noBgp) {
+        return noBgp.equals(service.addresses())
+                ? BgpChecks.whyNotAdvertised(context, service)
+                : BgpChecks.whyFamilyMissing(context, service, ServiceInfo.familyOf(noBgp.getFirst()));
+    }
+
     private Optional<Cause> whyNoLayer2(ServiceInfo service, Optional<Announcement> announcement, String ip) {
         if (announcement.isEmpty()) {
             return layer2.find(service)
@@ -322,7 +343,7 @@ final class ServiceChecks {
     }
 
     private Optional<Cause> explainMissingStatus(ServiceInfo service) {
-        if (!context.hasPersisted(service.key()) || context.nodes.isAnyRestarting()) {
+        if (!context.hasPersisted(service.key()) || context.awaitsRestart()) {
             return Optional.empty();
         }
 
@@ -337,7 +358,7 @@ final class ServiceChecks {
         boolean writesNoStatus = context.metalLbNodes.contains(node) && !lastWriteByNode.containsKey(node);
         if (speaker == null
                 || writesNoStatus
-                || !snapshot.hasElapsed(lastWriteByNode.getOrDefault(node, Instant.EPOCH), Diagnosis.GRACE_PERIOD)) {
+                || !context.hasLasted(lastWriteByNode.getOrDefault(node, Instant.EPOCH), Diagnosis.GRACE_PERIOD)) {
             return Optional.empty();
         }
         String text = "node " + node + " wins the election, but its speaker reports no announcement";

@@ -2,6 +2,7 @@ package dev.metallbj.controller.diagnosis.render;
 
 import dev.metallbj.controller.diagnosis.check.Diagnosis;
 import dev.metallbj.controller.diagnosis.check.ServiceStatus;
+import dev.metallbj.controller.diagnosis.problem.Check;
 import dev.metallbj.controller.diagnosis.problem.Level;
 import dev.metallbj.controller.diagnosis.problem.Phrases;
 import dev.metallbj.controller.diagnosis.problem.Problem;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The commands {@code status}, {@code doctor} and {@code version}. */
 public final class HealthCommands {
@@ -81,14 +83,16 @@ public final class HealthCommands {
     public static Response doctor(Diagnosis diagnosis) {
         List<Problem> problems = diagnosis.problems();
         Summary summary = Summary.of(diagnosis);
-        boolean isHealthy = summary.level() == Level.OK;
+        // A busy cluster always has some condition in its grace period, so that alone is no failure.
+        boolean isHealthy = Stream.of(Check.values()).allMatch(check -> diagnosis.resultSoFar(check) == Level.OK);
+        String verdict = !isHealthy
+                ? "The result is incomplete. Try again in a few seconds."
+                : summary.level() == Level.UNKNOWN ? "No problems found so far." : "No problems found.";
         return new Response(!isHealthy, problems, out -> {
             out.line(summary.level(), summary.headline());
             out.problems(problems);
             if (problems.isEmpty()) {
-                out.line(
-                        summary.level(),
-                        isHealthy ? "No problems found." : "The result is incomplete. Try again in a few seconds.");
+                out.line(summary.level(), verdict);
             }
             out.problems(diagnosis.notes());
             out.table(CheckRow.all(diagnosis))

@@ -56,7 +56,6 @@ public record Summary(Level level, String headline) {
                 diagnosis.problems(problem -> problem.level() == Level.ERROR).size();
         int warnings = diagnosis.problems().size() - errors;
         List<Level> checks = Stream.of(Check.values()).map(diagnosis::result).toList();
-        int unknownChecks = isKnown && unknown + pending == 0 ? Collections.frequency(checks, Level.UNKNOWN) : 0;
         String headline = (assigned == 0 ? "No IPs assigned" : announced)
                 + (errors == 0 ? "" : ", " + Phrases.count(errors, "error"))
                 + (warnings == 0 ? "" : ", " + Phrases.count(warnings, "warning"))
@@ -65,10 +64,18 @@ public record Summary(Level level, String headline) {
                         affected(diagnosis.problems(), ProblemCode.NO_ENDPOINTS), "has", "have", "no ready endpoints")
                 + services(affected(diagnosis.notes(), ProblemCode.SCALED_TO_ZERO), "has", "have", "no Pods")
                 + services(isKnown ? unknown : 0, "is", "are", "waiting for a speaker's report")
-                + (unknownChecks == 0
-                        ? ""
-                        : "; " + Phrases.count(unknownChecks, "check lacks", "checks lack") + " data");
+                + (isKnown && unknown + pending == 0 ? unknownChecks(diagnosis, checks) : "");
         return new Summary(Collections.max(checks), headline);
+    }
+
+    private static String unknownChecks(Diagnosis diagnosis, List<Level> checks) {
+        int lacking = Collections.frequency(
+                Stream.of(Check.values()).map(diagnosis::resultSoFar).toList(), Level.UNKNOWN);
+        int undecided = Collections.frequency(checks, Level.UNKNOWN) - lacking;
+        return (lacking == 0 ? "" : "; " + Phrases.count(lacking, "check lacks", "checks lack") + " data")
+                + (undecided == 0
+                        ? ""
+                        : "; " + Phrases.count(undecided, "check has", "checks have") + " no result yet");
     }
 
     private static int affected(List<Problem> findings, ProblemCode code) {
