@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A view is green only while a running speaker reports each IP, and a note never changes that. */
+/** A view is green only while a running speaker reports each IP, and a note is never a problem. */
 class EvidenceTest {
     private static final String WHY = "/why?service=shop/web";
 
@@ -36,9 +36,9 @@ class EvidenceTest {
         cluster.run(WHY).assertHas(1);
     }
 
-    private void assertOnlyNote(String id, String text) {
+    private void assertOnlyNote(String id, Level health, String text) {
         assertEquals(List.of(id), cluster.notes());
-        assertEquals(Level.OK, cluster.overview("").health().level());
+        assertEquals(health, cluster.overview("").health().level());
         assertEquals(List.of(id), cluster.overview("").services().getFirst().notes());
         cluster.run("/doctor").assertHas(0, "No problems found.\nNOTE", text);
         cluster.run("/doctor?format=json").assertHas(0, "[]");
@@ -203,14 +203,14 @@ class EvidenceTest {
         assertEquals(List.of("warning no-endpoints"), cluster.problems());
 
         web.hasPods = false;
-        assertOnlyNote("scaled-to-zero", "0 of 1 IP announced; 1 Service has no Pods\n");
+        assertOnlyNote("scaled-to-zero", Level.NOTE, "0 of 1 IP announced; 1 Service has no Pods\n");
         cluster.run(WHY).assertHas(1, "shop/web is not announced.", "no running Pod matches the selector");
     }
 
     @Test
     void oneEligibleNodeIsANoteUnlessTheClusterHasNoOther() {
         web.local("a");
-        assertOnlyNote("single-node/local", "Only node a can announce the IP");
+        assertOnlyNote("single-node/local", Level.OK, "Only node a can announce the IP");
         cluster.run(WHY).assertHas(0, "NOTE Only node a");
 
         cluster.nodes.keySet().retainAll(Set.of("a"));
@@ -223,7 +223,7 @@ class EvidenceTest {
         assertEquals(List.of(), cluster.notes());
 
         putNodesInSubnet("192.0.2.1", 24);
-        assertOnlyNote("not-on-link/home", "IPs of pool \"home\" are in no node's subnet");
+        assertOnlyNote("not-on-link/home", Level.OK, "IPs of pool \"home\" are in no node's subnet");
         cluster.run("/doctor").assertHas(0, "static route through one node bypasses failover", "Local");
     }
 

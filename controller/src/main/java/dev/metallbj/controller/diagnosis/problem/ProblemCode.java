@@ -56,7 +56,7 @@ public enum ProblemCode {
 
     NO_ENDPOINTS(Check.ANNOUNCEMENTS, "No ready endpoints"),
     NO_FAMILY_ENDPOINTS(Check.ANNOUNCEMENTS, "IP family without endpoints"),
-    SCALED_TO_ZERO(Check.ANNOUNCEMENTS, "Scaled to zero"),
+    SCALED_TO_ZERO(Check.ANNOUNCEMENTS, "No running Pods"),
     MISSING_PORT(Check.ANNOUNCEMENTS, "Port without endpoints"),
     SINGLE_NODE(Check.ANNOUNCEMENTS, "Only one eligible node"),
     NO_IP_FAMILY(Check.ANNOUNCEMENTS, "IP family not announced"),

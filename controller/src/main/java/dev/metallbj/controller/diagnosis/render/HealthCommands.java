@@ -54,7 +54,7 @@ public final class HealthCommands {
                 .toList();
         Summary summary = Summary.of(diagnosis);
         Status status = new Status(
-                summary,
+                summary.forScripts(),
                 Response.mapLazily(unhealthy, ServiceRow::of),
                 diagnosis.problems(),
                 diagnosis.notes(),

@@ -65,7 +65,14 @@ public record Summary(Level level, String headline) {
                 + services(affected(diagnosis.notes(), ProblemCode.SCALED_TO_ZERO), "has", "have", "no Pods")
                 + services(isKnown ? unknown : 0, "is", "are", "waiting for a speaker's report")
                 + (isKnown && unknown + pending == 0 ? unknownChecks(diagnosis, checks) : "");
-        return new Summary(Collections.max(checks), headline);
+        // A Service without Pods may be scaled to zero, or may be down.
+        boolean isAnyIdle = diagnosis.services().stream().anyMatch(ServiceStatus::isIdle);
+        return new Summary(Collections.max(checks).worse(isAnyIdle ? Level.NOTE : Level.OK), headline);
+    }
+
+    /** Returns the summary for the plugin's JSON and YAML output, in which a note leaves the level {@code ok}. */
+    public Summary forScripts() {
+        return level == Level.NOTE ? new Summary(Level.OK, headline) : this;
     }
 
     private static String unknownChecks(Diagnosis diagnosis, List<Level> checks) {
