@@ -8,6 +8,7 @@ import dev.metallbj.controller.diagnosis.problem.Phrases;
 import dev.metallbj.controller.diagnosis.problem.ProblemCode;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.diagnosis.snapshot.IgnoredRequests.ExternalIp;
+import dev.metallbj.controller.diagnosis.snapshot.IgnoredRequests.UnmanagedIp;
 import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
 import dev.metallbj.controller.diagnosis.snapshot.UnmanagedService;
 import java.util.ArrayList;
@@ -31,6 +32,59 @@ final class IgnoredRequestChecks {
         if (!snapshot.ignored().externalIps().isEmpty()) {
             checkExternalIps(context);
         }
+        if (!snapshot.ignored().unmanagedIps().isEmpty()) {
+            checkUnmanagedIps(context);
+        }
+    }
+
+    /** A node replies for its own addresses, so those need no announcement. */
+    private static Set<IpAddress> nodeAddresses(ClusterSnapshot snapshot) {
+        return snapshot.nodes().values().stream()
+                .flatMap(node -> node.addresses().stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** Adds one warning per class, because changing the installation's class affects all Services at once. */
+    private static void checkUnmanagedIps(CheckContext context) {
+        Set<IpAddress> ofNodes = nodeAddresses(context.snapshot);
+        context.snapshot.ignored().unmanagedIps().stream()
+                .filter(entry -> !ofNodes.contains(entry.ip()))
+                .collect(Collectors.groupingBy(entry -> entry.service().loadBalancerClass()))
+                .forEach((name, entries) -> {
+                    Cause cause = unmanagedIps(context.snapshot, name, entries);
+                    entries.forEach(entry -> context.addFor(entry.ip().toString(), cause));
+                });
+    }
+
+    private static Cause unmanagedIps(ClusterSnapshot snapshot, String name, List<UnmanagedIp> entries) {
+        String own = Phrases.loadBalancerClass(snapshot.installation().loadBalancerClass());
+        List<String> names = entries.stream()
+                .map(entry -> entry.service().key() + " (" + entry.ip() + ")")
+                .toList();
+        Set<IpAddress> ips = entries.stream().map(UnmanagedIp::ip).collect(Collectors.toSet());
+        String conflict = snapshot.services().stream()
+                .flatMap(service -> service.ips().stream()
+                        .filter(ips::contains)
+                        .map(ip -> ". " + ip + " is also assigned to " + service.name()
+                                + ", so clients may reach the wrong Service"))
+                .findFirst()
+                .orElse("");
+        String text = Phrases.and(names, "has an IP", "have IPs") + " of "
+                + Phrases.objects(
+                        "pool", entries.stream().map(UnmanagedIp::pool).distinct()) + ", but "
+                + Phrases.loadBalancerClass(name) + ". This installation announces only Services with " + own
+                + conflict;
+        String fix = "recreate the Service with " + own
+                + (conflict.isEmpty() ? ", and keep its IP with the annotation metallb.io/loadBalancerIPs" : "")
+                + ". If another load balancer serves the IP and should keep it, remove the IP from the pool instead"
+                + (conflict.isEmpty() ? "" : ". Either way, one of the two Services gets another IP");
+        return Cause.warning(
+                        ProblemCode.UNMANAGED_IP,
+                        ObjectName.service(entries.getFirst().service().key()),
+                        text)
+                .fix(fix)
+                .withValue(name)
+                .groupedBy(name);
     }
 
     private static Cause otherClass(ClusterSnapshot snapshot, String name, List<UnmanagedService> services) {
@@ -57,10 +111,7 @@ final class IgnoredRequestChecks {
                     .filter(holders::containsKey)
                     .forEach(ip -> holders.getOrDefault(ip, new ArrayList<>()).add(service));
         }
-        // A node replies for its own address, so that needs no announcement.
-        Set<IpAddress> ofNodes = snapshot.nodes().values().stream()
-                .flatMap(node -> node.addresses().stream())
-                .collect(Collectors.toSet());
+        Set<IpAddress> ofNodes = nodeAddresses(snapshot);
         for (ExternalIp entry : snapshot.ignored().externalIps()) {
             List<ServiceInfo> assigned = holders.getOrDefault(entry.ip(), List.of());
             if (!ofNodes.contains(entry.ip())

@@ -53,6 +53,7 @@ public enum ProblemCode {
     UNKNOWN_ANNOTATION(Check.ALLOCATION, "Unknown annotation"),
     EXTERNAL_IP(Check.ALLOCATION, "Pool IP in spec.externalIPs"),
     OTHER_CLASS(Check.ALLOCATION, "Pending Service of another class"),
+    UNMANAGED_IP(Check.ALLOCATION, "Service of another class has a pool IP"),
 
     NO_ENDPOINTS(Check.ANNOUNCEMENTS, "No ready endpoints"),
     NO_FAMILY_ENDPOINTS(Check.ANNOUNCEMENTS, "IP family without endpoints"),
