@@ -205,6 +205,7 @@ public final class Controller implements AutoCloseable {
                         endpoints,
                         permissions,
                         replicaIdentity(arguments, namespace),
+                        webhooks.flatMap(WebhookServer::caBundleCheck),
                         timers.statusPageLinger()));
     }
 

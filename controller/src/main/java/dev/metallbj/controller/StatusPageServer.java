@@ -8,7 +8,6 @@ import dev.metallbj.controller.diagnosis.collect.InstallationPoller;
 import dev.metallbj.controller.diagnosis.collect.OnDemandWatches;
 import dev.metallbj.controller.diagnosis.collect.SnapshotCollector;
 import dev.metallbj.controller.webhook.certificate.CaBundleCheck;
-import dev.metallbj.controller.webhook.certificate.ServiceHost;
 import dev.metallbj.runtime.cli.Arguments;
 import dev.metallbj.runtime.cli.StartupException;
 import dev.metallbj.runtime.http.HttpPort;
@@ -30,6 +29,7 @@ final class StatusPageServer implements AutoCloseable {
     /**
      * If the port cannot be opened, the controller runs without the page.
      *
+     * @param webhookCa empty if this controller does not manage the webhook's certificate
      * @param linger how long the page's watches stay open after its last request
      */
     StatusPageServer(
@@ -39,14 +39,9 @@ final class StatusPageServer implements AutoCloseable {
             EndpointWatch endpoints,
             WatchPermissions permissions,
             ConflictGuard.ControllerIdentity own,
+            Optional<CaBundleCheck> webhookCa,
             Duration linger) {
         int number = arguments.get(ControllerFlags.STATUS_PAGE_PORT);
-        Optional<CaBundleCheck> webhookCa = managesCertificate(arguments)
-                ? Optional.of(new CaBundleCheck(
-                        client,
-                        new ServiceHost(own.namespace(), arguments.get(ControllerFlags.CERT_SERVICE_NAME)),
-                        arguments.get(ControllerFlags.WEBHOOK_SECRET)))
-                : Optional.empty();
         status = new OnDemandStatus(
                 client,
                 collector,
@@ -59,11 +54,6 @@ final class StatusPageServer implements AutoCloseable {
                 portForwardCommand(own, number),
                 linger);
         port = open(number, new StatusHandler(status));
-    }
-
-    private static boolean managesCertificate(Arguments arguments) {
-        return arguments.get(ControllerFlags.WEBHOOK_MODE) == ControllerFlags.WebhookMode.ENABLED
-                && !arguments.get(ControllerFlags.DISABLE_CERT_ROTATION);
     }
 
     private static HttpPort open(int number, StatusHandler handler) {

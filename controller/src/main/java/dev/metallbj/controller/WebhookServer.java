@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpHandler;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.controller.webhook.ConversionWebhook;
 import dev.metallbj.controller.webhook.admission.AdmissionWebhooks;
+import dev.metallbj.controller.webhook.certificate.CaBundleCheck;
 import dev.metallbj.controller.webhook.certificate.CertificateReconciler;
 import dev.metallbj.controller.webhook.certificate.Lifetimes;
 import dev.metallbj.controller.webhook.certificate.ServiceHost;
@@ -85,6 +86,11 @@ final class WebhookServer implements AutoCloseable {
     /** Starts the certificate rotation and returns immediately. */
     void start() {
         rotation.ifPresent(reconciler -> reconciler.start(port.port()));
+    }
+
+    /** Returns the check of the CA bundle, or empty if another tool manages the certificate. */
+    Optional<CaBundleCheck> caBundleCheck() {
+        return rotation.map(CertificateReconciler::caBundleCheck);
     }
 
     /** Returns the TCP port. */

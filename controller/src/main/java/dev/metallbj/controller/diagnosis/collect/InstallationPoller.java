@@ -75,7 +75,7 @@ public final class InstallationPoller implements AutoCloseable {
                 read(
                         () -> webhookCa.flatMap(check -> check.problem(Instant.now())),
                         previous.webhookError(),
-                        "get validatingwebhookconfigurations and secrets",
+                        "get validatingwebhookconfigurations",
                         gaps),
                 read(() -> MigrationState.read(client, namespace, lbClass), previous.migration(), "list pods", gaps),
                 gaps);

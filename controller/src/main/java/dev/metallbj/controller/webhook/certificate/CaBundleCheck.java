@@ -7,33 +7,34 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
- * Checks that the webhook configuration trusts the CA in the certificate Secret, regardless of what manages them.
- * Requests block the calling thread.
+ * Checks that the webhook configuration trusts the certificate that this controller serves. The Secret is no evidence,
+ * because the keys in memory keep working while it is missing. Requests block the calling thread.
  */
 public final class CaBundleCheck {
     private final KubernetesClient client;
     private final ServiceHost host;
-    private final KeySecret secret;
+    private final Supplier<Optional<WebhookKeys>> inUse;
 
-    /**
-     * Creates a check without sending a request.
-     *
-     * @param secretName the value of {@code --webhook-secret}
-     */
-    public CaBundleCheck(KubernetesClient client, ServiceHost host, String secretName) {
+    CaBundleCheck(KubernetesClient client, ServiceHost host, Supplier<Optional<WebhookKeys>> inUse) {
         this.client = client;
         this.host = host;
-        this.secret = new KeySecret(client, host.namespace(), secretName);
+        this.inUse = inUse;
     }
 
     /**
      * Returns why the API server cannot verify the webhook, or empty if it can or does not call the webhook.
      *
-     * @throws KubernetesClientException if the objects cannot be read
+     * @throws KubernetesClientException if the configuration cannot be read
      */
     public Optional<String> problem(Instant now) {
+        // A new CA reaches the bundle before it is used, so the keys are read first.
+        WebhookKeys keys = inUse.get().orElse(null);
+        if (keys == null) {
+            return Optional.empty(); // The controller is not ready, and reports why.
+        }
         WebhookConfiguration configuration = client.resources(WebhookConfiguration.class)
                 .withName(ValidatingWebhookCaInjector.CONFIGURATION)
                 .get();
@@ -46,7 +47,7 @@ public final class CaBundleCheck {
             return Optional.empty();
         }
         try {
-            WebhookKeys keys = WebhookKeys.read(secret.read().data(), host, now);
+            keys.check(host, now);
             CaBundle wanted = new CaBundle(List.of(keys.ca().certificate()), Set.of());
             return ours.stream()
                     .filter(webhook -> !wanted.isIn(webhook.caBundle()))
@@ -55,12 +56,9 @@ public final class CaBundleCheck {
                             + ValidatingWebhookCaInjector.CONFIGURATION
                             + ": webhooks[name="
                             + webhook.name()
-                            + "].clientConfig.caBundle does not contain the CA certificate from the Secret "
-                            + secret);
+                            + "].clientConfig.caBundle does not contain the CA of the webhook's certificate");
         } catch (GeneralSecurityException e) {
-            return Optional.of("Secret "
-                    + secret
-                    + ": "
+            return Optional.of("the webhook's certificate is invalid: "
                     + e.getMessage()
                     + ", but ValidatingWebhookConfiguration "
                     + ValidatingWebhookCaInjector.CONFIGURATION

@@ -65,6 +65,7 @@ public final class CertificateReconciler extends NamedObjectReconciler<WebhookCo
     private final KeySecret secret;
     private final ValidatingWebhookCaInjector validatingInjector;
     private final ConversionWebhookCaInjector conversionInjector;
+    private final CaBundleCheck caBundleCheck;
     private final ServiceHost host;
     private final Lifetimes lifetimes;
     private final Clock clock;
@@ -107,6 +108,7 @@ public final class CertificateReconciler extends NamedObjectReconciler<WebhookCo
         this.secretName = secretName;
         this.secret = new KeySecret(client, host.namespace(), secretName);
         this.validatingInjector = new ValidatingWebhookCaInjector(client, host);
+        this.caBundleCheck = new CaBundleCheck(client, host, () -> inUse);
         this.host = host;
         this.lifetimes = lifetimes;
         this.clock = clock;
@@ -129,6 +131,11 @@ public final class CertificateReconciler extends NamedObjectReconciler<WebhookCo
     /** Returns the certificate and key to serve, or empty until they exist. Thread-safe. */
     public Optional<TlsIdentity> identity() {
         return inUse.map(WebhookKeys::serving);
+    }
+
+    /** Returns a check of whether the API server trusts {@link #identity}. Thread-safe. */
+    public CaBundleCheck caBundleCheck() {
+        return caBundleCheck;
     }
 
     /** Stops without waiting. {@link #identity} remains available. */
