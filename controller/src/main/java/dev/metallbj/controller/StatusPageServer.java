@@ -58,7 +58,7 @@ final class StatusPageServer implements AutoCloseable {
 
     private static HttpPort open(int number, StatusHandler handler) {
         try {
-            return HttpPort.openOnLoopback(ControllerFlags.STATUS_PAGE_PORT, number, handler::at);
+            return HttpPort.openOnLoopback(ControllerFlags.STATUS_PAGE_PORT, number, handler::at, handler::isSlow);
         } catch (StartupException e) {
             LOG.atWarn()
                     .addKeyValue("event", LogEvent.NO_STATUS_PAGE)

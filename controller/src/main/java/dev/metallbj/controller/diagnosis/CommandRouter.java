@@ -44,9 +44,11 @@ final class CommandRouter {
             case "/peers" -> _ -> ListCommands.peers(source.diagnose());
             case "/history" -> query -> ListCommands.history(source.diagnose().snapshot(), query.get("namespace"));
             case "/who" -> this::who;
-            case "/why" -> this::why;
+            case "/why" -> query -> why(query, true);
             case "/story" ->
-                query -> query.has("node") ? DetailsCommands.node(source.diagnose(), query.node()) : why(query);
+                query -> query.has("node")
+                        ? DetailsCommands.node(source.diagnoseAtOnce(), query.node())
+                        : why(query, false);
             case "/test" -> this::test;
             case "/what-if" -> this::whatIf;
             case "/move" -> this::move;
@@ -62,7 +64,7 @@ final class CommandRouter {
         return DetailsCommands.who(source.diagnose(), ip);
     }
 
-    private Response why(Query query) throws RequestException, InterruptedException {
+    private Response why(Query query, boolean mayWait) throws RequestException, InterruptedException {
         ServiceKey named = query.has("address")
                 ? DetailsCommands.requireServiceWith(source.cached(), query.address())
                 : query.service();
@@ -70,7 +72,7 @@ final class CommandRouter {
         if (unmanaged.isPresent()) {
             return DetailsCommands.whyIgnored(source.cached(), unmanaged.get());
         }
-        Diagnosis diagnosis = source.diagnose();
+        Diagnosis diagnosis = mayWait ? source.diagnose() : source.diagnoseAtOnce();
         ServiceKey key = query.has("address")
                 ? DetailsCommands.firstHolderOf(diagnosis, query.address()).orElse(named)
                 : named;

@@ -73,6 +73,11 @@ public final class OnDemandStatus implements StatusSource, AutoCloseable {
     }
 
     @Override
+    public Diagnosis diagnoseAtOnce() throws InterruptedException {
+        return session().diagnoseAtOnce(PAGE_TIMEOUT);
+    }
+
+    @Override
     public ClusterSnapshot cached() {
         return collector.collect(_ -> OnDemandState.NOT_WATCHED);
     }

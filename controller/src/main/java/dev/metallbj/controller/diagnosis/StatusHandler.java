@@ -60,6 +60,11 @@ public final class StatusHandler {
         return action(path).map(action -> exchange -> handle(exchange, action));
     }
 
+    /** Returns whether the path is that of a plugin command, which may wait for a grace period. */
+    public boolean isSlow(String path) {
+        return !path.equals("/story") && commands.find(path).isPresent();
+    }
+
     private Optional<Action> action(String path) {
         if (path.equals("/overview")) {
             return Optional.of((exchange, query) -> {

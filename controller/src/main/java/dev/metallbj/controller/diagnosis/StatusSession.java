@@ -76,6 +76,12 @@ final class StatusSession implements AutoCloseable {
         }
     }
 
+    /** Diagnoses the cluster now, and leaves the conditions that are in their grace period unknown. */
+    Diagnosis diagnoseAtOnce(Duration timeout) throws InterruptedException {
+        awaitLoaded(timeout);
+        return run();
+    }
+
     private void awaitLoaded(Duration timeout) throws InterruptedException {
         if (!collector.isCutOff()) {
             watches.awaitLoaded(timeout);

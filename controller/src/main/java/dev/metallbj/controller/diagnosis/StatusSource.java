@@ -14,8 +14,13 @@ public interface StatusSource {
     /** Returns the page's changes since a revision, or everything if the revision is unknown. */
     Overview overview(String revision) throws InterruptedException;
 
-    /** Diagnoses the cluster now. */
+    /** Diagnoses the cluster, and waits for the result of conditions that are in their grace period. */
     Diagnosis diagnose() throws InterruptedException;
+
+    /** Diagnoses the cluster without waiting for grace periods. It suits the page, which asks again. */
+    default Diagnosis diagnoseAtOnce() throws InterruptedException {
+        return diagnose();
+    }
 
     /** Returns a snapshot of the permanent caches, without starting any watch. */
     ClusterSnapshot cached();

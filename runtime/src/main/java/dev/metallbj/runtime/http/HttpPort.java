@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** A TCP port that serves HTTP or HTTPS, or a port that is disabled. Thread-safe. */
 public final class HttpPort implements AutoCloseable {
@@ -53,17 +54,29 @@ public final class HttpPort implements AutoCloseable {
         return open(flag, new InetSocketAddress(port), new Routes(handlers, READ_METHODS), tls);
     }
 
+    /** Opens a loopback port that has no slow paths. */
+    public static HttpPort openOnLoopback(
+            Flag<Integer> flag, int port, Function<String, Optional<HttpHandler>> handlers) throws StartupException {
+        return openOnLoopback(flag, port, handlers, _ -> false);
+    }
+
     /**
      * Serves GET and HEAD without TLS on loopback, which is reachable only from the Pod and by port forwarding.
      *
      * @param flag the flag that set the port, for error messages
      * @param port the port number; tests use 0 to get a free one
-     * @param handlers by path; up to three calls run at once
+     * @param handlers by path; up to four calls run at once
+     * @param isSlow selects the paths whose handlers may wait for seconds. They always leave room for the other paths
      * @throws StartupException if the port cannot be opened
      */
     public static HttpPort openOnLoopback(
-            Flag<Integer> flag, int port, Function<String, Optional<HttpHandler>> handlers) throws StartupException {
-        return open(flag, new InetSocketAddress(LOOPBACK, port), new Routes(handlers, READ_METHODS), Optional.empty());
+            Flag<Integer> flag, int port, Function<String, Optional<HttpHandler>> handlers, Predicate<String> isSlow)
+            throws StartupException {
+        return open(
+                flag,
+                new InetSocketAddress(LOOPBACK, port),
+                new Routes(handlers, READ_METHODS, isSlow),
+                Optional.empty());
     }
 
     /**

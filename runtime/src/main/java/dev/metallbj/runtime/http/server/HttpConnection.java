@@ -195,10 +195,7 @@ final class HttpConnection implements ConnectionQueue.Connection {
             LOG.atTrace().setCause(e).log("a client is gone, or was cut off");
             close();
         } catch (RuntimeException e) {
-            LOG.atError()
-                    .addKeyValue("path", head == null ? "" : head.line().path())
-                    .setCause(e)
-                    .log("cannot respond to a request");
+            LOG.atError().addKeyValue("path", path()).setCause(e).log("cannot respond to a request");
             close();
         }
     }
@@ -262,6 +259,11 @@ final class HttpConnection implements ConnectionQueue.Connection {
         head = null;
         enter(Phase.IDLE);
         setTimeout(isLast ? LINGER_TIMEOUT : IDLE_TIMEOUT);
+    }
+
+    /** Returns the path of the current request, or an empty string if there is no valid one. */
+    String path() {
+        return head == null ? "" : head.line().path();
     }
 
     /** Returns when the connection times out, in {@link System#nanoTime}. */

@@ -49,7 +49,7 @@ public final class HttpListener {
     private final Selector selector;
     private final OpenConnections<HttpConnection> open;
     private final ConnectionQueue<HttpConnection> connections;
-    private final RequestQueue requests = new RequestQueue();
+    private final RequestQueue requests;
     private final Queue<HttpConnection> responded = new ConcurrentLinkedQueue<>();
     private final ExecutorService handlers;
     private final Thread thread;
@@ -66,6 +66,7 @@ public final class HttpListener {
             throws IOException {
         this.kind = kind;
         this.routes = routes;
+        this.requests = new RequestQueue(routes.isSlow());
         this.tls = tls;
         this.open = new OpenConnections<>(kind.maxConnections);
         this.connections = new ConnectionQueue<>(kind.maxServed, kind.clientShare);

@@ -3,10 +3,11 @@ package dev.metallbj.runtime.http.server;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Limits the number of requests that a port handles at once, because each one takes memory and CPU. One client address
- * can never occupy all handlers. Owned by the listener's thread.
+ * can never occupy all handlers with slow requests, nor with other requests. Owned by the listener's thread.
  */
 final class RequestQueue {
 
@@ -15,6 +16,13 @@ final class RequestQueue {
 
     private final List<HttpConnection> waiting = new ArrayList<>();
     private final List<HttpConnection> running = new ArrayList<>();
+
+    private final Predicate<String> isSlow;
+
+    /** @param isSlow as in {@link Routes} */
+    RequestQueue(Predicate<String> isSlow) {
+        this.isSlow = isSlow;
+    }
 
     void add(HttpConnection connection) {
         waiting.add(connection);
@@ -38,6 +46,7 @@ final class RequestQueue {
     private boolean isWithinShare(HttpConnection connection) {
         return running.stream()
                         .filter(other -> other.client().equals(connection.client()))
+                        .filter(other -> isSlow.test(other.path()) == isSlow.test(connection.path()))
                         .count()
                 < MAX_RUNNING - 1;
     }
