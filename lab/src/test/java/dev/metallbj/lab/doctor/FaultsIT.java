@@ -93,6 +93,7 @@ class FaultsIT {
                         runner.maintain("drain", FaultsIT::drain),
                         runner.test("scale-to-zero", FaultsIT::scaleToZero),
                         runner.test("ignored-requests", FaultsIT::requestIpsWithoutEffect),
+                        runner.test("node-address-as-ip", FaultsIT::serveOnNodeAddress),
                         runner.test("stuck-deletion", FaultsIT::deleteWithFinalizer),
                         runner.test("cilium-ingress", FaultsIT::serveLikeCiliumIngress),
                         runner.test("bgp-last-route", FaultsIT::loseBgpRoutes),
@@ -293,6 +294,39 @@ class FaultsIT {
             });
         } finally {
             List.of("listed", "classy").forEach(cluster::deleteService);
+        }
+    }
+
+    /** The node's kernel replies for its own address, whether or not its speaker may announce it. */
+    private static void serveOnNodeAddress(FaultCluster cluster, StatusViews views) {
+        String ip = cluster.node("node-b").addresses().v4();
+        Runnable works = () -> {
+            assertFalse(cluster.lab.client().arp(ip).isEmpty());
+            views.assertText("why?service=default/own", 0, "is announced by node-b");
+            views.assertText("status?", 0);
+            assertEquals(List.of("nodes-in-pool"), views.page().path("findings").findValuesAsText("code"));
+        };
+        cluster.manifests.apply("IPAddressPool", "main", FaultCluster.MAIN_ADDRESSES.replace("]", ", " + ip + "/32]"));
+        cluster.apply("""
+                apiVersion: v1
+                kind: Service
+                metadata: {name: own, namespace: default, annotations: {metallb.io/loadBalancerIPs: %s}}
+                spec: {type: LoadBalancer, ports: [{port: 80}]}
+                """.formatted(ip));
+        cluster.lab.endpoints().setReady("default", "own", cluster.lab.nodes());
+        try {
+            StatusViews.await(Fault.DEFAULT_TIMEOUT, works);
+            StatusViews.assertThroughout(Fault.DEFAULT_TIMEOUT, works);
+
+            cluster.node("node-b").label(NodeView.EXCLUDE_LABEL, "");
+            StatusViews.await(Fault.DEFAULT_TIMEOUT, () -> {
+                views.assertText("why?service=default/own", 0, "kernel replies");
+                works.run();
+            });
+        } finally {
+            cluster.node("node-b").unlabel(NodeView.EXCLUDE_LABEL);
+            cluster.deleteService("own");
+            cluster.restoreConfiguration();
         }
     }
 

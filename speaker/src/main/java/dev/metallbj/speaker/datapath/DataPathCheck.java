@@ -7,6 +7,7 @@ import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.config.Pool;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.election.NodeView;
+import dev.metallbj.election.RuleSet;
 import dev.metallbj.runtime.log.LogEvent;
 import dev.metallbj.runtime.metrics.GaugeFamily;
 import dev.metallbj.runtime.metrics.Metrics;
@@ -108,6 +109,7 @@ public final class DataPathCheck {
     private Config lastConfig = Config.EMPTY;
     private Map<NetworkDigest, String> lastOtherSubnets = Map.of();
     private Set<String> lastAnnounced = Set.of();
+    private Set<IpAddress> lastExclusiveIps = Set.of();
     private long checkedAt;
 
     /**
@@ -163,7 +165,12 @@ public final class DataPathCheck {
         // In the usual case, all nodes are in the same subnets and the announced Services do not matter.
         Set<String> announced =
                 otherSubnets.isEmpty() ? Set.of() : sources.announced().get();
+        Set<IpAddress> exclusiveIps = exclusiveIps(
+                ownNode().map(NodeView::addresses).orElse(List.of()),
+                sources.nodes().get().size(),
+                sources.group().get());
         boolean changed = !network.equals(lastNetwork)
+                || !exclusiveIps.equals(lastExclusiveIps)
                 || !routes.equals(lastRoutes)
                 || !config.equals(lastConfig)
                 || !otherSubnets.equals(lastOtherSubnets)
@@ -171,6 +178,7 @@ public final class DataPathCheck {
         if (changed || now - checkedAt >= CHECK_INTERVAL.toNanos()) {
             checkedAt = now;
             lastNetwork = network;
+            lastExclusiveIps = exclusiveIps;
             lastRoutes = routes;
             lastConfig = config;
             lastOtherSubnets = otherSubnets;
@@ -216,21 +224,39 @@ public final class DataPathCheck {
                 settings.put(link.name(), files.settings(link.name()));
             }
         }
-        Map<String, String> labels = ownLabels();
+        Map<String, String> labels = ownNode().map(NodeView::labels).orElse(Map.of());
         List<AdvertisedPool> pools = new ArrayList<>();
         for (Pool pool : config.pools()) {
             pools.add(new AdvertisedPool(pool, interfaces(config.advertisementsOf(pool.name()), labels)));
         }
-        return new NetworkSnapshot(links, network.addresses(), settings, lastRoutes, pools);
+        return new NetworkSnapshot(links, network.addresses(), lastExclusiveIps, settings, lastRoutes, pools);
     }
 
-    private Map<String, String> ownLabels() {
-        for (NodeView one : sources.nodes().get()) {
-            if (one.name().equals(node)) {
-                return one.labels();
+    private Optional<NodeView> ownNode() {
+        return sources.nodes().get().stream()
+                .filter(one -> one.name().equals(node))
+                .findFirst();
+    }
+
+    /**
+     * Returns those of the Node's addresses that no peer would announce. The election ties them to this node, unless a
+     * Service had the address first, or the speakers use older rules, as they also do without gossip.
+     */
+    static Set<IpAddress> exclusiveIps(List<IpAddress> own, int nodes, GroupSnapshot group) {
+        if (group.phase() == GroupSnapshot.Phase.OFF && nodes > 1) {
+            return Set.of();
+        }
+        Set<IpAddress> ips = new HashSet<>(own);
+        for (GroupSnapshot.Peer peer : group.peers().values()) {
+            if (peer.isLive()) {
+                ips.removeIf(ip -> peer.meta()
+                        .filter(meta -> RuleSet.of(meta.newestRules()).includes(RuleSet.SET_6))
+                        .filter(meta -> !meta.servicesFirst()
+                                .contains(NetworkDigest.of(ip).digest()))
+                        .isEmpty());
             }
         }
-        return Map.of();
+        return ips;
     }
 
     private static Optional<Interfaces> interfaces(

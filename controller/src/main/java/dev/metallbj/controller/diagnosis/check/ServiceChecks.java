@@ -4,6 +4,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.controller.diagnosis.check.ServiceStatus.State;
 import dev.metallbj.controller.diagnosis.model.ElectionModel;
+import dev.metallbj.controller.diagnosis.model.NodeHealth;
 import dev.metallbj.controller.diagnosis.problem.Cause;
 import dev.metallbj.controller.diagnosis.problem.Check;
 import dev.metallbj.controller.diagnosis.problem.Level;
@@ -11,6 +12,7 @@ import dev.metallbj.controller.diagnosis.problem.ObjectName;
 import dev.metallbj.controller.diagnosis.problem.ProblemCode;
 import dev.metallbj.controller.diagnosis.snapshot.BgpState.Route;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
+import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.diagnosis.snapshot.DataGap;
 import dev.metallbj.controller.diagnosis.snapshot.DataGap.Topic;
 import dev.metallbj.controller.diagnosis.snapshot.EndpointInfo;
@@ -18,6 +20,7 @@ import dev.metallbj.controller.diagnosis.snapshot.OnDemandState.Announcement;
 import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
 import dev.metallbj.controller.placement.SpeakerInfo;
 import dev.metallbj.election.Decision;
+import dev.metallbj.election.Endpoints;
 import dev.metallbj.election.SharedIp;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -54,6 +57,7 @@ final class ServiceChecks {
     private final SplitCheck split;
     private final long processed;
     private final Map<String, Instant> lastWriteByNode = new HashMap<>();
+    private final Map<IpAddress, NodeInfo> nodesByOwnAddress = new HashMap<>();
     private final Map<Announcement, Set<IpFamily>> repliedFamilies = new HashMap<>();
 
     /** Thousands of Services may have equal causes, which share one instance. */
@@ -68,6 +72,9 @@ final class ServiceChecks {
         reachability = new ReachabilityChecks(context, layer2);
         interfaces = new InterfaceChecks(context);
         split = new SplitCheck(context);
+        snapshot.nodes()
+                .values()
+                .forEach(node -> node.view().addresses().forEach(ip -> nodesByOwnAddress.put(ip, node)));
         processed = snapshot.services().stream()
                 .filter(AllocationCauses::isProcessed)
                 .count();
@@ -94,14 +101,17 @@ final class ServiceChecks {
         List<Cause> causes = new ArrayList<>(context.causesFor(service));
         Optional<Cause> allocation = AllocationCauses.find(context, service, processed);
         boolean hasIp = !service.addresses().isEmpty();
-        Optional<Announcement> announcement = hasIp ? announcement(service) : Optional.empty();
+        Optional<Announcement> reported = hasIp ? announcement(service) : Optional.empty();
+        Optional<Announcement> byKernel = hasIp && reported.isEmpty() ? kernelReplies(service) : Optional.empty();
+        byKernel.ifPresent(status -> causes.add(ownAddress(service, status.node())));
+        Optional<Announcement> announcement = reported.or(() -> byKernel);
         List<Route> routes = hasIp ? context.bgp.sentRoutes(service) : List.of();
         List<String> unannounced = List.of();
         Optional<Cause> reason = allocation;
         State state = State.WAITING;
         if (hasIp) {
             context.decide(Check.NODE_NETWORKING, () -> interfaces.checkFailover(service));
-            List<String> noLayer2 = withoutLayer2(service, announcement);
+            List<String> noLayer2 = byKernel.isPresent() ? List.of() : withoutLayer2(service, announcement);
             List<String> noBgp = withoutBgp(service, routes);
             List<Cause> gateways = causes.stream()
                     .filter(cause -> cause.code() == ProblemCode.GATEWAY_ADDRESS)
@@ -205,6 +215,33 @@ final class ServiceChecks {
             }
         }
         return Optional.ofNullable(newest);
+    }
+
+    /** Returns the node whose kernel serves the Service without a speaker, because all its IPs are the node's own. */
+    private Optional<Announcement> kernelReplies(ServiceInfo service) {
+        List<IpAddress> ips = service.ips();
+        NodeInfo node = ips.isEmpty() ? null : nodesByOwnAddress.get(ips.getFirst());
+        if (node == null
+                || !node.isReady()
+                || context.nodes.state(node.name()) == NodeHealth.State.DOWN
+                || !node.view().addresses().containsAll(ips)
+                // Outside the pools, node addresses are the work of another load balancer.
+                || snapshot.config().poolOf(ips.getFirst()).isEmpty()
+                || context.bgp.isOnlyProtocol(service)) {
+            return Optional.empty();
+        }
+        Endpoints endpoints = snapshot.endpointsOf(service.key());
+        boolean canServe = endpoints == null
+                || (service.isLocal() ? endpoints.servingNodes().contains(node.name()) : endpoints.anyServing());
+        return canServe ? Optional.of(new Announcement(node.name(), List.of(), service.created())) : Optional.empty();
+    }
+
+    private static Cause ownAddress(ServiceInfo service, String node) {
+        String text = service.name() + " uses the address of node " + node
+                + ", so that node's kernel replies for it although no speaker announces it";
+        return Cause.note(ProblemCode.NODES_IN_POOL, ObjectName.node(node), text)
+                .fix("if the Service needs failover, give it an IP that is not a node's address")
+                .groupedBy("node/" + node);
     }
 
     /**

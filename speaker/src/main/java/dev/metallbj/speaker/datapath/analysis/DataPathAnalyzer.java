@@ -45,7 +45,7 @@ public final class DataPathAnalyzer {
     private void checkLocalAddresses() {
         Map<String, List<LocalAddress>> ofPools = new LinkedHashMap<>();
         for (LocalAddress address : snapshot.addresses()) {
-            if (poolOf(address.ip()) != null) {
+            if (poolOf(address.ip()) != null && !snapshot.exclusiveIps().contains(address.ip())) {
                 ofPools.computeIfAbsent(address.interfaceName(), _ -> new ArrayList<>())
                         .add(address);
             }

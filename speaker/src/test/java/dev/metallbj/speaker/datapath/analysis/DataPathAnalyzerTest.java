@@ -33,6 +33,7 @@ class DataPathAnalyzerTest {
     private final Map<String, KernelSettings> settings =
             new HashMap<>(Map.of("eth0", new KernelSettings(0, 0), "eth1", new KernelSettings(0, 0)));
     private KernelRoutes routes = new KernelRoutes("eth0", List.of(), Set.of(), Set.of());
+    private Set<IpAddress> exclusiveIps = Set.of();
     private Interfaces advertised = Interfaces.ALL;
     private Pool pool = pool("198.51.100.192/26");
 
@@ -83,6 +84,19 @@ class DataPathAnalyzerTest {
         assertTrue(message.contains("strictARP"), message);
         ignoreArp(1);
         assertEquals(List.of(), keys());
+    }
+
+    @Test
+    void anAddressThatNoOtherNodeAnnouncesIsIgnored() {
+        pool = pool("198.51.100.0/24");
+        assertEquals(List.of("kernel_answers eth0"), keys());
+
+        exclusiveIps = Set.of(IpAddress.parse("198.51.100.11"));
+        addresses.add(new LocalAddress("kube-ipvs0", NOARP, IpAddress.parse("198.51.100.11"), 32, false));
+        assertEquals(List.of(), keys());
+
+        addresses.add(new LocalAddress("eth0", UP_BROADCAST, IpAddress.parse("198.51.100.12"), 24, false));
+        assertEquals(List.of("kernel_answers eth0"), keys());
     }
 
     @Test
@@ -219,7 +233,12 @@ class DataPathAnalyzerTest {
 
     private List<Finding> analyze() {
         return DataPathAnalyzer.analyze(new NetworkSnapshot(
-                links, addresses, settings, routes, List.of(new AdvertisedPool(pool, Optional.of(advertised)))));
+                links,
+                addresses,
+                exclusiveIps,
+                settings,
+                routes,
+                List.of(new AdvertisedPool(pool, Optional.of(advertised)))));
     }
 
     private static Pool pool(String cidr) {
