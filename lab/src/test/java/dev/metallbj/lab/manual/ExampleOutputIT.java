@@ -66,9 +66,10 @@ class ExampleOutputIT {
     private void check(Example example) {
         runner.clear();
         assertOutput("kubectl get servicel2statuses,servicebgpstatuses -A -o name", "");
-        runner.labelNodes(example);
+        runner.runCommands(example, "kubectl label nodes ");
         runner.apply(example);
         runner.run("kubectl create service loadbalancer web --tcp=80");
+        runner.runCommands(example, "kubectl annotate service web ");
         lab.endpoints().setReady("default", "web", lab.nodes());
         for (MatchResult shown : STATUS_OUTPUT.matcher(example.text()).results().toList()) {
             assertOutput(shown.group(1), shown.group(2));

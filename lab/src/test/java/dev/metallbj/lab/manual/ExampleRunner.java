@@ -69,11 +69,11 @@ public final class ExampleRunner {
                 .allMatch(pool -> pool.get("status") != null);
     }
 
-    /** Runs the example's commands that label nodes. */
-    public void labelNodes(Example example) {
+    /** Runs the example's commands that have this prefix. */
+    public void runCommands(Example example, String prefix) {
         example.text()
                 .lines()
-                .filter(line -> line.startsWith("kubectl label nodes "))
+                .filter(line -> line.startsWith(prefix))
                 .forEach(this::run);
     }
 

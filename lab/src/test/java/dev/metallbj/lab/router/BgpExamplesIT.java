@@ -54,7 +54,7 @@ class BgpExamplesIT {
         runner.clear();
         routers.forEach(Frr::kill);
         bgp.await(List.of(), () -> bgp.statuses("BGPSessionState", "bgpStatus"));
-        runner.labelNodes(example);
+        runner.runCommands(example, "kubectl label nodes ");
         Matcher block = FRR_LINES.matcher(example.text());
         String addedLines = block.find() ? block.group(1) : "";
         List<JsonNode> objects =
