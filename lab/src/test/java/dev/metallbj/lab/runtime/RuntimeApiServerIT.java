@@ -223,13 +223,13 @@ class RuntimeApiServerIT {
             ObjectRef about = ObjectRef.of(service);
             for (int i = 0; i < 3; i++) {
                 events.record(
-                        about, EventRecorder.Type.NORMAL, EventReason.IP_ALLOCATED, "Assigned IP [\"198.51.100.1\"]");
+                        about, EventRecorder.Type.NORMAL, EventReason.ADDITIONAL_ASSIGN_FAILED, "no IPv6 address");
             }
             events.record(about, EventRecorder.Type.WARNING, EventReason.ALLOCATION_FAILED, "no");
             assertTrue(Await.until(TIMEOUT, () -> eventsAbout(service).size() == 2), () -> "" + eventsAbout(service));
         }
         Event counted = eventsAbout(service).stream()
-                .filter(event -> event.getReason().equals("IPAllocated"))
+                .filter(event -> event.getReason().equals("AdditionalAssignFailed"))
                 .findFirst()
                 .orElseThrow();
         assertEquals(3, counted.getCount());
@@ -239,6 +239,18 @@ class RuntimeApiServerIT {
         assertEquals(service.getMetadata().getUid(), counted.getInvolvedObject().getUid());
         assertEquals("Service", counted.getInvolvedObject().getKind());
         assertEquals("v1", counted.getInvolvedObject().getApiVersion());
+    }
+
+    @Test
+    void theEventsOfTheHistoryAreNotMerged() {
+        Service service = get(create());
+        try (EventRecorder events =
+                new EventRecorder(client, "metallb-speaker", "node-1", new Metrics(), Clock.systemUTC())) {
+            for (int i = 0; i < 3; i++) {
+                events.record(ObjectRef.of(service), EventRecorder.Type.NORMAL, EventReason.NODE_ASSIGNED, "node-1");
+            }
+            assertTrue(Await.until(TIMEOUT, () -> eventsAbout(service).size() == 3), () -> "" + eventsAbout(service));
+        }
     }
 
     /** Events about different objects are written concurrently, but those about one object stay in order. */

@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Writes Kubernetes Events without blocking the caller. Each object's Events go through the same {@link EventQueue}, so
  * they stay in order. An Event that is repeated within {@link EventWriter#WINDOW} increments the count of the first
- * one. While the API server is unreachable, Events are queued up to a limit, and then dropped and counted. Thread-safe.
+ * one, unless the history needs it. While the API server is unreachable, Events are queued up to a limit, and then
+ * dropped and counted. Thread-safe.
  */
 public final class EventRecorder implements AutoCloseable {
 
@@ -83,7 +84,7 @@ public final class EventRecorder implements AutoCloseable {
         record(about, type, reason, message, Map.of());
     }
 
-    /** Queues an Event with annotations. Events with different annotations do not count as repetitions. */
+    /** Queues an Event with annotations. A repetition that only increments a count does not update them. */
     public void record(
             ObjectRef about, Type type, EventReason reason, String message, Map<String, String> annotations) {
         if (pending.incrementAndGet() > maxPending) {

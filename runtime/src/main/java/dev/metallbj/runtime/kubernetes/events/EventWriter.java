@@ -3,6 +3,7 @@ package dev.metallbj.runtime.kubernetes.events;
 import dev.metallbj.runtime.kubernetes.Causes;
 import dev.metallbj.runtime.kubernetes.DirectRequests;
 import dev.metallbj.runtime.kubernetes.Failure;
+import dev.metallbj.text.EventReason;
 import dev.metallbj.text.Truncation;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -12,6 +13,9 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +36,16 @@ final class EventWriter {
 
     /** How long an Event is reused for repetitions. By default, the API server deletes it after an hour. */
     static final Duration WINDOW = Duration.ofMinutes(50);
+
+    /** The history needs the time of each of these Events, so they are never merged. The rate limit still applies. */
+    private static final Set<String> HISTORY_REASONS = Stream.of(
+                    EventReason.IP_ALLOCATED,
+                    EventReason.NODE_ASSIGNED,
+                    EventReason.ANNOUNCE_FAILED,
+                    EventReason.SESSION_UP,
+                    EventReason.SESSION_DOWN)
+            .map(EventReason::toString)
+            .collect(Collectors.toUnmodifiableSet());
 
     /** The size of the LRU cache of recent Events. An entry takes about 400 bytes. */
     private static final int MAX_RECENT_EVENTS = 64;
@@ -114,7 +128,9 @@ final class EventWriter {
                 throw e;
             }
         }
-        recent.put(event.identity(), new Written(name, event.at(), 1));
+        if (!HISTORY_REASONS.contains(event.reason())) {
+            recent.put(event.identity(), new Written(name, event.at(), 1));
+        }
     }
 
     /** Increments the count of an earlier Event. Returns false if that Event no longer exists. */

@@ -14,15 +14,9 @@ record PendingEvent(
 
     /** Returns a key that is equal for repetitions. It includes the UID, so a recreated Service gets its own Events. */
     Identity identity() {
-        return new Identity(about.uid(), about.namespace(), about.name(), type, reason, message, annotations);
+        return new Identity(about.uid(), about.namespace(), about.name(), type, reason, message);
     }
 
     record Identity(
-            String uid,
-            String namespace,
-            String name,
-            EventRecorder.Type type,
-            String reason,
-            String message,
-            Map<String, String> annotations) {}
+            String uid, String namespace, String name, EventRecorder.Type type, String reason, String message) {}
 }
