@@ -4,6 +4,7 @@ import dev.metallbj.config.Cidr;
 import dev.metallbj.config.ConfigProblem;
 import dev.metallbj.crd.ParsedConfig;
 import dev.metallbj.election.Interfaces;
+import dev.metallbj.runtime.kubernetes.BoundedRequests;
 import dev.metallbj.runtime.kubernetes.Failure;
 import dev.metallbj.runtime.kubernetes.model.Node;
 import dev.metallbj.runtime.kubernetes.model.Pod;
@@ -43,6 +44,9 @@ import java.util.function.Supplier;
 public final class StatusReporter implements AnnouncedServices {
     /** A speaker that is still starting after this time may be blocked, so it reports its state anyway. */
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(20);
+
+    /** A slower response may have waited for this node's network to return. */
+    private static final Duration API_CHECK_TIMEOUT = Duration.ofSeconds(1);
 
     private final KubernetesClient client;
     private final String namespace;
@@ -95,7 +99,8 @@ public final class StatusReporter implements AnnouncedServices {
         this.statuses = new Layer2Statuses(context, this::owners, metrics::updateFailed);
         this.configuration = new ConfigurationReport(
                 client, namespace, Component.speaker(node), this::nodeAsOwner, machine, InstantSource.system());
-        this.nodeReports = new NodeReportAggregator(version, machine, configuration::node);
+        this.nodeReports = new NodeReportAggregator(
+                version, machine, new OutdatedReportFilter(this::isApiReachable, machine.timer(), configuration::node));
         machine.timer().after(STARTUP_TIMEOUT, this::startConfigurationReport);
     }
 
@@ -242,6 +247,15 @@ public final class StatusReporter implements AnnouncedServices {
             gossip.ifPresent(GossipReporter::report);
             nodeReports.publish();
             configuration.begin(WritePermission.always(client));
+        }
+    }
+
+    private boolean isApiReachable() {
+        try {
+            var _ = new BoundedRequests(client, API_CHECK_TIMEOUT).send(bounded -> bounded.raw("/version"));
+            return true;
+        } catch (KubernetesClientException e) {
+            return e.getCode() > 0; // Any response will do.
         }
     }
 

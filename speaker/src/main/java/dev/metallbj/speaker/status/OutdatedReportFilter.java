@@ -1,0 +1,83 @@
+package dev.metallbj.speaker.status;
+
+import dev.metallbj.runtime.report.BatchedWrites;
+import dev.metallbj.runtime.report.NodeReport;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Withholds what a speaker observes while its node is cut off from the API server. Such a report could be delivered
+ * only after the node has returned, and would then describe the other nodes as dead. So a report with a new sign of
+ * isolation is passed on only if the API server responds at once, or has responded again for {@link #REJOIN_TIME}.
+ * Runs on the reporting thread.
+ */
+final class OutdatedReportFilter implements Consumer<NodeReport> {
+    /** How long a returning speaker needs to rejoin, and all speakers to report that. */
+    static final Duration REJOIN_TIME = Duration.ofSeconds(10);
+
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
+
+    private final BooleanSupplier isApiReachable;
+    private final BatchedWrites.Timer timer;
+    private final Consumer<NodeReport> listener;
+    private NodeReport latest = NodeReport.NONE;
+    private NodeReport passed = NodeReport.NONE;
+    private boolean isWaiting;
+
+    /** @param isApiReachable sends a request with a short timeout, and blocks until it completes */
+    OutdatedReportFilter(BooleanSupplier isApiReachable, BatchedWrites.Timer timer, Consumer<NodeReport> listener) {
+        this.isApiReachable = isApiReachable;
+        this.timer = timer;
+        this.listener = listener;
+    }
+
+    @Override
+    public void accept(NodeReport report) {
+        latest = report;
+        // The first complete report replaces that of the previous speaker, and is written only if the API responds.
+        if (passed.election().isEmpty() || isUnremarkable() || !isWaiting && isApiReachable.getAsBoolean()) {
+            pass();
+        } else if (!isWaiting) {
+            isWaiting = true;
+            timer.after(RETRY_INTERVAL, this::retry);
+        }
+    }
+
+    private void retry() {
+        if (isUnremarkable()) {
+            isWaiting = false;
+        } else if (isApiReachable.getAsBoolean()) {
+            timer.after(REJOIN_TIME, () -> {
+                isWaiting = false;
+                accept(latest);
+            });
+        } else {
+            timer.after(RETRY_INTERVAL, this::retry);
+        }
+    }
+
+    private void pass() {
+        passed = latest;
+        listener.accept(latest);
+    }
+
+    private boolean isUnremarkable() {
+        return signsOfIsolation(passed).containsAll(signsOfIsolation(latest));
+    }
+
+    /** A single dead peer is no such sign, so an ordinary failover costs no additional request. */
+    private static Set<String> signsOfIsolation(NodeReport report) {
+        Set<String> signs = new HashSet<>();
+        report.links().stream().filter(link -> !link.up()).forEach(link -> signs.add("link " + link.name()));
+        report.election().ifPresent(election -> {
+            election.heartbeat().ifPresent(_ -> signs.add("heartbeat"));
+            if (election.deadPeers().size() > 1) {
+                election.deadPeers().keySet().forEach(peer -> signs.add("peer " + peer));
+            }
+        });
+        return signs;
+    }
+}

@@ -1,0 +1,87 @@
+package dev.metallbj.speaker.status;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.metallbj.runtime.report.ElectionReport;
+import dev.metallbj.runtime.report.InterfaceSubnets;
+import dev.metallbj.runtime.report.NodeReport;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class OutdatedReportFilterTest {
+    private static final NodeReport HEALTHY = report(true, Map.of());
+    private static final NodeReport ONE_DEAD = report(true, Map.of("b", Instant.EPOCH));
+    private static final NodeReport UNPLUGGED = report(false, Map.of());
+    private static final NodeReport ISOLATED = report(true, Map.of("b", Instant.EPOCH, "c", Instant.EPOCH));
+
+    private final Queue<Runnable> timers = new ArrayDeque<>();
+    private final List<NodeReport> passed = new ArrayList<>();
+    private final OutdatedReportFilter filter =
+            new OutdatedReportFilter(this::request, (_, task) -> timers.add(task), passed::add);
+    private boolean isApiReachable = true;
+    private int requests;
+
+    OutdatedReportFilterTest() {
+        filter.accept(HEALTHY);
+    }
+
+    private boolean request() {
+        requests++;
+        return isApiReachable;
+    }
+
+    private static NodeReport report(boolean isUp, Map<String, Instant> dead) {
+        Optional<Instant> heartbeat = Optional.of(Instant.EPOCH).filter(_ -> dead.size() > 1);
+        var election = new ElectionReport(
+                1, false, 7946, false, true, List.of(), dead, Optional.of(Set.of()), heartbeat, Optional.empty());
+        var link = new NodeReport.Link("eth0", "02:00:00:00:00:01", isUp);
+        return new NodeReport("1.0.0", List.of(link), List.of(), Optional.of(election), InterfaceSubnets.NONE);
+    }
+
+    @Test
+    void aFailoverCostsNoRequest() {
+        filter.accept(ONE_DEAD);
+        assertEquals(List.of(HEALTHY, ONE_DEAD), passed);
+        assertEquals(0, requests);
+    }
+
+    @Test
+    void aSpeakerBehindAFirewallReportsAtOnce() {
+        filter.accept(ISOLATED);
+        filter.accept(ISOLATED);
+        assertEquals(List.of(HEALTHY, ISOLATED, ISOLATED), passed);
+        assertEquals(1, requests);
+    }
+
+    @Test
+    void aReturningSpeakerDoesNotReportItsOwnOutage() {
+        isApiReachable = false;
+        filter.accept(UNPLUGGED);
+        timers.remove().run();
+        isApiReachable = true;
+        timers.remove().run();
+        filter.accept(ISOLATED);
+        filter.accept(HEALTHY);
+        timers.remove().run();
+        assertEquals(Set.of(HEALTHY), Set.copyOf(passed));
+        assertEquals(List.of(), List.copyOf(timers));
+    }
+
+    @Test
+    void anIsolationThatOutlastsTheOutageIsReported() {
+        isApiReachable = false;
+        filter.accept(ISOLATED);
+        isApiReachable = true;
+        timers.remove().run();
+        assertEquals(List.of(HEALTHY), passed);
+        timers.remove().run();
+        assertEquals(List.of(HEALTHY, ISOLATED), passed);
+    }
+}
