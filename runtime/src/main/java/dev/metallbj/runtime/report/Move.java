@@ -8,10 +8,12 @@ import java.util.Optional;
 
 /**
  * Describes how a Service moved to its announcing node, in the annotations of the {@code nodeAssigned} Event (behaviour
- * 4.10). The Event itself has the Service, the node and the time. Pure.
+ * 4.10). The Event itself has the Service, the node and the time. An {@code announceFailed} Event describes the move
+ * to no node in the same way, without a cause. Pure.
  *
  * @param from the previous node, or empty if there was none or it is unknown
- * @param silent how long no node replied, in whole milliseconds; zero for a handover without a gap
+ * @param silent how long no node replied, in whole milliseconds; zero for a handover without a gap, or if it
+ *     is unknown
  */
 public record Move(Optional<String> from, Cause cause, Duration silent) {
     private static final String FROM = "metallb.io/moved-from";
@@ -45,15 +47,24 @@ public record Move(Optional<String> from, Cause cause, Duration silent) {
         return all;
     }
 
+    /**
+     * Returns the annotations for the Event of a Service that no node announces.
+     *
+     * @param from the node that announced it last; empty if none is known
+     * @param silent how long ago that node stopped
+     */
+    public static Map<String, String> withdrawalAnnotations(String from, Duration silent) {
+        return from.isEmpty() ? Map.of() : Map.of(FROM, from, SILENT, Long.toString(silent.toMillis()));
+    }
+
     /** Parses an Event's annotations. Returns empty for the Events of MetalLB and earlier versions, which have none. */
     public static Optional<Move> of(Map<String, String> annotations) {
-        String cause = annotations.get(CAUSE);
-        if (cause == null) {
+        if (!annotations.containsKey(CAUSE) && !annotations.containsKey(FROM)) {
             return Optional.empty();
         }
         return Optional.of(new Move(
                 Optional.ofNullable(annotations.get(FROM)),
-                cause(cause),
+                cause(annotations.getOrDefault(CAUSE, "")),
                 Duration.ofMillis(millis(annotations.getOrDefault(SILENT, "")))));
     }
 

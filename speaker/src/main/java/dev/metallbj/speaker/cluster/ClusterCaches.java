@@ -433,8 +433,8 @@ public final class ClusterCaches implements ClusterView, ServiceEvents, AutoClos
     }
 
     @Override
-    public void warning(String service, EventReason reason, String message) {
-        record(service, EventRecorder.Type.WARNING, reason, message, Map.of());
+    public void warning(String service, EventReason reason, String message, Map<String, String> annotations) {
+        record(service, EventRecorder.Type.WARNING, reason, message, annotations);
     }
 
     @Override

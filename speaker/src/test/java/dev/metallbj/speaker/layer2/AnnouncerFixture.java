@@ -320,7 +320,7 @@ public final class AnnouncerFixture implements OpenLinks, ServiceEvents, Announc
     }
 
     @Override
-    public void warning(String service, EventReason reason, String message) {
+    public void warning(String service, EventReason reason, String message, Map<String, String> annotations) {
         events.add("Warning " + service + " " + reason + ": " + message);
     }
 

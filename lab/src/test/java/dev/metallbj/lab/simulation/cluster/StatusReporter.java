@@ -96,7 +96,7 @@ final class StatusReporter implements AnnouncedServices, ServiceEvents {
     }
 
     @Override
-    public void warning(String service, EventReason reason, String message) {
+    public void warning(String service, EventReason reason, String message, Map<String, String> annotations) {
         serviceWarnings.add(service + " " + reason + ": " + message);
         cluster.emit(new Cluster.Warning(node, reason, message));
     }

@@ -352,7 +352,9 @@ public final class AnnouncementPlanner {
                 service.unservedSlot,
                 situation.isServedByOwnSide() ? ServiceState.NO_SLOT : Reach.slot(view.rankingIp()));
         if (!view.home().equals(service.home)) {
+            // A home node that follows the Service, as after a failover, asks for nothing.
             service.homeRequested = isKnown
+                    && !service.winner.equals(service.receiver)
                     && view.home()
                             .filter(home -> home.name().equals(service.winner))
                             .isPresent();
@@ -363,7 +365,7 @@ public final class AnnouncementPlanner {
         AnnouncementPlan plan = plans.build(service, situation, view, current);
         if (context.mayTakeOver) {
             Optional<String> receiver = Optional.of(service.receiver).filter(each -> !each.isEmpty());
-            reportIfUnannounced(service, view, Election.resultFor(view, situation.decision(), receiver), now);
+            reportIfUnannounced(service, view, Election.resultFor(view, situation.outcome(), receiver), now);
         }
         Coverage planned = plan instanceof AnnouncementPlan.Announce announce ? announce.coverage() : Coverage.NOTHING;
         if (!service.winner.equals(previousWinner)

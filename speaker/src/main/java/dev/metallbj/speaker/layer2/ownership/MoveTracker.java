@@ -8,7 +8,10 @@ import dev.metallbj.speaker.layer2.probe.InterfaceMonitor;
 import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 
-/** Works out why a Service has moved to this node, for logs and Events. Owned by the announcer's loop thread. */
+/**
+ * Works out why a Service has moved to this node, and for how long no node replied, for logs and Events. Owned by the
+ * announcer's loop thread.
+ */
 final class MoveTracker {
     private final PlanningContext context;
 
@@ -16,12 +19,42 @@ final class MoveTracker {
         this.context = context;
     }
 
+    /** Records that this node announces the Service, so that a later announcement does not repeat its move. */
+    void announced(ServiceState service) {
+        if (service.origin.cause() != Cause.RESUMED || service.origin.silentNanos() != 0) {
+            service.origin = service.origin.resumedAfter(0);
+        }
+    }
+
     /**
      * Records the node that receives the Service's traffic, and reports a move to or from this node.
      *
      * @param receiver empty if it is not known
+     * @param isUnowned whether no speaker announces the Service, as far as this one knows
      */
-    void setReceiver(ServiceState service, String receiver, long now) {
+    void follow(ServiceState service, String receiver, boolean isUnowned, Situation situation) {
+        long now = situation.now();
+        boolean isReceiver = receiver.equals(context.node);
+        if (isReceiver
+                && service.silentSince != ServiceState.NOT_SILENT
+                && situation.holder().isPresent()) {
+            // Another speaker has replied while this one was cut off.
+            service.silentSince = ServiceState.NOT_SILENT;
+        }
+        if (isReceiver && service.origin.cause() == Cause.RESUMED && service.silence(now) > 0) {
+            service.origin = service.origin.resumedAfter(service.silence(now));
+        }
+        setReceiver(service, receiver, situation);
+        if (!isUnowned) {
+            service.silentSince = ServiceState.NOT_SILENT;
+        } else if (!service.receiver.isEmpty() && service.silentSince == ServiceState.NOT_SILENT) {
+            Peer peer = context.group.peers().get(service.receiver);
+            service.silentSince = peer != null && peer.status() == Status.DEAD ? heardAt(service.receiver, peer) : now;
+        }
+    }
+
+    private void setReceiver(ServiceState service, String receiver, Situation situation) {
+        long now = situation.now();
         String previous = service.receiver;
         boolean isSelf = receiver.equals(context.node);
         service.isNew = isSelf && (service.isNew || previous.isEmpty());
@@ -39,17 +72,24 @@ final class MoveTracker {
             return;
         }
         Peer peer = context.group.peers().get(previous);
-        boolean isDead = peer != null && peer.status() == Status.DEAD;
+        // A node that fails after it has stopped replying causes no failover.
+        boolean isDead = peer != null && peer.status() == Status.DEAD && peer.heardAt() <= service.silentSince;
         if (peer != null && (isDead || peer.hasFailedInterface() && plannedCause(service, previous) == Cause.RULES)) {
             long silence = isDead
-                    ? Math.max(0, now - Math.max(peer.heardAt(), context.standIns.heardAt(previous)))
-                    : InterfaceMonitor.DETECTION_TIME;
-            service.origin = new Origin(previous, Cause.FAILOVER, silence);
+                    ? Math.max(service.silence(now), now - heardAt(previous, peer))
+                    : service.silence(now) + InterfaceMonitor.DETECTION_TIME;
+            // If this node is the one that is cut off, the previous one has never stopped replying.
+            service.origin = new Origin(previous, Cause.FAILOVER, situation.mayBeIsolated() ? 0 : silence);
             context.notices.accept(new Notice.Failover(service.name, ip, previous, isDead, silence, now - silence));
         } else {
-            service.origin = new Origin(previous, plannedCause(service, previous), 0);
+            service.origin = new Origin(previous, plannedCause(service, previous), service.silence(now));
         }
         service.homeRequested = false;
+    }
+
+    /** A node keeps serving its IPs without its speaker, for as long as another one stands in. */
+    private long heardAt(String node, Peer peer) {
+        return Math.max(peer.heardAt(), context.standIns.heardAt(node));
     }
 
     private Cause plannedCause(ServiceState service, String previous) {

@@ -8,7 +8,6 @@ import dev.metallbj.election.ServiceView;
 import dev.metallbj.speaker.layer2.ownership.ForeignHosts.History;
 import dev.metallbj.speaker.layer2.plan.AnnouncementPlan;
 import dev.metallbj.speaker.layer2.plan.Coverage;
-import dev.metallbj.speaker.layer2.plan.Origin;
 import dev.metallbj.speaker.layer2.standin.StandIn;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
 import java.util.ArrayList;
@@ -37,6 +36,9 @@ final class PlanBuilder {
     }
 
     AnnouncementPlan build(ServiceState service, ServiceSituation situation, ServiceView view, Coverage current) {
+        if (!current.ips().isEmpty() && current.standIn().isEmpty()) {
+            moves.announced(service);
+        }
         if (service.ownership instanceof Ownership.Covering(Ownership.Owner hung)) {
             Optional<StandIn> standIn = Optional.of(context.standIns.identity(hung.node()));
             List<IpAddress> ips = service.decidedIps.stream()
@@ -56,12 +58,10 @@ final class PlanBuilder {
                 held.put(ip, each);
             }
         });
-        String owner = held.isEmpty() ? expectedOwner(service, states.values()) : heldOwner(held.values());
-        if (!current.ips().isEmpty() && current.standIn().isEmpty() && service.origin.cause() == Origin.Cause.NEW) {
-            service.origin = Origin.RESUMED;
-        }
+        Ownership state = states.values().stream().findFirst().orElse(service.ownership);
+        String owner = held.isEmpty() ? expectedOwner(state) : heldOwner(held.values());
         service.hasNewIps &= !(service.ownership instanceof Ownership.Idle);
-        moves.setReceiver(service, owner, situation.now());
+        moves.follow(service, owner, held.isEmpty() && state instanceof Ownership.Waiting, situation);
         List<IpAddress> unanswerable = !service.winner.equals(node) || !context.mayTakeOver
                 ? List.of()
                 : view.ips().stream()
@@ -128,11 +128,8 @@ final class PlanBuilder {
                 && (isAlone || !failed.isEmpty() && failed.containsAll(situation.clientInterfaces()));
     }
 
-    private String expectedOwner(ServiceState service, Collection<Ownership> states) {
-        return states.stream()
-                .findFirst()
-                .orElse(service.ownership)
-                .owner(node)
+    private String expectedOwner(Ownership state) {
+        return state.owner(node)
                 .map(Ownership.Owner::node)
                 .filter(owner -> !owner.equals(node))
                 .orElse("");

@@ -35,6 +35,7 @@ final class ServiceSituation implements Situation {
     /** The proven speakers that take part in the election. */
     private final Set<String> provenMembers;
 
+    private final Decision withoutStandIn;
     private final Decision decision;
 
     ServiceSituation(PlanningContext context, ServiceState service, ServiceView view, long now) {
@@ -56,6 +57,7 @@ final class ServiceSituation implements Situation {
             // A speaker that is cut off or has an older view does not take over, so this one continues to reply.
             elected = context.elections.decide(service, view, context.proofs.audible(now));
         }
+        this.withoutStandIn = elected;
         // A stand-in needs no local endpoint.
         this.decision = elected instanceof Decision.Unannounced && needsStandIn()
                 ? context.elections.decide(service, view.withClusterPolicy(), provenMembers)
@@ -97,6 +99,15 @@ final class ServiceSituation implements Situation {
 
     Decision decision() {
         return decision;
+    }
+
+    /** Returns the decision to report. It does not count on a stand-in for a dead node until one has begun. */
+    Decision outcome() {
+        boolean lacksStandIn = service.ownership instanceof Ownership.Waiting waiting
+                && waiting.previous()
+                        .filter(owner -> context.group.status(owner.node()) == Status.DEAD)
+                        .isPresent();
+        return lacksStandIn ? withoutStandIn : decision;
     }
 
     /** Returns whether the gossip members have a candidate and an endpoint for the Service. */

@@ -14,6 +14,7 @@ import java.util.Set;
 /** What the planner remembers about a Service between two evaluations. Owned by the announcer's loop thread. */
 final class ServiceState {
     static final int NO_SLOT = -1;
+    static final long NOT_SILENT = Long.MAX_VALUE;
 
     /** The state of a Service about whose owner nothing is known. */
     static Ownership unowned(long now) {
@@ -37,12 +38,14 @@ final class ServiceState {
 
     Ownership ownership = unowned(0);
     Optional<HomeNode> home = Optional.empty();
-    /** Whether the home node was last set to the node that wins the election, which asks for a move. */
+    /** Whether the home node was last set to another node that wins the election, which asks for a move. */
     boolean homeRequested;
     /** The first node of the ranking; empty if there is none. */
     String winner = "";
     /** The node that receives the Service's traffic, or last did. */
     String receiver = "";
+    /** When {@link #receiver} stopped replying, while no other node has taken over. */
+    long silentSince = NOT_SILENT;
     /** The speaker from which this one would take over; empty if another node would. */
     String predecessor = "";
     /** The speaker that has to keep responding to direct messages; empty if there is none. */
@@ -70,6 +73,11 @@ final class ServiceState {
     ServiceState(String name, NodeOrder order) {
         this.name = name;
         this.order = order;
+    }
+
+    /** Returns for how long no node has replied, or 0 if one does or that is not known. */
+    long silence(long now) {
+        return silentSince == NOT_SILENT ? 0 : Math.max(0, now - silentSince);
     }
 
     boolean isHeld() {

@@ -91,7 +91,7 @@ final class UnannouncedServices {
     /**
      * Records the result of a Service's election, and reports a failure if it is due.
      *
-     * @param state provides the node order for the Service's IP, and its pool
+     * @param state provides the node order for the Service's IP, its pool and its last node
      */
     void decided(String service, ServiceView view, ServiceState state, Decision decision, long now) {
         if (!(decision instanceof Unannounced failed) || !isReportable(failed, state)) {
@@ -124,7 +124,8 @@ final class UnannouncedServices {
             failure.reportedAt = now;
             failure.reportedBy = selectReporter(state.order);
             if (failure.reportedBy.equals(node)) {
-                notices.accept(new Notice.Unannounced(service, view.rankingIp(), message));
+                notices.accept(
+                        new Notice.Unannounced(service, view.rankingIp(), message, state.receiver, state.silence(now)));
             }
         }
     }

@@ -41,8 +41,13 @@ public sealed interface Notice {
     /** This speaker has begun to report a split of the cluster network. */
     record ClusterNetworkLost() implements Notice {}
 
-    /** No node announces the Service, and this speaker is responsible for reporting it. */
-    record Unannounced(String service, IpAddress ip, String message) implements Notice {}
+    /**
+     * No node announces the Service, and this speaker is responsible for reporting it.
+     *
+     * @param from the node that announced it last; empty if none is known
+     * @param silentNanos how long ago that node stopped; 0 if that is not known
+     */
+    record Unannounced(String service, IpAddress ip, String message, String from, long silentNanos) implements Notice {}
 
     /** A node that gossip considers dead has proven that it runs, so this node does not take over. Reported once per outage. */
     record SplitBrainAvoided(String service, Target target, String other) implements Notice {}

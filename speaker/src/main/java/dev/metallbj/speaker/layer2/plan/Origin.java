@@ -4,14 +4,16 @@ package dev.metallbj.speaker.layer2.plan;
  * How a Service came to this node.
  *
  * @param from the previous owner; empty if none is known
- * @param silentNanos how long the previous owner had been silent; 0 if it is alive
+ * @param silentNanos how long no node had replied; 0 after a handover, or if it is not known
  */
 public record Origin(String from, Cause cause, long silentNanos) {
     /** The Service had no previous owner, as far as this speaker knows. */
     public static final Origin NEW = new Origin("", Cause.NEW, 0);
 
-    /** This node resumes announcing the Service, for example after a link was down. */
-    public static final Origin RESUMED = new Origin("", Cause.RULES, 0);
+    /** Returns the origin of a later announcement. It keeps the previous owner, whose status may still exist. */
+    public Origin resumedAfter(long silence) {
+        return new Origin(from, Cause.RESUMED, silence);
+    }
 
     /** The reason for the move. */
     public enum Cause {
@@ -25,6 +27,8 @@ public record Origin(String from, Cause cause, long silentNanos) {
         /** This node has been made the home node. */
         ASKED,
         /** The election result has changed for another reason. */
-        RULES
+        RULES,
+        /** This node announces the Service again, for example after its Pod has restarted. That is not a move. */
+        RESUMED
     }
 }

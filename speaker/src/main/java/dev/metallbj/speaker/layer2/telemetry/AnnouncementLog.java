@@ -15,6 +15,7 @@ import dev.metallbj.text.SpeakerFact;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -106,9 +107,10 @@ public final class AnnouncementLog {
             case DRAIN -> Cause.DRAIN;
             case RETURN -> Cause.RETURN;
             case ASKED -> Cause.ASKED;
-            case RULES -> Cause.RULES;
+            case RULES, RESUMED -> Cause.RULES;
         };
-        Optional<String> from = Optional.of(origin.from()).filter(name -> !name.isEmpty());
+        Optional<String> from =
+                Optional.of(origin.from()).filter(name -> !name.isEmpty() && origin.cause() != Origin.Cause.RESUMED);
         return new Move(from, cause, Duration.ofNanos(origin.silentNanos()));
     }
 
@@ -245,7 +247,7 @@ public final class AnnouncementLog {
                             + PROTOCOL + "\": it needs one that is up, not excluded and "
                             + (ip.isV4() ? "listening for ARP" : "listening for NDP, which needs a link-local address");
             };
-            notices.announceFailed(service, ip, message);
+            notices.announceFailed(service, ip, message, Map.of());
         }
     }
 

@@ -2,6 +2,7 @@ package dev.metallbj.speaker.layer2.telemetry;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.runtime.log.LogEvent;
+import dev.metallbj.runtime.report.Move;
 import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.layer2.plan.Notice.AddressConflict;
@@ -15,7 +16,9 @@ import dev.metallbj.speaker.layer2.probe.Target;
 import dev.metallbj.speaker.layer2.standin.StandInChange;
 import dev.metallbj.speaker.netlink.Gateways;
 import dev.metallbj.text.EventReason;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 
@@ -35,7 +38,8 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
                         .log(
                                 "the cluster network is split: another speaker runs, but gossip does not reach it, and either ARP fails on the gossip interface too or one side cannot read the API. IPs move to a side that has their Pods; check the nodes' firewalls and their connections to that network");
             case Notice.FailoverTimeRaised raised -> write(raised);
-            case Unannounced(String service, IpAddress ip, String message) -> announceFailed(service, ip, message);
+            case Unannounced(String service, IpAddress ip, String message, String from, long silentNanos) ->
+                announceFailed(service, ip, message, Move.withdrawalAnnotations(from, Duration.ofNanos(silentNanos)));
             case SplitBrainAvoided avoided -> write(avoided);
             case Notice.StandIn(StandInChange change) -> write(change);
             case DuplicateAnswer duplicate -> write(duplicate);
@@ -250,13 +254,13 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
         events.warning(avoided.service(), EventReason.SPLIT_BRAIN_AVOIDED, message);
     }
 
-    void announceFailed(String service, IpAddress ip, String message) {
+    void announceFailed(String service, IpAddress ip, String message, Map<String, String> annotations) {
         log.atWarn()
                 .addKeyValue("event", LogEvent.ANNOUNCE_FAILED)
                 .addKeyValue("ip", ip.toString())
                 .addKeyValue("service", service)
                 .addKeyValue("node", node)
                 .log(message);
-        events.warning(service, EventReason.ANNOUNCE_FAILED, message);
+        events.warning(service, EventReason.ANNOUNCE_FAILED, message, annotations);
     }
 }

@@ -16,7 +16,12 @@ public interface ServiceEvents {
     void normal(String service, EventReason reason, String message, Map<String, String> annotations);
 
     /** Emits a Warning Event on a Service. The parameters are those of {@link #normal}. */
-    void warning(String service, EventReason reason, String message);
+    void warning(String service, EventReason reason, String message, Map<String, String> annotations);
+
+    /** Emits a Warning Event without annotations on a Service. */
+    default void warning(String service, EventReason reason, String message) {
+        warning(service, reason, message, Map.of());
+    }
 
     /** Emits a Warning Event on this speaker's Pod. The default does nothing. */
     default void speaker(EventReason reason, String message) {}

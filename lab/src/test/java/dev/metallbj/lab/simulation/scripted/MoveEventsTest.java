@@ -1,0 +1,135 @@
+package dev.metallbj.lab.simulation.scripted;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.election.ServiceView.TrafficPolicy;
+import dev.metallbj.runtime.report.Move;
+import dev.metallbj.runtime.report.Move.Cause;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Compares the speakers' Events with the replies that a client gets (behaviour 4.10). */
+class MoveEventsTest {
+    private static final long TOLERANCE_MILLIS = 500;
+
+    private final Script script = new Script("nodes=3 services=0");
+    private String service = "";
+
+    /** Creates the Service with Pods on these nodes, and has the first one announce it. */
+    private void start(TrafficPolicy policy, String... nodes) {
+        service = script.addService(script.poolAddress(0), policy);
+        runPodsOn(nodes);
+        script.runIdle(Script.BOOT_DELAY + 5_000);
+        script.api().setHome(service, nodes[0]);
+        script.settle(10_000);
+        assertEquals(List.of(nodes[0]), script.owners());
+    }
+
+    private void runPodsOn(String... nodes) {
+        script.api().setPods(service, List.of(nodes), List.of(nodes));
+    }
+
+    /** Returns the Event of the node that announces the Service now. */
+    private Move lastMove() {
+        int number = script.nodeNames().indexOf(script.owners().getFirst()) + 1;
+        return script.api().moveEvents(script.cluster().node(number)).getLast();
+    }
+
+    private void assertLastMove(Optional<String> from, Cause cause) {
+        Move move = lastMove();
+        assertEquals(List.of(from, cause), List.of(move.from(), move.cause()));
+        assertEquals(script.recorder().longestOutage(), move.silent().toMillis(), TOLERANCE_MILLIS);
+    }
+
+    private void removePodsFor(long millis, String... next) {
+        runPodsOn();
+        script.run(millis, 10);
+        runPodsOn(next);
+        script.run(5_000, 10);
+    }
+
+    @Test
+    void aRestoredServiceDoesNotRepeatItsFailover() {
+        start(TrafficPolicy.CLUSTER, "n1", "n2", "n3");
+        script.begin("CABLE n1 eth0");
+        script.run(5_000);
+        assertLastMove(Optional.of("n1"), Cause.FAILOVER);
+        // The second outage has no Warning, because its cause is the same.
+        for (long outage : new long[] {12_000, 20_000}) {
+            script.settle(10_000);
+            removePodsFor(outage, "n2", "n3");
+            assertLastMove(Optional.empty(), Cause.RULES);
+        }
+    }
+
+    @Test
+    void aReturnAfterADrainIsNotARequest() {
+        start(TrafficPolicy.CLUSTER, "n1", "n2", "n3");
+        script.during(5_000, "CABLE n1 eth0");
+        script.runIdle(200_000);
+        String home = script.owners().getFirst();
+        assertEquals(List.of(home), script.homes());
+        script.recorder().reset();
+        script.during(2_000, "CORDON " + home);
+        String successor = script.owners().getFirst();
+        assertLastMove(Optional.of(home), Cause.DRAIN);
+        script.run(5_000, 10);
+        assertEquals(List.of(home), script.owners());
+        assertLastMove(Optional.of(successor), Cause.RETURN);
+    }
+
+    @Test
+    void aDrainReportsItsOutage() {
+        start(TrafficPolicy.LOCAL, "n1");
+        script.begin("CORDON n1");
+        removePodsFor(8_000, "n2");
+        assertLastMove(Optional.of("n1"), Cause.DRAIN);
+    }
+
+    @Test
+    void aNodeThatFailsAfterItsDrainCausesNoFailover() {
+        start(TrafficPolicy.LOCAL, "n1");
+        script.begin("CORDON n1");
+        runPodsOn();
+        script.run(8_000, 10);
+        script.begin("CABLE n1 eth0");
+        removePodsFor(8_000, "n2");
+        assertLastMove(Optional.of("n1"), Cause.DRAIN);
+    }
+
+    @Test
+    void theFailureOfTheOnlyNodeWithAPodIsReportedAtOnce() {
+        start(TrafficPolicy.LOCAL, "n1");
+        script.begin("CABLE n1 eth0");
+        script.run(5_000, 10);
+        List<String> warnings = script.api().warningEvents();
+        assertTrue(warnings.stream().anyMatch(text -> text.contains("no live speaker: n1")), warnings::toString);
+        script.run(50_000, 10);
+        script.end("CABLE n1 eth0");
+        script.run(30_000, 10);
+        assertLastMove(Optional.empty(), Cause.RULES);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"KILL n1", "PAUSE n1", "REPLACE n1"})
+    void aSpeakerWithAStandInCausesNoWarning(String fault) {
+        start(TrafficPolicy.LOCAL, "n1");
+        script.during(20_000, fault);
+        script.run(20_000, 10);
+        assertEquals(List.of(), script.api().warningEvents());
+    }
+
+    @Test
+    void aSpeakerThatMayBeCutOffClaimsNoOutage() {
+        start(TrafficPolicy.CLUSTER, "n1", "n2", "n3");
+        script.during(35_000, "DEAD_PORT n3 eth0");
+        assertEquals(
+                new Move(Optional.of("n1"), Cause.FAILOVER, Duration.ZERO),
+                script.api().moveEvents(script.cluster().node(3)).getLast());
+    }
+}
