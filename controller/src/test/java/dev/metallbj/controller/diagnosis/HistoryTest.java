@@ -2,9 +2,12 @@ package dev.metallbj.controller.diagnosis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.metallbj.controller.diagnosis.render.Overview;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The history has only the causes, durations and IPs that the Events prove. */
 class HistoryTest {
@@ -76,6 +79,62 @@ class HistoryTest {
         cluster.moved("web", "b", "a", "rules", 0);
 
         assertHistory("198.18.0.1 b a - -", "198.18.0.1 - - failed -");
+    }
+
+    @Test
+    void theOutageOfADrainIsNotAHandover() {
+        cluster.moved("web", "", "b", "new", 0);
+        waitSeconds(60);
+        cluster.event("web", "announceFailed", "no ready endpoints");
+        waitSeconds(5);
+        cluster.moved("web", "b", "a", "drain", 0);
+        assertHistory("198.18.0.1 - a restored 5000ms", "198.18.0.1 b - withdrawn -", "198.18.0.1 - b new -");
+    }
+
+    @Test
+    void anOutageWithoutItsOwnEventHasEntries() {
+        waitSeconds(60);
+        cluster.moved("web", "b", "a", "drain", 2_000);
+        assertHistory("198.18.0.1 - a restored 2000ms", "198.18.0.1 b - withdrawn -");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"55000, 55s", "2000, -", "0, -"})
+    void anOutageIsNotShorterThanItsFirstFailure(long measured, String shown) {
+        cluster.moved("web", "", "a", "new", 0);
+        waitSeconds(63);
+        cluster.event("web", "announceFailed", "no node can announce LB IP \"198.18.0.1\": no live speaker: a");
+        waitSeconds(45);
+        cluster.event("web", "announceFailed", "no ready endpoints");
+        waitSeconds(7);
+        cluster.moved("web", "", "a", "rules", measured);
+        assertHistory(
+                "198.18.0.1 - a restored " + shown,
+                "198.18.0.1 a - withdrawn -",
+                "198.18.0.1 - - failed -",
+                "198.18.0.1 - a new -");
+    }
+
+    @Test
+    void aSpeakerThatWasCutOffDoesNotKnowTheOutage() {
+        cluster.moved("web", "a", "b", "failover", 312);
+        waitSeconds(35);
+        cluster.moved("web", "", "a", "rules", 35_312);
+        waitSeconds(1);
+        cluster.moved("web", "", "b", "rules", 0);
+        assertHistory("198.18.0.1 a b - -", "198.18.0.1 - a restored -", "198.18.0.1 a b failover 312ms");
+    }
+
+    @Test
+    void anOpenPageDropsAnEntryThatALateEventReplaces() {
+        waitSeconds(60);
+        cluster.moved("web", "", "a", "rules", 8_000);
+        Overview first = cluster.overview("");
+        waitSeconds(-5);
+        cluster.event("web", "announceFailed", "no ready endpoints");
+        assertEquals(
+                List.of(first.moves().getFirst().key()),
+                cluster.overview(first.revision()).gone().moves());
     }
 
     @Test

@@ -58,7 +58,7 @@ import java.util.stream.Stream;
 /**
  * A healthy cluster of the nodes a, b and c, as values that a test changes. Commands run through the real HTTP handler.
  */
-final class TestCluster implements StatusSource {
+public final class TestCluster implements StatusSource {
     static final Instant START = Instant.parse("2026-01-01T10:00:00Z");
 
     Instant now = START.plus(Duration.ofHours(2));
@@ -200,7 +200,7 @@ final class TestCluster implements StatusSource {
         }
     }
 
-    TestCluster() {
+    public TestCluster() {
         for (String name : List.of("a", "b", "c")) {
             node(name, true, false, Map.of());
             speaker(name, true, START, "");

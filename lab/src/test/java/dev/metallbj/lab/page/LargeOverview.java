@@ -127,7 +127,7 @@ final class LargeOverview implements StatusSource {
                 isWhole ? List.of(problem()) : List.of(),
                 List.of(),
                 List.of(),
-                new Overview.Removed(List.of(), List.of(), List.of(), List.of(), List.of(), List.of()),
+                new Overview.Removed(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of()),
                 new Summary.InstallationRow("metallb-system", "", "1.0.0"),
                 List.of());
     }

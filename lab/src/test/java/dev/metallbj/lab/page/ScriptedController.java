@@ -34,7 +34,8 @@ final class ScriptedController {
             {"time": "2026-01-01T10:00:00Z", "reopen": "kubectl port-forward deployment/metallb-controller 7480",
              "health": {"level": "ok", "headline": "6 of 6 IPs announced"}, "installation": {}, "checks": [],
              "nodes": [], "pools": [], "peers": [], "services": [], "findings": [], "notes": [], "moves": [],
-             "gone": {"services": [], "nodes": [], "pools": [], "peers": [], "findings": [], "notes": []}}""");
+             "gone": {"services": [], "nodes": [], "pools": [], "peers": [], "findings": [], "notes": [],
+                      "moves": []}}""");
     private final ObjectNode details = parse("""
             {"level": "ok", "title": "The Service is announced.", "facts": [], "rules": [], "others": [], "events": [],
              "moves": [], "problems": [], "notes": []}""");

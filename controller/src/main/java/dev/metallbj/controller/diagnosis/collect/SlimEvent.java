@@ -11,6 +11,7 @@ import dev.metallbj.runtime.kubernetes.BoundedRequests;
 import dev.metallbj.runtime.kubernetes.model.BriefObject;
 import dev.metallbj.runtime.kubernetes.model.Times;
 import dev.metallbj.runtime.report.Move;
+import dev.metallbj.text.EventReason;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -42,7 +43,13 @@ public final class SlimEvent extends BriefObject implements Namespaced {
     private static final String ASSIGNED = "nodeAssigned";
 
     private static final Duration LIST_TIMEOUT = Duration.ofSeconds(5);
+    /** An Event that is created later than this has waited for the API server. */
+    private static final Duration WRITE_TIME = Duration.ofSeconds(2);
+
     private static final Pattern NODE = Pattern.compile("announcing from node \"([^\"]+)\"");
+
+    /** The name of an Event ends with its first occurrence, in hexadecimal nanoseconds, as client-go writes it. */
+    private static final Pattern NAME_TIME = Pattern.compile("\\.([0-7]\\p{XDigit}{15})$");
 
     private Map<String, String> annotations = Map.of();
     private JsonNode involvedObject = MissingNode.getInstance();
@@ -51,13 +58,17 @@ public final class SlimEvent extends BriefObject implements Namespaced {
     private boolean isRepeated;
     private String reason = "";
     private String message = "";
-    private Instant time = Instant.EPOCH;
+    private Instant created = Instant.EPOCH;
+    private Instant firstOccurrence = Instant.EPOCH;
+    private Instant lastTimestamp = Instant.EPOCH;
 
     @Override
     public void setMetadata(ObjectMeta metadata) {
         super.setMetadata(metadata);
         annotations = Objects.requireNonNullElse(metadata.getAnnotations(), Map.of());
-        setLastTimestamp(metadata.getCreationTimestamp());
+        created = Times.parse(metadata.getCreationTimestamp());
+        Matcher time = NAME_TIME.matcher(Objects.requireNonNullElse(metadata.getName(), ""));
+        firstOccurrence = Instant.EPOCH.plusNanos(time.find() ? Long.parseLong(time.group(1), 16) : 0);
     }
 
     void setInvolvedObject(JsonNode involvedObject) {
@@ -85,8 +96,15 @@ public final class SlimEvent extends BriefObject implements Namespaced {
     }
 
     void setLastTimestamp(@Nullable String lastTimestamp) {
-        Instant other = Times.parse(lastTimestamp);
-        time = other.isAfter(time) ? other : time;
+        this.lastTimestamp = Times.parse(lastTimestamp);
+    }
+
+    /** The timestamps have only whole seconds. An Event is created late if the API server was unreachable. */
+    private Instant time() {
+        if (lastTimestamp.equals(Instant.EPOCH)) {
+            return created;
+        }
+        return firstOccurrence.getEpochSecond() == lastTimestamp.getEpochSecond() ? firstOccurrence : lastTimestamp;
     }
 
     /** Returns whether the Event reports a BGP advertisement, which is not a move. */
@@ -100,22 +118,40 @@ public final class SlimEvent extends BriefObject implements Namespaced {
         String name = (namespace.isEmpty() ? "" : namespace + "/")
                 + involvedObject.path("name").asText("");
         String uid = involvedObject.path("uid").asText("");
-        return new EventInfo(time, isWarning, kind, name, uid, isRepeated, reason, message, move());
+        return new EventInfo(time(), isWarning, kind, name, uid, isRepeated, reason, message, move());
     }
 
     private Optional<EventInfo.NodeChange> move() {
         Matcher node = NODE.matcher(message);
-        if (!reason.equals(ASSIGNED) || isBgpAdvertisement() || !node.find()) {
-            return Optional.empty();
+        if (reason.equals(ASSIGNED) && !isBgpAdvertisement() && node.find()) {
+            if (isFromIsolatedSpeaker()) {
+                return Optional.empty();
+            }
+            String to = node.group(1).intern();
+            return annotatedMove(to).or(() -> Optional.of(new EventInfo.NodeChange("", to, "", 0)));
         }
-        String to = node.group(1).intern();
-        return Optional.of(Move.of(annotations)
+        return reason.equals(EventReason.ANNOUNCE_FAILED.toString()) ? annotatedMove("") : Optional.empty();
+    }
+
+    /**
+     * A speaker that reaches no other host takes over without knowing of an outage. If it could not reach the API server
+     * either, it was cut off, and no client has followed it.
+     */
+    private boolean isFromIsolatedSpeaker() {
+        return created.isAfter(time().plus(WRITE_TIME))
+                && Move.of(annotations)
+                        .filter(move -> move.cause() == Move.Cause.FAILOVER
+                                && move.silent().isZero())
+                        .isPresent();
+    }
+
+    private Optional<EventInfo.NodeChange> annotatedMove(String to) {
+        return Move.of(annotations)
                 .map(move -> new EventInfo.NodeChange(
                         move.from().orElse("").intern(),
                         to,
                         move.cause().name().toLowerCase(Locale.ROOT),
-                        move.silent().toMillis()))
-                .orElseGet(() -> new EventInfo.NodeChange("", to, "", 0)));
+                        move.silent().toMillis()));
     }
 
     /** Lists the Events that either component emitted on objects with the Service's name, newest first. Blocks. */
@@ -128,7 +164,7 @@ public final class SlimEvent extends BriefObject implements Namespaced {
         return events.getItems().stream()
                 .filter(event -> event.isFromMetallb)
                 .map(SlimEvent::info)
-                .sorted(Comparator.comparing(EventInfo::time).reversed())
+                .sorted(Comparator.comparing(EventInfo::exactTime).reversed())
                 .toList();
     }
 }

@@ -38,12 +38,13 @@ public record Overview(
         InstallationRow installation,
         List<CheckRow> checks) {
 
-    /** The names or IDs of the rows that no longer exist. */
+    /** The names, IDs or keys of the rows that no longer exist. */
     public record Removed(
             List<String> services,
             List<String> nodes,
             List<String> pools,
             List<String> peers,
             List<String> findings,
-            List<String> notes) {}
+            List<String> notes,
+            List<String> moves) {}
 }

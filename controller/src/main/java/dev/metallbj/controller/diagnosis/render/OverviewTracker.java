@@ -81,7 +81,8 @@ public final class OverviewTracker {
                 pools.removed(since),
                 peers.removed(since),
                 problems.removed(since),
-                notes.removed(since));
+                notes.removed(since),
+                moves.removed(since));
         return new Overview(
                 prefix + last + "-" + revision,
                 !isKnown,
@@ -104,7 +105,7 @@ public final class OverviewTracker {
     private boolean isKnown(long position) {
         return position >= 0
                 && position <= revision
-                && Stream.of(services, nodes, pools, peers, problems, notes)
+                && Stream.of(services, nodes, pools, peers, problems, notes, moves)
                         .allMatch(rows -> rows.hasRemovalsSince(position));
     }
 }

@@ -12,6 +12,8 @@ import java.util.Map;
 /**
  * An entry of the history: a Service moved to a node, lost its announcement or got another IP.
  *
+ * @param time in whole seconds
+ * @param epochMillis the same time in milliseconds, which orders the entries of one second
  * @param addresses the Service's IPs at that time; empty if they are unknown
  * @param from empty if there was no previous node, or if it is unknown
  * @param to empty unless a node started to announce the Service
@@ -22,6 +24,7 @@ import java.util.Map;
  */
 public record MoveRow(
         Instant time,
+        long epochMillis,
         String service,
         List<String> addresses,
         String from,
@@ -40,12 +43,12 @@ public record MoveRow(
         }
         List<MoveRow> rows = new ArrayList<>();
         byService.values().forEach(own -> rows.addAll(new ServiceHistory(snapshot, own).rows()));
-        rows.sort(Comparator.comparing(MoveRow::time).thenComparing(MoveRow::service));
+        rows.sort(Comparator.comparingLong(MoveRow::epochMillis).thenComparing(MoveRow::service));
         return rows.reversed();
     }
 
     /** Returns a string that identifies the entry, even if a later Event changes its details. */
     public String key() {
-        return time + " " + service + " " + (to.isEmpty() ? cause : to);
+        return epochMillis + " " + service + " " + (to.isEmpty() ? cause : to);
     }
 }

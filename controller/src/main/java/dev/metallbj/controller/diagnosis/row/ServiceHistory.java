@@ -3,17 +3,18 @@ package dev.metallbj.controller.diagnosis.row;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.diagnosis.snapshot.EventInfo;
+import dev.metallbj.controller.diagnosis.snapshot.EventInfo.NodeChange;
 import dev.metallbj.controller.diagnosis.snapshot.IpChange;
 import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
 import dev.metallbj.election.Exclusion;
 import dev.metallbj.text.EventReason;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Turns the Events of one Service into history entries. It omits each cause and duration that they do not prove. */
 final class ServiceHistory {
@@ -22,21 +23,29 @@ final class ServiceHistory {
     /** An announcement within this time after a change of IP is that of the new IP. */
     private static final Duration IP_CHANGE_WINDOW = Duration.ofSeconds(10);
 
-    /** These moves take the IP from a node that announced it, so an earlier withdrawal had already ended. */
-    private static final Set<String> HANDOVERS = Set.of("failover", "drain", "asked");
+    /** Two speakers notice the same outage within this time. */
+    private static final Duration TOLERANCE = Duration.ofSeconds(2);
 
     private final List<EventInfo> events;
     private final boolean mayUseBgp;
     private final List<MoveRow> rows = new ArrayList<>();
     private List<String> addresses;
-    private Optional<Instant> outageStart = Optional.empty();
+    /** The node of the last announcement; empty before the first one. */
+    private String node = "";
+
+    private Instant announcedAt = Instant.MIN;
+    /** When the first failure since that announcement began, even if it does not prove an outage. */
+    private Optional<Instant> firstFailure = Optional.empty();
+    /** When the first proven outage since that announcement began. */
+    private Optional<Instant> withdrawal = Optional.empty();
 
     /** Creates the history from the Events of one object, oldest first. */
     ServiceHistory(ClusterSnapshot snapshot, List<EventInfo> own) {
-        // Events have whole seconds, and an IP is assigned before it is announced.
+        // An IP is assigned before it is announced, but the controller may emit its Event last.
         events = own.stream()
                 .sorted(Comparator.comparing(EventInfo::time)
-                        .thenComparing(event -> !event.reason().equals(IpChange.REASON)))
+                        .thenComparing(event -> !event.reason().equals(IpChange.REASON))
+                        .thenComparing(EventInfo::exactTime))
                 .toList();
         mayUseBgp = snapshot.bgp().isUsed();
         addresses = events.stream()
@@ -60,10 +69,10 @@ final class ServiceHistory {
     List<MoveRow> rows() {
         for (EventInfo event : events) {
             IpChange.of(event).ifPresent(change -> addIpChange(event, change));
-            event.move().ifPresent(move -> addMove(event, move));
-            if (event.reason().equals(EventReason.ANNOUNCE_FAILED.toString())
-                    && (rows.isEmpty() || !rows.getLast().text().equals(event.message()))) {
+            if (event.reason().equals(EventReason.ANNOUNCE_FAILED.toString())) {
                 addFailure(event);
+            } else {
+                event.move().ifPresent(move -> addMove(event, move));
             }
         }
         return rows;
@@ -71,57 +80,115 @@ final class ServiceHistory {
 
     private void addIpChange(EventInfo event, IpChange change) {
         addresses = change.assigned();
-        outageStart = Optional.empty();
+        endOutage();
         String text =
                 "IP changed from " + String.join(", ", change.lost()) + " to " + String.join(", ", change.gained());
-        add(event, "", "", IP_CHANGED, 0, text);
+        add(event.exactTime(), "", "", IP_CHANGED, 0, text);
     }
 
-    private void addMove(EventInfo event, EventInfo.NodeChange move) {
-        boolean isNewIp = !rows.isEmpty()
-                && rows.getLast().cause().equals(IP_CHANGED)
-                && event.time().isBefore(rows.getLast().time().plus(IP_CHANGE_WINDOW));
-        if (isNewIp) {
-            add(event, "", move.to(), "new", 0, "");
-        } else if (outageStart.isPresent()
-                && !HANDOVERS.contains(move.cause())
-                && (wasAnnounced() || !move.cause().equals("new"))) {
-            // An earlier occurrence of a repeated Event, or a BGP route, may have ended the outage sooner.
-            boolean isKnown = !event.isRepeated() && !mayUseBgp;
-            long millis =
-                    isKnown ? Duration.between(outageStart.get(), event.time()).toMillis() : 0;
-            add(event, "", move.to(), "restored", millis, "");
+    private void addMove(EventInfo event, NodeChange move) {
+        Instant time = event.exactTime();
+        Optional<Instant> start = measuredStart(event);
+        if (followsIpChange(time)) {
+            add(time, "", move.to(), "new", 0, "");
+        } else if (move.cause().equals("failover")) {
+            add(time, move.from(), move.to(), move.cause(), move.silentMillis(), "");
+        } else if (start.filter(announcedAt::isAfter).isPresent()) {
+            // The speaker was cut off and missed the last announcement, so it knows only that the outage has ended.
+            addRestoration(time, move.to(), withdrawal);
+        } else if (start.isPresent()) {
+            if (firstFailure.isEmpty()) {
+                // A short or repeated outage has no Event of its own.
+                add(start.get(), move.from().isEmpty() ? move.to() : move.from(), "", "withdrawn", 0, "");
+            }
+            addRestoration(time, move.to(), start);
+        } else if (withdrawal.isPresent() && (!node.isEmpty() || !move.cause().equals("new"))) {
+            // An earlier occurrence of a repeated Event may have ended the outage sooner.
+            addRestoration(time, move.to(), withdrawal.filter(_ -> !event.isRepeated()));
         } else {
-            add(event, move.from(), move.to(), move.cause(), move.silentMillis(), "");
+            // A speaker that resumes an announcement may not have noticed another one in between.
+            boolean resumes = move.from().isEmpty() && move.cause().equals("rules") && !node.equals(move.to());
+            add(time, resumes ? node : move.from(), move.to(), move.cause(), 0, "");
         }
-        outageStart = Optional.empty();
+        node = move.to();
+        announcedAt = time;
+        endOutage();
+    }
+
+    private boolean followsIpChange(Instant time) {
+        return !rows.isEmpty()
+                && rows.getLast().cause().equals(IP_CHANGED)
+                && time.isBefore(rows.getLast().time().plus(IP_CHANGE_WINDOW));
+    }
+
+    private void addRestoration(Instant time, String to, Optional<Instant> start) {
+        // A BGP route may have served the Service in the meantime.
+        long millis = start.filter(since -> !mayUseBgp && !followsFailure(since))
+                .map(since -> Duration.between(since, time).toMillis())
+                .orElse(0L);
+        add(time, "", to, "restored", millis, "");
     }
 
     private void addFailure(EventInfo event) {
         String message = event.message();
-        // During a gossip partition, or if only one IP family fails, the Service is still announced.
-        if (message.contains(Exclusion.NO_LIVE_SPEAKER.toString()) || message.contains("assigned node")) {
-            add(event, "", "", "failed", 0, message);
-        } else if (message.contains("protocol \"bgp\"")) {
-            // Layer 2 may still announce the Service.
-            add(event, "", "", "no-bgp-route", 0, message);
-        } else {
-            outageStart = outageStart.or(() -> Optional.of(event.time()));
-            add(
-                    event,
-                    rows.isEmpty() ? "" : rows.getLast().to(),
-                    "",
-                    wasAnnounced() ? "withdrawn" : "not-announced",
-                    0,
-                    message);
+        Optional<Instant> measured = measuredStart(event);
+        if (measured.filter(announcedAt::isAfter).isPresent()) {
+            return; // That outage has already ended.
         }
+        if (measured.filter(this::followsFailure).isPresent()) {
+            endOutage(); // The Event that ended the previous outage is missing.
+        } else if (!rows.isEmpty() && rows.getLast().text().equals(message)) {
+            return;
+        }
+        Instant start = measured.orElse(event.exactTime());
+        // A failure that only changes its cause began with an earlier entry.
+        boolean continues = measured.isPresent() ? firstFailure.isPresent() : withdrawal.isPresent();
+        Instant time = continues ? event.exactTime() : start;
+        if (message.contains("protocol \"bgp\"") || message.contains("assigned node")) {
+            // Layer 2, or the other IP family, may still announce the Service.
+            add(time, "", "", message.contains("assigned node") ? "failed" : "no-bgp-route", 0, message);
+            return;
+        }
+        firstFailure = firstFailure.or(() -> Optional.of(start));
+        if (message.contains(Exclusion.NO_LIVE_SPEAKER.toString())) {
+            // During a gossip partition, the Service is still announced.
+            add(time, "", "", "failed", 0, message);
+            return;
+        }
+        String from = event.move().map(NodeChange::from).orElse(node);
+        node = from;
+        withdrawal = withdrawal.or(() -> Optional.of(start));
+        boolean isNews = !from.isEmpty() && !continues;
+        add(time, isNews ? from : "", "", isNews ? "withdrawn" : "not-announced", 0, message);
     }
 
-    private boolean wasAnnounced() {
-        return rows.stream().anyMatch(row -> !row.to().isEmpty());
+    /** Returns since when no node had announced the Service, if the Event's speaker has measured that. */
+    private static Optional<Instant> measuredStart(EventInfo event) {
+        return event.move()
+                .filter(move -> move.silentMillis() > 0)
+                .map(move -> event.exactTime().minusMillis(move.silentMillis()));
     }
 
-    private void add(EventInfo event, String from, String to, String cause, long silentMillis, String text) {
-        rows.add(new MoveRow(event.time(), event.object(), addresses, from, to, cause, silentMillis, text));
+    /** Returns whether a speaker has reported a failure since before this time, so that the outage may be longer. */
+    private boolean followsFailure(Instant start) {
+        return firstFailure.filter(start.minus(TOLERANCE)::isAfter).isPresent();
+    }
+
+    private void endOutage() {
+        firstFailure = Optional.empty();
+        withdrawal = Optional.empty();
+    }
+
+    private void add(Instant time, String from, String to, String cause, long silentMillis, String text) {
+        rows.add(new MoveRow(
+                time.truncatedTo(ChronoUnit.SECONDS),
+                time.toEpochMilli(),
+                events.getFirst().object(),
+                addresses,
+                from,
+                to,
+                cause,
+                silentMillis,
+                text));
     }
 }

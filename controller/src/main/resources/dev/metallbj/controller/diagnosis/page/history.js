@@ -18,27 +18,34 @@ const SESSION_CHANGES = {
 
 export function renderHistory() {
   const changes = [...cluster.peers.values()].flatMap(peer => peer.changes);
-  renderSection(byId("history"), group([...cluster.moves, ...changes]), INITIAL_LINES, line => line.key, renderLine);
+  const lines = group([...cluster.moves.values(), ...changes]);
+  renderSection(byId("history"), lines, INITIAL_LINES, line => line.key, renderLine);
 }
 
 /** Returns the list items for some moves or session changes. */
 export const historyLines = entries => group(entries).map(line => renderLine(element("li"), line));
 
+const millis = entry => entry.epochMillis ?? Date.parse(entry.time);
+
 /** Returns lines of related entries, newest first. */
 function group(entries) {
   const lines = [];
   const lastOfKind = new Map();
-  for (const entry of entries.toSorted((a, b) => Date.parse(b.time) - Date.parse(a.time))) {
+  const lastOfService = new Map();
+  for (const entry of entries.toSorted((a, b) => millis(b) - millis(a))) {
     const kind = (entry.peer ? [entry.peer, entry.reason] : [entry.from, entry.to, entry.cause]).join();
-    const line = lastOfKind.get(kind);
+    let line = lastOfKind.get(kind);
     // A session that stays down repeats its Event, so those are grouped until something else happens.
     const isRepeat = entry.peer && line === lines.at(-1);
-    if (line && (isRepeat || Date.parse(line.entries.at(-1).time) - Date.parse(entry.time) < GROUP_GAP_MILLIS)) {
-      line.entries.push(entry);
-    } else {
-      lines.push({ key: `${entry.time} ${kind}`, entries: [entry] });
-      lastOfKind.set(kind, lines.at(-1));
+    // The entries of one Service stay on separate lines, in their order.
+    const keepsOrder = line?.index > (lastOfService.get(entry.service) ?? -1);
+    if (!keepsOrder || !(isRepeat || millis(line.entries.at(-1)) - millis(entry) < GROUP_GAP_MILLIS)) {
+      line = { key: `${millis(entry)} ${entry.service} ${kind}`, index: lines.length, entries: [] };
+      lines.push(line);
+      lastOfKind.set(kind, line);
     }
+    line.entries.push(entry);
+    if (entry.service) lastOfService.set(entry.service, line.index);
   }
   return lines;
 }
@@ -52,16 +59,17 @@ function renderLine(row, { entries }) {
 
 function describeMoves(moves) {
   const [{ from, to, cause, text }] = moves;
-  const services = [...new Set(moves.map(move => move.service))];
+  const services = moves.map(move => move.service);
   const subject = services.length > NAMED_SERVICES ? plural(services.length, "Service") : links("service", services);
   if (cause === "ip-changed") return [[subject, services.length === 1 ? `: ${text}` : " got other IPs"]];
   const failure = FAILURES[cause] ?? ` withdrawn${from && ` from ${from}`}`;
   const action = !to ? failure : from && from !== to ? ` moved from ${from} to ${to}` : ` announced by ${to}`;
   const downtime = Math.max(...moves.map(move => move.silentMillis));
+  const down = moves.every(move => move.silentMillis === downtime) ? "down for" : "down for up to";
   return [
     [subject, action],
     to && (CAUSES[cause] ?? cause),
-    downtime > 0 && `down for ${downtime < 1000 ? `${downtime} ms` : `${(downtime / 1000).toFixed(1)} s`}`,
+    downtime > 0 && `${down} ${downtime < 1000 ? `${downtime} ms` : `${(downtime / 1000).toFixed(1)} s`}`,
     !to && services.length === 1 && text,
   ];
 }

@@ -10,16 +10,14 @@ const FAILURE_GRACE_MILLIS = 3000;
 const MAX_AGE_MILLIS = POLL_INTERVAL_MILLIS + REQUEST_TIMEOUT_MILLIS;
 /** The controller sends many Services in batches. After a response with more than this, the next is ready at once. */
 const BATCH_THRESHOLD = 1000;
-const MAX_MOVES = 1000;
 /** How long a Service counts as recently moved. */
 export const RECENT_MOVE_MILLIS = 10000;
 
 export const cluster = {
-  // The rows of /overview, by name. The problems are called "findings" there, and are keyed by ID.
+  // The rows of /overview, by name. The problems are called "findings" there, and are keyed by ID. The
+  // moves are the entries of the history.
   services: new Map(), nodes: new Map(), pools: new Map(), peers: new Map(), findings: new Map(),
-  notes: new Map(),
-  /** The history, newest first. */
-  moves: [],
+  notes: new Map(), moves: new Map(),
   /** The previous node and the time, by Service, of moves that this page has just observed. */
   recentMoves: new Map(),
   health: null,
@@ -90,22 +88,20 @@ export async function poll(onChange, onResponse) {
   }
 }
 
+/** Returns the key by which the controller removes a row. */
+const keyOf = row => row.id ?? row.name ?? `${row.epochMillis} ${row.service} ${row.to || row.cause}`;
+
 /** Applies a response, which has either the whole state or the changes since the requested revision. */
 function apply(update) {
   for (const [name, { time }] of cluster.recentMoves) {
     if (performance.now() - time > RECENT_MOVE_MILLIS) cluster.recentMoves.delete(name);
   }
   update.services.forEach(prepareService);
-  for (const kind of ["services", "nodes", "pools", "peers", "findings", "notes"]) {
+  for (const kind of ["services", "nodes", "pools", "peers", "findings", "notes", "moves"]) {
     if (update.whole) cluster[kind].clear();
     update.gone[kind].forEach(key => cluster[kind].delete(key));
-    update[kind].forEach(row => cluster[kind].set(row.id ?? row.name, row));
+    update[kind].forEach(row => cluster[kind].set(keyOf(row), row));
   }
-  // An entry is sent again if a later Event changes its details.
-  const moves = new Map([...(update.whole ? [] : cluster.moves), ...update.moves]
-    .map(move => [`${move.time} ${move.service} ${move.to || move.cause}`, move]));
-  cluster.moves = [...moves.values()]
-    .sort((a, b) => Date.parse(b.time) - Date.parse(a.time)).slice(0, MAX_MOVES);
   const { health, installation, checks } = update;
   Object.assign(cluster, { health, installation, checks, clockOffset: Date.parse(update.time) - Date.now() });
   connection.command = update.reopen;
