@@ -71,10 +71,7 @@ public final class ExampleRunner {
 
     /** Runs the example's commands that have this prefix. */
     public void runCommands(Example example, String prefix) {
-        example.text()
-                .lines()
-                .filter(line -> line.startsWith(prefix))
-                .forEach(this::run);
+        example.text().lines().filter(line -> line.startsWith(prefix)).forEach(this::run);
     }
 
     /** Deletes all LoadBalancer Services and the configuration. */
