@@ -234,17 +234,17 @@ class AssignmentIT {
     }
 
     @Test
-    void withAClassOnlyServicesOfThatClassGetIps() {
+    void withAClassOnlyServicesOfThatClassGetIpsAndAvoidTheOthers() {
         cluster.stopController();
         needsRestart = true;
         cluster.runController("--lb-class=" + CLASS);
         cluster.create(shop, "without");
-        setStatus("without", "203.0.113.9");
+        setStatus("without", "192.0.2.8");
         String before = cluster.get(shop, "without").toString();
 
         cluster.create(shop, "ours", spec(s -> s.withLoadBalancerClass(CLASS)));
 
-        cluster.awaitIps(shop, "ours", "192.0.2.8");
+        cluster.awaitIps(shop, "ours", "192.0.2.9");
         assertEquals(before, cluster.get(shop, "without").toString());
     }
 
