@@ -3,6 +3,7 @@ package dev.metallbj.controller.allocator;
 import dev.metallbj.config.IpAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -123,7 +124,10 @@ final class AddressUse {
             return portConflict(request);
         }
         List<ServiceKey> others = services(competitors(request.service()));
-        return new AllocationError.AddressInUse(request.service(), address, others, theirs, request.sharing());
+        Optional<ServicePort> commonPort =
+                Optional.ofNullable(portConflict(request)).map(AllocationError.PortInUse::port);
+        return new AllocationError.AddressInUse(
+                request.service(), address, others, theirs, request.sharing(), commonPort);
     }
 
     /** Returns whether the Service could join if it had the sharing key and traffic policy of the current users. */
@@ -134,7 +138,7 @@ final class AddressUse {
                 && portConflict(request) == null;
     }
 
-    private @Nullable AllocationError portConflict(AllocationRequest request) {
+    private AllocationError.@Nullable PortInUse portConflict(AllocationRequest request) {
         List<AddressUser> others = conflicting(competitors(request.service()), request);
         List<ServicePort> taken = request.ports().stream()
                 .filter(port -> others.stream().anyMatch(user -> user.ports().contains(port)))

@@ -18,6 +18,14 @@ public sealed interface AllocationError extends Allocation {
      */
     String message();
 
+    /** Returns the message without its suggested fix. */
+    default String cause() {
+        String message = message();
+        return SuggestedFix.in(message)
+                .map(fix -> message.substring(0, message.lastIndexOf(fix.appendTo(""))))
+                .orElse(message);
+    }
+
     /**
      * No single pool may assign all the IPs.
      *
@@ -42,8 +50,8 @@ public sealed interface AllocationError extends Allocation {
     record PoolNotForThisService(String pool, PoolObstacle obstacle, ServiceKey service) implements AllocationError {
         @Override
         public String message() {
-            return "pool " + pool + " not compatible for ip assignment: "
-                    + FailureMessages.describeExclusion(obstacle, service.namespace());
+            return SuggestedFix.ALLOW_SERVICE.appendTo("pool " + pool + " not compatible for ip assignment: "
+                    + FailureMessages.describeExclusion(obstacle, service.namespace()));
         }
     }
 
@@ -69,21 +77,29 @@ public sealed interface AllocationError extends Allocation {
      * @param users those Services, sorted; never empty
      * @param theirs the sharing key of one that conflicts
      * @param own this Service's sharing key
+     * @param commonPort a port of this Service that one of them uses, which no sharing key can resolve
      */
     record AddressInUse(
-            ServiceKey service, IpAddress address, List<ServiceKey> users, SharingKey theirs, SharingKey own)
+            ServiceKey service,
+            IpAddress address,
+            List<ServiceKey> users,
+            SharingKey theirs,
+            SharingKey own,
+            Optional<ServicePort> commonPort)
             implements AllocationError {
         @Override
         public String message() {
             String conflict = "can't change sharing key for \"" + service + "\", address also in use by "
-                    + FailureMessages.formatServices(users) + ": "
-                    + FailureMessages.describeSharingConflict(address, theirs, own);
+                    + FailureMessages.formatServices(users) + ": " + FailureMessages.describeSharingConflict(this);
+            if (commonPort.isPresent()) {
+                return SuggestedFix.REQUEST_OTHER_IP.appendTo(conflict);
+            }
             return isBackendConflict() ? SuggestedFix.MATCH_BACKENDS.appendTo(conflict) : conflict;
         }
 
-        /** Returns whether the Services have the same sharing key, and differ in their selector or traffic policy. */
+        /** Returns whether only the Services' selectors or traffic policies keep them from sharing the IP. */
         boolean isBackendConflict() {
-            return theirs.hasSameKey(own);
+            return theirs.hasSameKey(own) && commonPort.isEmpty();
         }
     }
 
@@ -96,8 +112,8 @@ public sealed interface AllocationError extends Allocation {
     record PortInUse(IpAddress address, ServicePort port, ServiceKey user, int more) implements AllocationError {
         @Override
         public String message() {
-            return "port " + port + " is already in use on \"" + address + "\": by " + user
-                    + FailureMessages.describeMorePorts(more);
+            return SuggestedFix.CHANGE_PORTS.appendTo("port " + port + " is already in use on \"" + address + "\": by "
+                    + user + FailureMessages.describeMorePorts(more));
         }
     }
 
@@ -128,11 +144,17 @@ public sealed interface AllocationError extends Allocation {
      *
      * @param service the Service that needs an IP
      * @param pools the pools that were tried, in order, and then those that the Service may not use
+     * @param isRequested whether the Service is bound to the one pool, so that a new pool would not help
      */
-    record Exhausted(ServiceKey service, List<PoolReason> pools) implements AllocationError {
+    record Exhausted(ServiceKey service, List<PoolReason> pools, boolean isRequested) implements AllocationError {
+        /** Creates the error of a Service that can use any pool. */
+        public Exhausted(ServiceKey service, List<PoolReason> pools) {
+            this(service, pools, false);
+        }
+
         @Override
         public String message() {
-            return FailureMessages.exhausted(service, pools);
+            return FailureMessages.exhausted(this);
         }
 
         /** Returns whether the Service was allowed to use any pool. */
@@ -144,7 +166,7 @@ public sealed interface AllocationError extends Allocation {
     /**
      * The reason why one pool has no IP for a Service.
      *
-     * @param lacking the missing family, if the Service needs two
+     * @param lacking the missing family, unless it is obvious
      * @param conflict what prevents the Service from sharing an IP of the pool under its key
      */
     record PoolReason(
@@ -167,6 +189,8 @@ public sealed interface AllocationError extends Allocation {
         NOT_SELECTED,
         /** The pool has {@code autoAssign: false}, and the Service does not request it. */
         ONLY_ON_REQUEST,
+        /** The pool has {@code autoAssign: false}, and would have no IP for the Service on request either. */
+        ONLY_ON_REQUEST_AND_FULL,
         /** The Service has two cluster IPs but {@code ipFamilyPolicy: SingleStack}. */
         CONTRADICTION;
 

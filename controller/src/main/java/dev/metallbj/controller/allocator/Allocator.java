@@ -233,7 +233,7 @@ public final class Allocator {
         PoolObstacle obstacle = pool.obstacleToRequest(request);
         PoolReason why =
                 obstacle == null ? explainFailure(pool, request, families) : new PoolReason(poolName, obstacle);
-        return new AllocationError.Exhausted(request.service(), List.of(why));
+        return new AllocationError.Exhausted(request.service(), List.of(why), true);
     }
 
     /** Chooses a pool and assigns IPs from it. A Service that has IPs keeps them. */
@@ -265,7 +265,7 @@ public final class Allocator {
             PoolReason why = pool.of(missing).isEmpty()
                     ? new PoolReason(poolName, PoolObstacle.NO_SUCH_FAMILY, Optional.of(missing), Optional.empty())
                     : explainFull(pool, request, Optional.of(missing), missing);
-            return new AllocationError.Exhausted(request.service(), List.of(why));
+            return new AllocationError.Exhausted(request.service(), List.of(why), true);
         }
         return assign(request, List.of(existing, chosen));
     }
@@ -424,8 +424,9 @@ public final class Allocator {
         for (AllocatorPool pool : pools.plain()) {
             reasons.add(explainAutomaticFailure(pool, request, families));
         }
-        // A message has room for only a few pools, and those that were tried matter most.
-        reasons.sort(Comparator.comparing(reason -> !reason.obstacle().tried()));
+        // A message has room for only a few pools, and the suggested fix refers to those that are full or were tried.
+        reasons.sort(Comparator.comparing((PoolReason reason) -> reason.obstacle() != PoolObstacle.FULL)
+                .thenComparing(reason -> !reason.obstacle().tried()));
         return List.copyOf(reasons);
     }
 
@@ -435,9 +436,12 @@ public final class Allocator {
         if (obstacle != null) {
             return new PoolReason(pool.name(), obstacle);
         }
-        return pool.pool().autoAssign()
-                ? explainFailure(pool, request, families)
-                : new PoolReason(pool.name(), PoolObstacle.ONLY_ON_REQUEST);
+        if (pool.pool().autoAssign()) {
+            return explainFailure(pool, request, families);
+        }
+        boolean isFull = chooseFirst(pool, request, families.attempts()).isEmpty();
+        return new PoolReason(
+                pool.name(), isFull ? PoolObstacle.ONLY_ON_REQUEST_AND_FULL : PoolObstacle.ONLY_ON_REQUEST);
     }
 
     private static PoolReason explainFailure(AllocatorPool pool, AllocationRequest request, Families families) {
@@ -457,7 +461,9 @@ public final class Allocator {
         boolean v4 = families.needsV4() && pool.of(IpFamily.IPV4).choose(request) == null;
         boolean v6 = families.needsV6() && pool.of(IpFamily.IPV6).choose(request) == null;
         IpFamily lacking = v4 ? IpFamily.IPV4 : IpFamily.IPV6;
-        boolean oneOfTwo = families == Families.DUAL && v4 != v6;
+        boolean hasBoth =
+                !pool.of(IpFamily.IPV4).isEmpty() && !pool.of(IpFamily.IPV6).isEmpty();
+        boolean oneOfTwo = hasBoth && v4 != v6;
         return explainFull(pool, request, oneOfTwo ? Optional.of(lacking) : Optional.empty(), lacking);
     }
 

@@ -9,18 +9,27 @@ import dev.metallbj.text.Truncation;
 import dev.metallbj.text.Whitespace;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Formats allocation failures. Each message starts with MetalLB's wording, which users search for, and continues with
  * the cause and a suggested fix.
  */
-final class FailureMessages {
+public final class FailureMessages {
     // An Event has room for 1,024 characters. A name can take 253, and more text surrounds the list.
     private static final int MAX_LIST_LENGTH = 600;
 
     private static final int MAX_LISTED_POOLS = 5;
 
+    private static final Pattern FULL_POOL = Pattern.compile("no IP left in the pool \"([^\"]+)\"(?! for this)");
+
     private FailureMessages() {}
+
+    /** Returns the first pool that a message reports as full. A pool that lacks the Service's family is not full. */
+    public static Optional<String> findFullPool(String message) {
+        return FULL_POOL.matcher(message).results().map(match -> match.group(1)).findFirst();
+    }
 
     static String formatServices(List<ServiceKey> services) {
         List<String> first = new ArrayList<>();
@@ -72,7 +81,14 @@ final class FailureMessages {
     }
 
     /** Describes what prevents two Services from sharing an IP. */
-    static String describeSharingConflict(IpAddress address, SharingKey theirs, SharingKey own) {
+    static String describeSharingConflict(AllocationError.AddressInUse conflict) {
+        return describeKeys(conflict.address(), conflict.theirs(), conflict.own())
+                + conflict.commonPort()
+                        .map(port -> "; port " + port + " is also in use")
+                        .orElse("");
+    }
+
+    private static String describeKeys(IpAddress address, SharingKey theirs, SharingKey own) {
         if (theirs.key().isEmpty()) {
             return address
                     + " is not shared: the service that uses it has no metallb.io/allow-shared-ip annotation"
@@ -133,20 +149,21 @@ final class FailureMessages {
                 + Truncation.list(first, pools.size(), ", ");
     }
 
-    static String exhausted(ServiceKey service, List<PoolReason> pools) {
+    static String exhausted(AllocationError.Exhausted error) {
+        List<PoolReason> pools = error.pools();
         if (pools.isEmpty()) {
             return "no available IPs: there is no IPAddressPool";
         }
         StringBuilder text = new StringBuilder("no available IPs");
         for (int i = 0; i < pools.size(); i++) {
-            String reason = describeReason(service, pools.get(i));
+            String reason = describeReason(error.service(), pools.get(i));
             if (i > 0 && text.length() + reason.length() > MAX_LIST_LENGTH) {
                 text.append("; and ").append(pools.size() - i).append(" more pools");
                 break;
             }
             text.append(i == 0 ? ": " : "; ").append(reason);
         }
-        return help(pools).appendTo(text.toString());
+        return help(pools, error.isRequested()).appendTo(text.toString());
     }
 
     private static String describeReason(ServiceKey service, PoolReason reason) {
@@ -162,9 +179,8 @@ final class FailureMessages {
                                 .orElse("");
             case NO_SUCH_FAMILY ->
                 "no IP left in the pool " + pool
-                        + reason.lacking()
-                                .map(family -> ", which has no " + family + " addresses")
-                                .orElse(" of the family that the service needs");
+                        + " for this service, because the pool has no "
+                        + reason.lacking().map(family -> family + " addresses").orElse("addresses of its family");
             case NOT_FOR_NAMESPACE ->
                 "the pool " + pool + " does not allow the namespace \"" + service.namespace() + "\"";
             case NOT_SELECTED -> "the serviceSelectors of the pool " + pool + " do not match the service";
@@ -172,16 +188,17 @@ final class FailureMessages {
                 "the pool " + pool
                         + " was not tried, because the service has ipFamilyPolicy SingleStack and two cluster IPs";
             case ONLY_ON_REQUEST -> "the pool " + pool + " has autoAssign false";
+            case ONLY_ON_REQUEST_AND_FULL -> "the pool " + pool + " has autoAssign false, and no IP for this service";
         };
     }
 
     private static String describeConflict(AllocationError conflict) {
         return conflict instanceof AllocationError.AddressInUse other
-                ? describeSharingConflict(other.address(), other.theirs(), other.own())
-                : conflict.message();
+                ? describeSharingConflict(other)
+                : conflict.cause();
     }
 
-    private static SuggestedFix help(List<PoolReason> pools) {
+    private static SuggestedFix help(List<PoolReason> pools, boolean isRequested) {
         if (pools.stream()
                 .flatMap(reason -> reason.conflict().stream())
                 .anyMatch(
@@ -197,7 +214,10 @@ final class FailureMessages {
         if (any(pools, PoolObstacle.ONLY_ON_REQUEST)) {
             return SuggestedFix.REQUEST_POOL;
         }
-        return any(pools, PoolObstacle.CONTRADICTION) ? SuggestedFix.SET_FAMILY_POLICY : SuggestedFix.ADD_POOL;
+        if (any(pools, PoolObstacle.CONTRADICTION)) {
+            return SuggestedFix.SET_FAMILY_POLICY;
+        }
+        return isRequested ? SuggestedFix.REQUEST_OTHER_POOL : SuggestedFix.ADD_POOL;
     }
 
     private static boolean any(List<PoolReason> pools, PoolObstacle obstacle) {

@@ -8,12 +8,17 @@ import java.util.stream.Stream;
  * diagnosis reads it back.
  */
 public enum SuggestedFix {
-    ADD_ADDRESSES("Add addresses to a pool, or release an assigned IP."),
-    ADD_FAMILY("Add addresses of that family to a pool."),
+    ADD_ADDRESSES("Add addresses of each missing IP family to the full pool, or release an assigned one."),
+    ADD_FAMILY("Add addresses of that family to the pool that lacks them."),
     REQUEST_POOL("To use a pool with autoAssign false, name it in the annotation metallb.io/address-pool."),
     SET_FAMILY_POLICY("Set ipFamilyPolicy to PreferDualStack or RequireDualStack."),
     MATCH_BACKENDS("Give all Services of the IP the same externalTrafficPolicy and, with Local, the same selector, or"
             + " annotate each with metallb.io/allow-mixed-backends=true."),
+    CHANGE_PORTS("Request another IP, or change the ports that are in use."),
+    REQUEST_OTHER_IP("Request another IP, because Services that use the same port cannot share one."),
+    ALLOW_SERVICE("Allow this service in the pool's serviceAllocation, or use another pool."),
+    REQUEST_OTHER_POOL(
+            "Request another pool, or allow this service in the pool's serviceAllocation and add addresses for it."),
     ADD_POOL("Add a pool that this service may use."),
     CREATE_POOL("Create one in the controller's namespace.");
 

@@ -20,7 +20,8 @@ class AllocationErrorTest {
     private static final IpAddress ADDRESS = IpAddress.parse("192.0.2.1");
 
     private static String inUse(SharingKey theirs, SharingKey own) {
-        String message = new AllocationError.AddressInUse(ME, ADDRESS, List.of(OTHER), theirs, own).message();
+        String message =
+                new AllocationError.AddressInUse(ME, ADDRESS, List.of(OTHER), theirs, own, Optional.empty()).message();
         String prefix = "can't change sharing key for \"d/me\", address also in use by d/other: ";
         assertTrue(message.startsWith(prefix), message);
         return message.substring(prefix.length());
@@ -38,11 +39,11 @@ class AllocationErrorTest {
                         new PoolReason("e", PoolObstacle.ONLY_ON_REQUEST)));
         assertEquals(
                 "no available IPs: no IP left in the pool \"a\"; "
-                        + "no IP left in the pool \"b\", which has no IPv6 addresses; "
+                        + "no IP left in the pool \"b\" for this service, because the pool has no IPv6 addresses; "
                         + "the pool \"c\" does not allow the namespace \"d\"; "
                         + "the serviceSelectors of the pool \"d\" do not match the service; "
                         + "the pool \"e\" has autoAssign false. "
-                        + "Add addresses to a pool, or release an assigned IP.",
+                        + "Add addresses of each missing IP family to the full pool, or release an assigned one.",
                 refusal.message());
     }
 
@@ -80,7 +81,8 @@ class AllocationErrorTest {
                         + SuggestedFix.MATCH_BACKENDS.sentence(),
                 inUse(cluster, new SharingKey("k", "app=a")));
         assertEquals(
-                "port TCP/80 is already in use on \"192.0.2.1\": by d/other; 4 more ports of this service are also in use",
+                "port TCP/80 is already in use on \"192.0.2.1\": by d/other; 4 more ports of this service are also in use. "
+                        + SuggestedFix.CHANGE_PORTS.sentence(),
                 new AllocationError.PortInUse(ADDRESS, new ServicePort("TCP", 80), OTHER, 4).message());
     }
 
@@ -137,7 +139,12 @@ class AllocationErrorTest {
         // The emoji is a surrogate pair, which truncation must not split.
         SharingKey key = new SharingKey("k" + "😀".repeat(100_000), "a=b");
         String message = new AllocationError.AddressInUse(
-                        ME, ADDRESS, users, key, new SharingKey(key.key(), "c=" + "d".repeat(100_000)))
+                        ME,
+                        ADDRESS,
+                        users,
+                        key,
+                        new SharingKey(key.key(), "c=" + "d".repeat(100_000)),
+                        Optional.empty())
                 .message();
         assertTrue(message.length() < 1000, message);
         assertTrue(message.startsWith("can't change sharing key for \"d/me\", address also in use by d/s0,d/s1,"));

@@ -130,7 +130,7 @@ class AllocatorTest {
 
         assertRejected(
                 AllocationError.Exhausted.class,
-                "no available IPs: " + cause + ". Add a pool that this service may use.",
+                "no available IPs: " + cause + ". " + SuggestedFix.REQUEST_OTHER_POOL.sentence(),
                 allocator.allocateFromPool(WEB, families, "public"));
     }
 

@@ -28,7 +28,8 @@ class AssignmentLoopTest {
     private static final int MANY = 2000;
     private static final int SOME = 200;
     private static final String GREEN = "no available IPs: no IP left in the pool \"green\"";
-    private static final String HELP = ". Add addresses to a pool, or release an assigned IP.";
+    private static final String HELP =
+            ". Add addresses of each missing IP family to the full pool, or release an assigned one.";
 
     private final SimulatedCluster cluster = new SimulatedCluster(true);
     private final FakeServiceStore services = cluster.services;

@@ -51,7 +51,7 @@ class OversizedInputTest {
         AssignedCondition condition = plan.write().orElseThrow().condition().orElseThrow();
         assertEquals("Exhausted", condition.reason());
         assertTrue(condition.message().length() <= 1_000, condition.message());
-        assertTrue(condition.message().contains("and 998 more pools. Add addresses to a pool"), condition.message());
+        assertTrue(condition.message().contains("and 998 more pools. Add addresses of each"), condition.message());
         assertEquals(1, plan.events().size());
         assertTrue(plan.events().getFirst().message().length() <= 1_024);
     }

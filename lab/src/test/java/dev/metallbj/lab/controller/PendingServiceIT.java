@@ -70,9 +70,9 @@ class PendingServiceIT {
         Map<String, List<String>> expected = new HashMap<>();
         expect(expected, "full", service -> service, "Exhausted", """
                 no available IPs: no IP left in the pool "green"; \
-                no IP left in the pool "six", which has no IPv4 addresses; \
+                no IP left in the pool "six" for this service, because the pool has no IPv4 addresses; \
                 the pool "team" does not allow the namespace "%s"; the pool "closed" has autoAssign false. \
-                Add addresses to a pool, or release an assigned IP.""".formatted(shop));
+                Add addresses of each missing IP family to the full pool, or release an assigned one.""".formatted(shop));
         expect(
                 expected,
                 "wrong-pool",
@@ -272,8 +272,8 @@ class PendingServiceIT {
         awaitCondition("web", "True", "SecondFamilyMissing");
         assertEquals(
                 "Assigned IP [\"192.0.2.8\"] from the pool \"green\", but no IPv6 address: no available IPs: "
-                        + "no IP left in the pool \"green\", which has no IPv6 addresses. "
-                        + "Add addresses of that family to a pool."
+                        + "no IP left in the pool \"green\" for this service, because the pool has no IPv6 addresses. "
+                        + "Add addresses of that family to the pool that lacks them."
                         + " Both IPs must come from one pool; to move the Service to another pool, name it in the"
                         + " annotation metallb.io/address-pool.",
                 condition("web", ASSIGNED).orElseThrow().getMessage());

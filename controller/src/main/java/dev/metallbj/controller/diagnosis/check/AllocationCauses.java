@@ -1,6 +1,6 @@
 package dev.metallbj.controller.diagnosis.check;
 
-import dev.metallbj.config.Pool;
+import dev.metallbj.controller.allocator.FailureMessages;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.allocator.SuggestedFix;
 import dev.metallbj.controller.diagnosis.problem.Cause;
@@ -19,6 +19,8 @@ import java.util.regex.Pattern;
 /** Explains why a Service lacks an IP. */
 final class AllocationCauses {
     private static final Pattern SERVICE_NAME = Pattern.compile("([a-z0-9-]+)/([a-z0-9-]+)");
+    private static final String MOVE_HOLDER = " Alternatively, request another IP for the Service that has this one,"
+            + " which breaks that Service's connections";
 
     private AllocationCauses() {}
 
@@ -26,7 +28,7 @@ final class AllocationCauses {
     static Optional<Cause> find(CheckContext context, ServiceInfo service, long processed) {
         if (isProcessed(service)) {
             return service.allocationFailure()
-                    .map(shortfall -> explain(context.snapshot, service, shortfall))
+                    .map(shortfall -> explain(service, shortfall))
                     .map(cause -> withDeletedHolder(context.snapshot, service, cause));
         }
         // While the number changes, the controller is working through a backlog.
@@ -43,7 +45,7 @@ final class AllocationCauses {
         return service.allocationFailure().isPresent() || !service.addresses().isEmpty();
     }
 
-    private static Cause explain(ClusterSnapshot snapshot, ServiceInfo service, AllocationFailure shortfall) {
+    private static Cause explain(ServiceInfo service, AllocationFailure shortfall) {
         ProblemCode code = switch (shortfall.reason()) {
             case "Exhausted" -> ProblemCode.POOL_EXHAUSTED;
             case "SecondFamilyMissing" -> ProblemCode.SECOND_FAMILY_MISSING;
@@ -55,51 +57,43 @@ final class AllocationCauses {
             case "NoPools" -> ProblemCode.NO_POOLS;
             default -> ProblemCode.INVALID_REQUEST;
         };
-        Optional<String> fullPool = snapshot.config().pools().stream()
-                .filter(pool -> code == ProblemCode.POOL_EXHAUSTED && snapshot.isExhausted(pool))
-                .filter(pool -> mayUse(service, shortfall, pool))
-                .map(Pool::name)
-                .findFirst();
+        String message = shortfall.message();
+        Optional<String> fullPool =
+                FailureMessages.findFullPool(message).filter(_ -> code == ProblemCode.POOL_EXHAUSTED);
         String pool = fullPool.orElse(shortfall.requestedPool());
         ObjectName about = fullPool.isPresent() ? ObjectName.pool(pool) : ObjectName.service(service.key());
-        String message = shortfall.message();
         Optional<SuggestedFix> fix = SuggestedFix.in(message);
-        // Several causes share this code, such as autoAssign and serviceAllocation. Their fixes tell them apart.
-        String variant = code == ProblemCode.REQUEST_NOT_ALLOWED && fix.isPresent()
-                ? fix.get().name()
-                : "";
-        return Cause.error(
-                        code, about, fix.map(known -> known.removeFrom(message)).orElse(message))
-                .fix(fix.map(SuggestedFix::sentence).orElse(remedy(code)))
+        String text = fix.map(known -> known.removeFrom(message)).orElse(message);
+        // The fix for the valid pools would leave the invalid one as it is.
+        fix = fix.filter(_ -> code != ProblemCode.CONFIGURATION);
+        // A problem shows only one fix, so Services that need different fixes must not be merged.
+        String variant = fix.filter(known -> known != SuggestedFix.ADD_ADDRESSES && code != ProblemCode.NO_POOLS)
+                .map(known -> known.name().toLowerCase(Locale.ROOT))
+                .orElse("");
+        String remedy = fix.map(SuggestedFix::sentence).orElse(remedy(code, pool));
+        return Cause.error(code, about, text)
+                .fix(code == ProblemCode.ADDRESS_IN_USE ? remedy + MOVE_HOLDER : remedy)
                 .withValue(pool)
-                .groupedBy(pool.isEmpty() ? variant.toLowerCase(Locale.ROOT) : pool);
+                .groupedBy(pool.isEmpty() || variant.isEmpty() ? pool + variant : pool + "/" + variant);
     }
 
-    private static boolean mayUse(ServiceInfo service, AllocationFailure shortfall, Pool pool) {
-        if (!shortfall.requestedPool().isEmpty()) {
-            return pool.name().equals(shortfall.requestedPool());
-        }
-        String namespace = service.key().namespace();
-        return pool.autoAssign()
-                && pool.serviceAllocation().stream()
-                        .allMatch(rule -> rule.matches(namespace, shortfall.namespaceLabels(), service.labels()));
-    }
-
-    private static String remedy(ProblemCode code) {
+    private static String remedy(ProblemCode code, String pool) {
         return switch (code) {
             case ADDRESS_IN_USE ->
                 "request another IP, or share this one by giving both Services the same metallb.io/allow-shared-ip"
-                        + " annotation. Alternatively, request another IP for the Service that has this one, which"
-                        + " breaks that Service's connections";
+                        + " annotation, the same externalTrafficPolicy and, with Local, the same selector.";
             case REQUESTED_POOL_MISSING ->
-                "create the pool, or set the annotation metallb.io/address-pool to an existing pool. A Service whose IP is not in that pool gets another one";
-            case REQUEST_NOT_ALLOWED -> "request an IP from a pool that this Service may use";
+                "create the pool in the controller's namespace, or set the annotation metallb.io/address-pool to a pool"
+                        + " that this Service may use. A Service whose IP is not in that pool gets another one";
+            case REQUEST_NOT_ALLOWED ->
+                "request an IP from "
+                        + (pool.isEmpty() ? "a pool that this Service may use" : "the pool in metallb.io/address-pool");
             case WRITE_REJECTED ->
                 "check that the admission webhooks respond, and that admission policies and RBAC let the controller patch services/status";
             case CONFIGURATION -> "correct or delete the invalid IPAddressPool";
             case NO_POOLS -> "create an IPAddressPool";
             case INVALID_REQUEST -> "correct the Service";
-            default -> "add addresses to a pool, or release an assigned IP";
+            default -> SuggestedFix.ADD_ADDRESSES.sentence();
         };
     }
 

@@ -160,7 +160,7 @@ final class PlanningPass {
             builder.addEvent(normal(
                     EventReason.CLEAR_ASSIGNMENT,
                     "current IP for \"" + key + "\" not allowed by config, will attempt for new IP assignment: "
-                            + failure.message()));
+                            + failure.cause()));
         }
         Optional<Assignment> kept = keptAll.filter(Assignment.class::isInstance).map(Assignment.class::cast);
         Optional<Plan> keptForNow = kept.flatMap(assignment -> keepDespiteUnknownPool(assignment, requested));

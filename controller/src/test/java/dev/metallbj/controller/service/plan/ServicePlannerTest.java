@@ -154,7 +154,8 @@ class ServicePlannerTest {
         assertEquals(nothing(), given(plan));
         assertEquals(
                 "Failed to allocate IP for \"d/web\": can't change sharing key for \"d/web\", address also in use by d/holder: "
-                        + "192.0.2.0 is not shared: the service that uses it has no metallb.io/allow-shared-ip annotation, and neither does this service",
+                        + "192.0.2.0 is not shared: the service that uses it has no metallb.io/allow-shared-ip annotation, and neither does this service"
+                        + "; port TCP/80 is also in use. Request another IP, because Services that use the same port cannot share one.",
                 plan.events().getLast().message());
         assertEquals(
                 Optional.of("addressInUse"),
@@ -167,7 +168,7 @@ class ServicePlannerTest {
         planner.plan(svc("holder").view());
         assertEquals(
                 "Failed to allocate IP for \"d/web\": no available IPs: no IP left in the pool \"small\"; "
-                        + "the pool \"closed\" has autoAssign false. Add addresses to a pool, or release an assigned IP.",
+                        + "the pool \"closed\" has autoAssign false. Add addresses of each missing IP family to the full pool, or release an assigned one.",
                 planner.plan(svc("web").view()).events().getFirst().message());
     }
 
