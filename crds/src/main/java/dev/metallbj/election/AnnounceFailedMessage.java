@@ -75,7 +75,7 @@ public final class AnnounceFailedMessage {
                                 matchingAdvertisements(),
                                 "selects services with",
                                 AnnounceFailedMessage::serviceSelectors)
-                        + "remove spec.serviceSelectors, or give the service its own IP";
+                        + "remove spec.serviceSelectors, or remove the annotation, which can change the service's IP";
             case NO_ENDPOINTS ->
                 ip + " is not announced: the service has no ready endpoints; check its selector and the readiness of"
                         + " its Pods";
@@ -93,7 +93,10 @@ public final class AnnounceFailedMessage {
         }
         return "no L2Advertisement covers " + ip + " for this service: "
                 + describe(poolAdvertisements(), "selects only services with", AnnounceFailedMessage::serviceSelectors)
-                + "label the service, or change spec.serviceSelectors";
+                + (service.sharesIp()
+                        ? "remove spec.serviceSelectors, which cannot select a service with the annotation"
+                                + " metallb.io/allow-shared-ip"
+                        : "label the service, or change spec.serviceSelectors");
     }
 
     private String exclusions(List<Excluded> excluded) {
@@ -119,7 +122,7 @@ public final class AnnounceFailedMessage {
             case NO_LOCAL_ENDPOINT -> "run a ready Pod of the service on one of these nodes";
             case NO_INTERFACE ->
                 describe(matchingAdvertisements(), "allows only interface", Layer2Advertisement::interfaces)
-                        + "change spec.interfaces, or bring the interface up";
+                        + "create the interface or bring it up, or change spec.interfaces";
             default -> rule.remedy();
         };
     }

@@ -84,8 +84,8 @@ class AnnounceFailedMessageTest {
     void wrongInterfaceNamesTheAdvertisementTheInterfaceAndTheFix() throws InvalidTextException {
         assertEquals(
                 "no node can announce LB IP \"198.51.100.7\": none of the allowed interfaces is up: n1, n2"
-                        + " (L2Advertisement \"big\" allows only interface ens192 or ens224: change spec.interfaces, or"
-                        + " bring the interface up)",
+                        + " (L2Advertisement \"big\" allows only interface ens192 or ens224: create the interface or"
+                        + " bring it up, or change spec.interfaces)",
                 text(
                         excluding(Exclusion.NO_INTERFACE),
                         advertisement("big", List.of(), List.of("ens192", "ens224"), List.of()),
@@ -108,6 +108,17 @@ class AnnounceFailedMessageTest {
                 text(
                         new Unannounced(Reason.NO_MATCHING_ADVERTISEMENT, List.of()),
                         advertisement("db", List.of(), List.of(), selector("app", "db"))));
+    }
+
+    @Test
+    void aServiceThatSharesItsIpIsNotAdvisedToMatchASelector() throws InvalidTextException {
+        var sharing =
+                new ServiceView("default", "web", Map.of(), TrafficPolicy.CLUSTER, true, WEB.ips(), WEB.endpoints());
+        var placement =
+                new Placement("main", List.of(advertisement("db", List.of(), List.of(), selector("app", "db"))));
+        String text = AnnounceFailedMessage.of(
+                sharing, Optional.of(placement), new Unannounced(Reason.NO_MATCHING_ADVERTISEMENT, List.of()));
+        assertTrue(text.contains("\"app=db\": remove spec.serviceSelectors, which cannot select"), text);
     }
 
     @Test

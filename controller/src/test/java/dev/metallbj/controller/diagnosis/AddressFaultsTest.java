@@ -102,7 +102,7 @@ class AddressFaultsTest {
         web.local("a");
         web.announcements = List.of();
 
-        cluster.run(WHY).assertHas(1, "add an interface to spec.interfaces");
+        cluster.run(WHY).assertHas(1, "create interface eth1 on a", "add it to spec.interfaces");
         assertFalse(cluster.run(WHY).text().contains("patch"));
     }
 }

@@ -17,11 +17,13 @@ import dev.metallbj.controller.diagnosis.snapshot.DataGap;
 import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
 import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Checks pools and advertisements. A fault that affects no Service yet is a warning. */
@@ -73,7 +75,7 @@ final class ConfigurationChecks {
         ClusterSnapshot snapshot = context.snapshot;
         if (snapshot.config().advertisementsOf(pool.name()).isEmpty()) {
             boolean usesBgp = !snapshot.bgp().advertisementsOf(pool.name()).isEmpty();
-            return usesBgp ? Optional.empty() : noAdvertisement(snapshot, pool.name());
+            return usesBgp ? Optional.empty() : noAdvertisement(snapshot, pool.name(), false);
         }
         return pool.ranges().stream()
                 .flatMap(range -> Stream.of(range.last(), range.first()))
@@ -86,24 +88,54 @@ final class ConfigurationChecks {
     }
 
     /** Explains a missing L2Advertisement. Returns empty if there may be a BGPAdvertisement that is not known. */
-    static Optional<Cause> noAdvertisement(ClusterSnapshot snapshot, String pool) {
+    static Optional<Cause> noAdvertisement(ClusterSnapshot snapshot, String pool, boolean sharesIp) {
+        if (!snapshot.onDemand().knows(DataGap.Topic.BGP)) {
+            return Optional.empty();
+        }
         List<Layer2Advertisement> l2 = snapshot.config().advertisementsOf(pool);
-        String kinds = snapshot.bgp().isUsed() ? "L2Advertisement or BGPAdvertisement" : "L2Advertisement";
-        String text = l2.isEmpty()
-                ? "no " + kinds + " selects pool \"" + pool + "\""
-                : "the serviceSelectors of " + Phrases.l2Advertisements(l2) + " do not match the Service's labels";
-        String fix = l2.isEmpty()
-                ? "create an " + kinds + " with spec.ipAddressPools: [" + pool + "]" + createCommand(snapshot, pool)
-                : "label the Service, or add an entry that selects it to spec.serviceSelectors";
+        if (l2.isEmpty()) {
+            String kinds = snapshot.bgp().isUsed() ? "L2Advertisement or BGPAdvertisement" : "L2Advertisement";
+            String text = "no " + kinds + " selects pool \"" + pool + "\"";
+            return Optional.of(Cause.error(ProblemCode.NO_ADVERTISEMENT, ObjectName.pool(pool), text)
+                    .fix(correctPoolName(snapshot, pool) + "create an " + kinds + " with spec.ipAddressPools: [" + pool
+                            + "]" + createCommand(snapshot, pool)));
+        }
+        String text = "the serviceSelectors of " + Phrases.l2Advertisements(l2) + " do not match the Service's labels";
         Cause cause = Cause.error(ProblemCode.NO_ADVERTISEMENT, ObjectName.pool(pool), text);
-        return snapshot.onDemand().knows(DataGap.Topic.BGP) ? Optional.of(cause.fix(fix)) : Optional.empty();
+        return Optional.of(
+                sharesIp
+                        ? cause.fix("remove spec.serviceSelectors, which cannot select a Service with the annotation"
+                                        + " metallb.io/allow-shared-ip")
+                                .groupedBy(pool + "/shared-ip")
+                        : cause.fix("label the Service, or add an entry that selects it to spec.serviceSelectors"));
+    }
+
+    /** Starts the fix with an advertisement that names a missing pool, because that may be a typo for this pool. */
+    private static String correctPoolName(ClusterSnapshot snapshot, String pool) {
+        Set<String> existing =
+                snapshot.config().pools().stream().map(Pool::name).collect(Collectors.toSet());
+        return snapshot.config().advertisements().stream()
+                .filter(advertisement -> !existing.containsAll(advertisement.pools()))
+                .min(Comparator.comparing(advertisement -> !advertisement.name().equals(pool)))
+                .map(advertisement -> "L2Advertisement \"" + advertisement.name() + "\" names the missing "
+                        + Phrases.objects(
+                                "pool", advertisement.pools().stream().filter(name -> !existing.contains(name)))
+                        + ". If it is meant for \"" + pool + "\", correct its spec.ipAddressPools. Otherwise, ")
+                .orElse("");
     }
 
     /** Returns nothing if the cluster uses BGP, because the pool may then be meant for either protocol. */
     private static String createCommand(ClusterSnapshot snapshot, String pool) {
+        // The configuration omits an invalid advertisement, which also occupies its name.
+        boolean mayExist = snapshot.config().advertisements().stream()
+                        .anyMatch(advertisement -> advertisement.name().equals(pool))
+                || snapshot.reports().values().stream()
+                        .anyMatch(report -> !report.configError().isEmpty());
+        String name =
+                mayExist ? "\"generateName\":" + ShellCommand.json(pool + "-") : "\"name\":" + ShellCommand.json(pool);
         String manifest = """
-                {"apiVersion":"metallb.io/v1beta1","kind":"L2Advertisement","metadata":{"name":%1$s},\
-                "spec":{"ipAddressPools":[%1$s]}}""".formatted(ShellCommand.json(pool));
+                {"apiVersion":"metallb.io/v1beta1","kind":"L2Advertisement","metadata":{%s},\
+                "spec":{"ipAddressPools":[%s]}}""".formatted(name, ShellCommand.json(pool));
         String create = "kubectl -n " + snapshot.installation().namespace() + " create -f -";
         return snapshot.bgp().isUsed() || pool.isEmpty()
                 ? ""
@@ -121,8 +153,10 @@ final class ConfigurationChecks {
         }
         byPool.forEach((pool, addresses) -> {
             String text = "Pool \"" + pool + "\" contains node addresses: " + Phrases.list(addresses);
-            context.add(Cause.warning(ProblemCode.NODES_IN_POOL, ObjectName.pool(pool), text)
-                    .fix("remove them from spec.addresses. A Service that has one of them gets another IP"));
+            context.add(
+                    Cause.warning(ProblemCode.NODES_IN_POOL, ObjectName.pool(pool), text)
+                            .fix(
+                                    "remove them from spec.addresses. A Service that has one of them gets another IP, unless it requests that one"));
         });
     }
 }

@@ -109,7 +109,7 @@ final class InterfaceChecks {
         String text = "node " + node + " was elected, but only other nodes have an interface in the subnet " + subnet;
         return Cause.error(ProblemCode.ANNOUNCED_OUTSIDE_SUBNET, ObjectName.node(node), text)
                 .fix((service.isLocal()
-                                ? "run a Pod on a node in that subnet"
+                                ? "run a Pod on a node in that subnet that the L2Advertisement selects"
                                 : "select only nodes in that subnet with the L2Advertisement's nodeSelectors (which also moves its other IPs to them)")
                         + ", or give node " + node + " an address in it")
                 .withValue(subnet);

@@ -99,7 +99,8 @@ final class Layer2Causes {
         }
         return switch (outcome.reason()) {
             case NO_ENDPOINTS -> Optional.empty();
-            case NO_MATCHING_ADVERTISEMENT -> ConfigurationChecks.noAdvertisement(snapshot, inputs.pool);
+            case NO_MATCHING_ADVERTISEMENT ->
+                ConfigurationChecks.noAdvertisement(snapshot, inputs.pool, inputs.sharesIp);
             case NO_CANDIDATE -> noCandidate(inputs, outcome.excluded());
             case IP_NOT_ALLOWED ->
                 Optional.of(
@@ -110,7 +111,8 @@ final class Layer2Causes {
             case SHARED_IP_WITH_SERVICE_SELECTOR -> {
                 String text = "a shared IP cannot be announced with the serviceSelectors of " + inputs.names();
                 yield Optional.of(Cause.error(ProblemCode.NO_ELIGIBLE_NODE, ObjectName.pool(inputs.pool), text)
-                        .fix("remove spec.serviceSelectors, or give the Service its own IP")
+                        .fix(
+                                "remove spec.serviceSelectors from the L2Advertisement, or remove the Service's annotation metallb.io/allow-shared-ip, which can change its IP")
                         .groupedBy(inputs.pool + "/shared-ip"));
             }
         };
@@ -185,7 +187,7 @@ final class Layer2Causes {
                 .fix(
                         byRule.isEmpty()
                                 ? "set externalTrafficPolicy: Cluster, which endpoints without a node need, such as those of Cilium's Ingress and Gateway"
-                                : "run a Pod on another node, or "
+                                : "run a Pod on an eligible node, or "
                                         + remedy(
                                                 byRule.lastKey(),
                                                 byRule.lastEntry().getValue()))
@@ -225,12 +227,29 @@ final class Layer2Causes {
                 + (allowed.size() == 1 ? " " : "s ") + Phrases.and(allowed) + ", which " + which
                 + (exists ? " can use" : " has") + actual;
         return Cause.error(ProblemCode.NO_INTERFACE, inputs.about(), text)
-                .fix(
-                        isOnAnyNode(allowed)
-                                ? (exists ? "restore the link, or " : "") + "add an interface to spec.interfaces of "
-                                        + inputs.names()
-                                : "change spec.interfaces of " + inputs.names() + patchInterfaces(inputs, nodes))
+                .fix(interfaceRemedy(inputs, allowed, nodes, exists))
                 .withValue(String.join(",", allowed));
+    }
+
+    /** Allowing another interface ends the problem, but helps only if that interface reaches the clients. */
+    private String interfaceRemedy(Inputs inputs, List<String> allowed, List<String> nodes, boolean exists) {
+        if (!isOnAnyNode(allowed) && !isOutsideSubnets(inputs.pool)) {
+            return "change spec.interfaces of " + inputs.names() + patchInterfaces(inputs, nodes);
+        }
+        String which = allowed.size() == 1 ? "interface " + allowed.getFirst() : "one of these interfaces";
+        return (exists ? "restore the link of " : "create ") + which + " on " + Phrases.and(nodes)
+                + ". If another interface reaches the clients, add it to spec.interfaces of " + inputs.names()
+                + " instead";
+    }
+
+    /** Returns whether no node is known to be on the pool's network, as when a VLAN interface is missing. */
+    private boolean isOutsideSubnets(String pool) {
+        return context.networks.knowsAllSubnets()
+                && snapshot.config().pools().stream()
+                        .filter(one -> one.name().equals(pool))
+                        .flatMap(one -> one.ranges().stream())
+                        .allMatch(range ->
+                                context.networks.of(range.first()).subnets().isEmpty());
     }
 
     /** Returns whether any node has one of the interfaces, so that removing them could withdraw other Services. */
@@ -247,7 +266,11 @@ final class Layer2Causes {
                 .map(SpeakerReport.Link::name)
                 .distinct()
                 .toList();
-        if (names.size() != 1 || inputs.advertisements.size() != 1) {
+        // The controller would revert an edit of an object from the chart values.
+        boolean isFromValues = snapshot.installation()
+                .valuesObjects()
+                .contains("L2Advertisement " + inputs.about().name());
+        if (names.size() != 1 || inputs.advertisements.size() != 1 || isFromValues) {
             return "";
         }
         String value = "[" + ShellCommand.json(names.getFirst()) + "]";

@@ -22,6 +22,11 @@ final class ValuesAdvice {
                     NOT_ON_LINK,
                     ADDRESS_CONFLICT -> "IPAddressPool";
             case NO_ADVERTISEMENT, NO_INTERFACE, ANNOUNCED_OUTSIDE_SUBNET -> "L2Advertisement";
+            // These codes have many causes, and only the fix shows which object it edits.
+            case NO_ELIGIBLE_NODE, NO_LOCAL_ENDPOINT ->
+                cause.remedy().contains("L2Advertisement")
+                        ? "L2Advertisement"
+                        : cause.remedy().contains(" pool") ? "IPAddressPool" : "";
             default -> cause.about().kind().equals("L2Advertisement") ? "L2Advertisement" : "";
         };
         List<String> objects = snapshot.installation().valuesObjects().stream()

@@ -1,0 +1,185 @@
+package dev.metallbj.controller.diagnosis;
+
+import static dev.metallbj.controller.diagnosis.TestCluster.advertisement;
+import static dev.metallbj.controller.service.plan.PlanFixtures.pool;
+import static dev.metallbj.controller.service.plan.PlanFixtures.svc;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.metallbj.config.InvalidTextException;
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.LabelSelector;
+import dev.metallbj.config.Layer2Advertisement;
+import dev.metallbj.config.NetworkDigest;
+import dev.metallbj.controller.allocator.Allocator;
+import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.PoolUsage;
+import dev.metallbj.controller.service.plan.PlanFixtures;
+import dev.metallbj.controller.service.plan.ServicePlanner;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Follows the fix that {@code doctor} and {@code why} show, and checks that the problem is gone. */
+class AdviceTest {
+    private static final String WHY = "/why?service=shop/web";
+    private static final String IP = "198.18.0.1";
+    private static final Map<String, String> SHARED = Map.of("metallb.io/allow-shared-ip", "key");
+
+    private final TestCluster cluster = new TestCluster();
+
+    /** Lets the real planner decide, in this order, and shows the Services that it leaves pending. */
+    private void allocate(Optional<String> poolProblem, PlanFixtures.TestService... services) {
+        Allocator allocator = new Allocator();
+        allocator.setPools(cluster.pools, Map.of());
+        ServicePlanner planner = new ServicePlanner(allocator, "");
+        planner.poolsChanged(cluster.pools, List.of(), poolProblem, 0);
+        cluster.services.clear();
+        for (PlanFixtures.TestService service : services) {
+            var condition = planner.plan(service.view())
+                    .write()
+                    .orElseThrow()
+                    .condition()
+                    .orElseThrow();
+            if (!condition.assigned()) {
+                cluster.pending(service.key().name(), condition.reason(), condition.message());
+            }
+        }
+    }
+
+    private void allocate(PlanFixtures.TestService... services) {
+        allocate(Optional.empty(), services);
+    }
+
+    private void setPool(String... addresses) {
+        cluster.pools = List.of(pool("home", addresses));
+    }
+
+    private void allowOnly(String link) {
+        cluster.advertisements = List.of(advertisement("lan", List.of(), List.of(), List.of(link)));
+    }
+
+    private void assertNoProblem() {
+        assertEquals(List.of(), cluster.problems());
+    }
+
+    @Test
+    void eachConflictOnARequestedIpHasItsOwnFix() {
+        var holder = svc("shop", "holder").annotated(SHARED);
+        var web = svc("shop", "web").annotated(SHARED).requests(IP);
+        var plain = svc("shop", "plain").requests(IP);
+        var mail = svc("shop", "mail").port(25).local("app=mail").requests(IP);
+        allocate(holder.requests(IP), web, plain, mail);
+        assertEquals(3, cluster.problems().size(), cluster.problems()::toString);
+        cluster.run(WHY).assertHas(1, "Fix: Request another IP, or change the ports that are in use. Alternatively,");
+        cluster.run("/why?service=shop/plain").assertHas(1, "Fix: Request another IP, because");
+        cluster.run("/why?service=shop/mail")
+                .assertHas(1, "the same metallb.io/allow-shared-ip annotation, the same externalTrafficPolicy");
+
+        allocate(
+                holder,
+                web.port(443),
+                plain.requests("198.18.0.2"),
+                mail.annotated(SHARED).cluster());
+        assertNoProblem();
+    }
+
+    @Test
+    void aMissingFamilyIsNotMergedIntoTheProblemOfAFullPool() {
+        setPool(IP + "/32");
+        cluster.usage = new PoolUsage(1, 0, 0, 0);
+        PlanFixtures.TestService[] services = {
+            svc("shop", "holder"), svc("shop", "four"), svc("shop", "web").clusterIps("fd00::1")
+        };
+        allocate(services);
+        assertEquals(List.of("error pool-exhausted/add_family", "error pool-exhausted/home"), cluster.problems());
+        cluster.run("/doctor").assertHas(1, "no IPv6 addresses.\n Fix: Add addresses of that family to the pool");
+        cluster.run("/pools").assertHas(0, "Pool exhausted; 1 Service is pending");
+
+        setPool(IP + "/32", "2001:db8::/120");
+        allocate(services);
+        assertEquals(List.of("error pool-exhausted/home"), cluster.problems());
+    }
+
+    @Test
+    void anInvalidPoolIsNotFixedByAddingAddressesToAValidOne() {
+        setPool(IP + "/32");
+        cluster.poolError = "pool \"typo\" is invalid";
+        allocate(Optional.of(cluster.poolError), svc("shop", "holder"), svc("shop", "web"));
+        assertEquals(List.of("error configuration"), cluster.problems());
+        cluster.run("/doctor").assertHas(1, "Fix: correct or delete the invalid IPAddressPool");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTypoInAPoolNameComesFirstAndTheCommandUsesAFreeName(boolean isTypo) {
+        var web = cluster.service("web");
+        Layer2Advertisement existing = advertisement("home", List.of("homes"), List.of(), List.of());
+        cluster.advertisements = List.of(advertisement("aaa", List.of("gone"), List.of(), List.of()), existing);
+        cluster.run(WHY)
+                .assertHas(
+                        1,
+                        "Fix: L2Advertisement \"home\" names the missing pool \"homes\". If it is meant for \"home\","
+                                + " correct its spec.ipAddressPools. Otherwise, create",
+                        "\"metadata\":{\"generateName\":\"home-\"}");
+
+        cluster.advertisements = isTypo
+                ? List.of(advertisement("home", List.of("home"), List.of(), List.of()))
+                : List.of(existing, advertisement("home-x7k2p", List.of("home"), List.of(), List.of()));
+        web.on("a");
+        assertEquals(isTypo ? List.of() : List.of("warning unknown-pool/home"), cluster.problems());
+    }
+
+    @Test
+    void aNodeThatLacksTheVlanNeedsTheInterface() {
+        allowOnly("eth0.20");
+        cluster.report("b").otherLinks.put("eth0.20", true);
+        cluster.service("web").local("a");
+        cluster.run(WHY).assertHas(1, "Fix: create interface eth0.20 on a. If another interface reaches the clients");
+
+        cluster.report("a").otherLinks.put("eth0.20", false);
+        cluster.run(WHY).assertHas(1, "Fix: restore the link of interface eth0.20 on a.");
+
+        cluster.report("a").otherLinks.put("eth0.20", true);
+        assertNoProblem();
+    }
+
+    @Test
+    void noCommandMovesAPoolToAnInterfaceInAnotherSubnet() {
+        allowOnly("eth0.20");
+        cluster.service("web");
+        var management = NetworkDigest.containing(IpAddress.parse("192.0.2.0"), 24);
+        cluster.reports.values().forEach(report -> report.networks = List.of(management));
+        cluster.run(WHY).assertHas(1, "Fix: create interface eth0.20 on a, b and c.");
+
+        cluster.reports.values().forEach(report -> report.otherLinks.put("eth0.20", true));
+        assertNoProblem();
+    }
+
+    @Test
+    void noCommandEditsAnAdvertisementFromTheChartValues() {
+        allowOnly("ens192");
+        cluster.service("web");
+        cluster.valuesObjects = List.of("L2Advertisement lan");
+        cluster.run(WHY).assertHas(1, "To change L2Advertisement lan, edit the chart values");
+        assertFalse(cluster.run(WHY).text().contains("patch"));
+    }
+
+    @Test
+    void aServiceThatSharesItsIpIsNotAdvisedToMatchASelector() throws InvalidTextException {
+        var selectors = List.of(new LabelSelector(List.of(LabelSelector.Requirement.ofLabel("tier", "front"))));
+        cluster.advertisements = List.of(
+                new Layer2Advertisement("lan", List.of(), List.of(), List.of(), List.of(), selectors, List.of()));
+        cluster.valuesObjects = List.of("L2Advertisement lan");
+        var web = cluster.service("web");
+        web.sharesIp = true;
+        cluster.run(WHY).assertHas(1, "Fix: remove spec.serviceSelectors, which cannot select");
+
+        web.labels = Map.of("tier", "front");
+        cluster.run(WHY).assertHas(1, "remove the Service's annotation", "To change L2Advertisement lan, edit");
+        web.sharesIp = false;
+        assertNoProblem();
+    }
+}
