@@ -219,7 +219,7 @@ class AssignmentIT {
     }
 
     @Test
-    void servicesOfOtherControllersAreNotTouched() {
+    void servicesOfOtherControllersAreNotTouchedAndTheirIpsAreAvoided() {
         cluster.create(shop, "foreign", spec(s -> s.withLoadBalancerClass(CLASS)));
         setStatus("foreign", "192.0.2.8");
         cluster.create(shop, "internal", spec(s -> s.withType("ClusterIP").withAllocateLoadBalancerNodePorts(null)));
@@ -227,7 +227,7 @@ class AssignmentIT {
 
         cluster.create(shop, "web");
 
-        cluster.awaitIps(shop, "web", "192.0.2.8");
+        cluster.awaitIps(shop, "web", "192.0.2.9");
         var after = cluster.resourceVersions();
         after.remove(shop + "/web");
         assertEquals(before, after);
