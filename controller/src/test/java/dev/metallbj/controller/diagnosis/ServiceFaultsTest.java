@@ -346,6 +346,17 @@ class ServiceFaultsTest {
     }
 
     @Test
+    void theMissingStatusOfAReturningNodeIsNoOutage() {
+        cluster.service("s0").home = "b";
+        cluster.moved("s0", "", "b", "rules", 35_000);
+        cluster.waitForGracePeriod();
+        assertEquals(List.of(), cluster.problems());
+        assertEquals(Level.UNKNOWN, cluster.overview("").health().level());
+        cluster.now = cluster.now.plusSeconds(90);
+        assertEquals(List.of("error not-announced/b"), cluster.problems());
+    }
+
+    @Test
     void aMissingStatusIsNoProofOfAnOutageWhileASpeakerIsLost() {
         cluster.service("s0").home = "b";
         assertEquals(Level.UNKNOWN, cluster.overview("").health().level());

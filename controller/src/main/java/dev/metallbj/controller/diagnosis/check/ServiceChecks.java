@@ -16,12 +16,14 @@ import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.diagnosis.snapshot.DataGap;
 import dev.metallbj.controller.diagnosis.snapshot.DataGap.Topic;
 import dev.metallbj.controller.diagnosis.snapshot.EndpointInfo;
+import dev.metallbj.controller.diagnosis.snapshot.EventInfo;
 import dev.metallbj.controller.diagnosis.snapshot.OnDemandState.Announcement;
 import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
 import dev.metallbj.controller.placement.SpeakerInfo;
 import dev.metallbj.election.Decision;
 import dev.metallbj.election.Endpoints;
 import dev.metallbj.election.SharedIp;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,6 +43,9 @@ import java.util.stream.Stream;
 final class ServiceChecks {
     private static final int MAX_NAMED_SHARERS = 5;
 
+    /** After a node's outage, its speaker's watches and retries can take this long to resume. */
+    private static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(90);
+
     /** Keeps an announced Service from being green. It is not a problem. */
     private static final Cause UNDECIDED = Cause.error(
                     ProblemCode.STATUS_UNKNOWN, "A possible fault is in its grace period, so a check has no result yet")
@@ -57,6 +62,9 @@ final class ServiceChecks {
     private final SplitCheck split;
     private final long processed;
     private final Map<String, Instant> lastWriteByNode = new HashMap<>();
+    /** For each Service, the newest Event in which a speaker reports that it has ended an outage. */
+    private final Map<String, EventInfo> restorations = new HashMap<>();
+
     private final Map<IpAddress, NodeInfo> nodesByOwnAddress = new HashMap<>();
     private final Map<Announcement, Set<IpFamily>> repliedFamilies = new HashMap<>();
 
@@ -75,6 +83,9 @@ final class ServiceChecks {
         snapshot.nodes()
                 .values()
                 .forEach(node -> node.view().addresses().forEach(ip -> nodesByOwnAddress.put(ip, node)));
+        snapshot.onDemand().events().stream()
+                .filter(EventInfo::isRestoration)
+                .forEach(event -> restorations.putIfAbsent(event.object(), event));
         processed = snapshot.services().stream()
                 .filter(AllocationCauses::isProcessed)
                 .count();
@@ -395,12 +406,21 @@ final class ServiceChecks {
         boolean writesNoStatus = context.metalLbNodes.contains(node) && !lastWriteByNode.containsKey(node);
         if (speaker == null
                 || writesNoStatus
+                || mayBeReconnecting(service, node)
                 || !context.hasLasted(lastWriteByNode.getOrDefault(node, Instant.EPOCH), Diagnosis.GRACE_PERIOD)) {
             return Optional.empty();
         }
         String text = "node " + node + " wins the election, but its speaker reports no announcement";
         return Optional.of(Cause.error(ProblemCode.NOT_ANNOUNCED, ObjectName.node(node), text)
                 .fix("check the Service's Events and the speaker's log: " + context.kubectl("logs " + speaker.pod())));
+    }
+
+    /** A node that has returned emits its Events at once, but may correct its statuses only much later. */
+    private boolean mayBeReconnecting(ServiceInfo service, String node) {
+        EventInfo event = restorations.get(service.name());
+        return event != null
+                && event.move().orElseThrow().to().equals(node)
+                && !context.hasLasted(event.time(), RECONNECT_TIMEOUT);
     }
 
     /** A running speaker that is not ready may be a gossip member. No other speaker then announces its share of IPs. */

@@ -48,6 +48,13 @@ public record EventInfo(
                 .isPresent();
     }
 
+    /** Returns whether a node announces a Service after an outage, other than by a failover. */
+    public boolean isRestoration() {
+        return move.filter(
+                        change -> !change.to.isEmpty() && change.silentMillis > 0 && !change.cause.equals("failover"))
+                .isPresent();
+    }
+
     public boolean isFailoverFrom(String node) {
         return move.isPresent()
                 && move.get().from.equals(node)
