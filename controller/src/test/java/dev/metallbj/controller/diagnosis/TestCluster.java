@@ -284,7 +284,7 @@ public final class TestCluster implements StatusSource {
     void pending(String name, String reason, String message) {
         TestService service = service(name);
         service.addresses = List.of();
-        service.shortfall = Optional.of(new ServiceInfo.AllocationFailure(reason, message, "", Map.of()));
+        service.shortfall = Optional.of(new ServiceInfo.AllocationFailure(reason, message, ""));
     }
 
     /** Adds the Service shop/NAME of another class, with an IP of the pool "home" in its status. */

@@ -306,14 +306,10 @@ public final class SnapshotCollector {
         Optional<AllocationFailure> condition = service.getStatus()
                 .assigned()
                 .filter(one -> !one.reason().equals("Assigned"))
-                .map(one -> new AllocationFailure(
-                        one.reason(),
-                        one.message(),
-                        annotations.addressPool(),
-                        caches.pools().labelsOf(key.namespace())));
+                .map(one -> new AllocationFailure(one.reason(), one.message(), annotations.addressPool()));
         Optional<AllocationFailure> rejection = Optional.ofNullable(rejections.get(key))
                 .map(error -> new AllocationFailure(
-                        AllocationFailure.WRITE_REJECTED, "the status update failed: " + error, "", Map.of()));
+                        AllocationFailure.WRITE_REJECTED, "the status update failed: " + error, ""));
         return new ServiceInfo(
                 key,
                 service.created(),

@@ -45,8 +45,7 @@ public record ServiceInfo(
      *
      * @param requestedPool the value of {@code metallb.io/address-pool}; empty if it is not set
      */
-    public record AllocationFailure(
-            String reason, String message, String requestedPool, Map<String, String> namespaceLabels) {
+    public record AllocationFailure(String reason, String message, String requestedPool) {
         public static final String WRITE_REJECTED = "WriteRejected";
     }
 
