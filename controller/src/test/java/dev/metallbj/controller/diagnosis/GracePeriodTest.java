@@ -71,6 +71,7 @@ class GracePeriodTest {
 
         assertOnlyUnknown("Announcements");
         assertEquals(List.of(Level.UNKNOWN, Level.OK), serviceLevels());
+        assertEquals(List.of(), cluster.overview("").services().getFirst().problems());
         assertAfter(Duration.ofSeconds(8), "warning missing-port");
     }
 

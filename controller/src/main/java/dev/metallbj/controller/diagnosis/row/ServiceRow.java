@@ -3,6 +3,7 @@ package dev.metallbj.controller.diagnosis.row;
 import dev.metallbj.controller.diagnosis.check.ServiceStatus;
 import dev.metallbj.controller.diagnosis.problem.Cause;
 import dev.metallbj.controller.diagnosis.problem.Level;
+import dev.metallbj.controller.diagnosis.problem.ProblemCode;
 import dev.metallbj.controller.diagnosis.snapshot.BgpState;
 import dev.metallbj.controller.diagnosis.snapshot.OnDemandState;
 import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
@@ -76,6 +77,7 @@ public record ServiceRow(
                 ? List.of()
                 : List.copyOf(status.causes().stream()
                         .filter(cause -> (cause.level() == Level.NOTE) == ofNotes)
+                        .filter(cause -> cause.code() != ProblemCode.STATUS_UNKNOWN) // A grace period is no problem.
                         .map(Cause::id)
                         .distinct()
                         .toList());
