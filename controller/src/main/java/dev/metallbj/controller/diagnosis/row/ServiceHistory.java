@@ -41,11 +41,8 @@ final class ServiceHistory {
 
     /** Creates the history from the Events of one object, oldest first. */
     ServiceHistory(ClusterSnapshot snapshot, List<EventInfo> own) {
-        // An IP is assigned before it is announced, but the controller may emit its Event last.
         events = own.stream()
-                .sorted(Comparator.comparing(EventInfo::time)
-                        .thenComparing(event -> !event.reason().equals(IpChange.REASON))
-                        .thenComparing(EventInfo::exactTime))
+                .sorted(Comparator.comparing(ServiceHistory::position))
                 .toList();
         mayUseBgp = snapshot.bgp().isUsed();
         addresses = events.stream()
@@ -53,6 +50,11 @@ final class ServiceHistory {
                 .map(IpChange::before)
                 .findFirst()
                 .orElseGet(() -> currentAddresses(snapshot, events.getFirst()));
+    }
+
+    /** An IP is assigned before it is announced, but the controller may emit its Event after the speaker's. */
+    private static Instant position(EventInfo event) {
+        return event.exactTime().minusSeconds(event.reason().equals(IpChange.REASON) ? 1 : 0);
     }
 
     /** Returns no IPs if the Event is about a deleted Service, even if another one has its name. */
@@ -180,9 +182,13 @@ final class ServiceHistory {
     }
 
     private void add(Instant time, String from, String to, String cause, long silentMillis, String text) {
-        rows.add(new MoveRow(
-                time.truncatedTo(ChronoUnit.SECONDS),
+        // The views sort the entries by this value, which must not reorder them.
+        long millis = Math.max(
                 time.toEpochMilli(),
+                rows.isEmpty() ? Long.MIN_VALUE : rows.getLast().epochMillis() + 1);
+        rows.add(new MoveRow(
+                Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS),
+                millis,
                 events.getFirst().object(),
                 addresses,
                 from,

@@ -83,6 +83,13 @@ class EventHistoryTest {
     }
 
     @Test
+    void aNewIpIsAnnouncedAfterItsAssignment() {
+        announce(990, "web", "", "a", Move.Cause.RULES, 0);
+        put(1_010, "web", "IPAllocated", "Assigned IP [\"198.18.0.1\"]: replaces [\"198.18.0.9\"]", Map.of());
+        assertEquals(List.of("1010 > ip-changed 0", "1011 >a new 0"), entries());
+    }
+
+    @Test
     void aWithdrawalHasTheTimeOfTheOutageEvenIfItIsReportedLate() {
         put(200_000, "web", "announceFailed", NO_ENDPOINTS, Move.withdrawalAnnotations("a", Duration.ofMinutes(3)));
         announce(210_000, "web", "", "b", Move.Cause.NEW, 0);
