@@ -78,6 +78,9 @@ class RequestedObjectTest {
         cluster.service("web").endpoints = Set.of();
 
         cluster.run("/why?service=shop/web").assertHas(1, "2 Services are not announced: no ready endpoints");
+
+        List.of("c1", "c2").forEach(name -> cluster.pending(name, "UnknownPool", "unknown pool"));
+        cluster.run("/why?service=shop/c2").assertHas(1, "2 Services are pending: unknown pool");
     }
 
     @Test

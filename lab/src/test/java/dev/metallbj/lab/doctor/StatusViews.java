@@ -138,8 +138,13 @@ final class StatusViews {
 
         JsonNode details = json(why, exits.why);
         if (fault.impact != Impact.NONE) {
-            assertContains(details.path("problems"), problem);
-            assertText(why, exits.why, lines);
+            JsonNode own = assertOwnCause(details, problem);
+            assertText(
+                    why,
+                    exits.why,
+                    lines[0],
+                    own.path("text").asText(),
+                    own.path("remedy").asText().replace("`", ""));
         } else if (page.path("findings").size() == 1) {
             // With several problems, why may omit those that do not affect the Service.
             assertText(why, exits.why, problem.path("text").asText());
@@ -152,6 +157,25 @@ final class StatusViews {
             String series = METRIC + "{code=\"" + fault.code + "\",severity=\"" + fault.level + "\"}";
             assertTrue(metric.getOrDefault(series, 0.0) >= 1, () -> series + " is not in " + metric);
         }
+    }
+
+    /** Returns the problem as {@code why} shows it. Only an example is replaced, by the Service's own cause. */
+    private static JsonNode assertOwnCause(JsonNode details, JsonNode problem) {
+        JsonNode own = details.path("problems")
+                .valueStream()
+                .filter(candidate -> candidate.path("id").equals(problem.path("id")))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(problem + " is not in " + details));
+        boolean isExample = problem.path("text").asText().contains(". For example: ");
+        Set<String> ownFields = isExample ? Set.of("about", "text", "remedy", "value") : Set.of("about");
+        problem.propertyStream()
+                .filter(field -> !ownFields.contains(field.getKey()))
+                .forEach(field -> assertEquals(field.getValue(), own.path(field.getKey()), own::toString));
+        if (own.at("/about/kind").asText().equals("Service")) {
+            assertEquals(details.path("about"), own.path("about"));
+        }
+        assertFalse(own.path("text").asText().contains(". For example: "), own::toString);
+        return own;
     }
 
     /** Runs the plugin's script, and asserts its exit codes and that it prints the current problems. */

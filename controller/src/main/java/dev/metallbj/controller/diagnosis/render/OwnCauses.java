@@ -53,18 +53,21 @@ final class OwnCauses {
 
     private static Problem adapt(Diagnosis diagnosis, Problem problem, List<Affected> own) {
         Cause first = own.getFirst().cause;
-        if (problem.text().endsWith(first.text())
-                && affectedBy(problem, diagnosis.services()).stream().allMatch(one -> one.cause.equals(first))) {
-            return problem;
-        }
+        Level level = own.stream().map(one -> one.cause.level()).reduce(first.level(), Level::worse);
+        boolean isCommon = level == problem.level()
+                && problem.text().endsWith(first.text())
+                && affectedBy(problem, diagnosis.services()).stream()
+                        .allMatch(one -> one.cause.text().equals(first.text()));
         Map<String, String> sentences = new LinkedHashMap<>();
         own.forEach(one -> sentences.computeIfAbsent(one.cause.text(), _ -> describe(diagnosis, one)));
         return new Problem(
                 problem.id(),
-                own.stream().map(one -> one.cause.level()).reduce(first.level(), Level::worse),
+                level,
                 first.about(),
                 problem.title(),
-                sentences.values().stream().limit(MAX_QUOTED).collect(Collectors.joining(" ")),
+                isCommon
+                        ? problem.text()
+                        : sentences.values().stream().limit(MAX_QUOTED).collect(Collectors.joining(" ")),
                 first.remedy(),
                 problem.code(),
                 first.value(),
