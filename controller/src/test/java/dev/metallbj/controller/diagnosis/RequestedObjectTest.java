@@ -150,6 +150,17 @@ class RequestedObjectTest {
     }
 
     @Test
+    void noProblemClaimsThatANodeWithoutIpv6AnnouncesAnIpv6Address() {
+        cluster.service("web").on("a").addresses = List.of(IPV4, IPV6);
+        cluster.reportProblem("a", false, "AnnouncedOutsideSubnet", "shop/web", "node \"a\" announces " + IPV6);
+        assertEquals(List.of("warning AnnouncedOutsideSubnet/shop/web/a"), cluster.problems());
+
+        cluster.report("a").families = Set.of(IpFamily.IPV4);
+        cluster.waitForGracePeriod();
+        assertEquals(List.of("error no-ip-family/IPv6"), cluster.problems());
+    }
+
+    @Test
     void eachIpThatIsNotAnnouncedShowsItsOwnCause() {
         cluster.service("web").addresses = List.of(IPV4, IPV6);
         List.of(IPV4, IPV6).forEach(ip -> cluster.reportProblem("a", false, "GatewayAddress", ip, "a gateway"));

@@ -211,6 +211,40 @@ class PageInteractionIT {
     }
 
     @Test
+    void aNodeCardMarksOnlyAnIpThatIsKnownToFail() {
+        controller.editOverview(overview -> {
+            overview.withArray("nodes").add(parse("""
+                    {"name": "node-a", "level": "ok", "status": "Announcing", "links": [], "sessions": [], "problems": []}"""));
+            controller
+                    .addService("shop/partly", "198.51.100.1", "2001:db8::1")
+                    .put("level", "error")
+                    .withArray("unannounced")
+                    .add("2001:db8::1");
+            controller
+                    .addService("shop/port", "198.51.100.2", "2001:db8::2")
+                    .put("level", "warning")
+                    .withArray("unannounced");
+        });
+        open(DESKTOP, "");
+        assertEquals("198.51.100.1\n✕2001:db8::1shop/partly", textOf(".node li:nth-child(1)"));
+        assertEquals("198.51.100.2\n2001:db8::2!shop/port", textOf(".node li:nth-child(2)"));
+    }
+
+    @Test
+    void aServiceRowDoesNotCallItsOwnNodeDown() {
+        controller.editOverview(overview -> {
+            overview.withArray("findings").add(problem("Node down").put("code", "node-down"));
+            controller
+                    .addService("shop/web", "198.51.100.1")
+                    .put("level", "warning")
+                    .withArray("problems")
+                    .add("problem");
+        });
+        open(DESKTOP, "");
+        assertEquals("!Endpoint on a failed node", textOf("td .state"));
+    }
+
+    @Test
     void theNoticeAboutOldDataIsInViewOnAScrolledPageAndInADetailsView() {
         addServices(50);
         open(PHONE, "#service=shop%2Fweb-1");
@@ -355,7 +389,7 @@ class PageInteractionIT {
 
     private static ObjectNode problem(String title) {
         return parse("""
-                {"id": "problem", "code": "node-down", "level": "warning", "services": [], "serviceCount": 0}""").put("title", title);
+                {"id": "problem", "code": "no-interface", "level": "warning", "services": [], "serviceCount": 0}""").put("title", title);
     }
 
     private static ObjectNode event(String text) {

@@ -167,9 +167,20 @@ final class ReportChecks {
         String[] parts = service.split("/", 2);
         return context.snapshot.service(new ServiceKey(parts[0], parts[parts.length - 1])).stream()
                 .flatMap(found -> found.ips().stream())
-                .anyMatch(ip -> context.networks
-                        .fault(node, context.networks.of(ip), List.of())
-                        .isPresent());
+                .anyMatch(ip -> lacksFamily(node, ip)
+                        || context.networks
+                                .fault(node, context.networks.of(ip), List.of())
+                                .isPresent());
+    }
+
+    /** Such a node is not in the IP's subnet either, but ServiceChecks reports the missing family as the cause. */
+    private boolean lacksFamily(String node, IpAddress ip) {
+        return context.snapshot
+                .report(node)
+                .usableInterfaces()
+                .filter(links ->
+                        links.stream().noneMatch(link -> link.families().contains(ip.family())))
+                .isPresent();
     }
 
     private String describe(ProblemFormats.ConflictingHost host) {

@@ -38,7 +38,9 @@ const WORKING_STATES = ["Announced", "Announcing", "Ready"];
 export function stateLabel({ level, status, problems }, findings) {
   const worst = problems.map(id => findings.get(id)).filter(Boolean)
     .sort((a, b) => severityRank(a.level) - severityRank(b.level))[0];
-  const text = worst && WORKING_STATES.includes(status) ? worst.title : statusText(status);
+  // In a Service's row, "Node down" would stand beside the announcing node, which is another one.
+  const title = status === "Announced" && worst?.code === "node-down" ? "Endpoint on a failed node" : worst?.title;
+  const text = title && WORKING_STATES.includes(status) ? title : statusText(status);
   return element("span", { className: `state ${level}` }, icon(level), text);
 }
 
