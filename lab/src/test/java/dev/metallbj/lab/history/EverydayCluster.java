@@ -88,7 +88,7 @@ final class EverydayCluster implements AutoCloseable {
                 subject = DNS;
                 replacePods(DNS, seconds(0, 2), List.of(another(pods.get(DNS).getFirst())));
             }
-            case CABLE_IS_PULLED -> pullCable(node, () -> Await.pause(seconds(2, 8)));
+            case CABLE_IS_PULLED -> pullCable(node, () -> Await.pause(seconds(2, 36)));
             case CABLE_IS_PULLED_UNTIL_NOT_READY -> {
                 pullCable(node, () -> {
                     Await.pause(seconds(6, 9));

@@ -62,10 +62,14 @@ final class ReportChecker {
         }
     }
 
-    private static boolean describes(JsonNode entry, Change change) {
+    private boolean describes(JsonNode entry, Change change) {
+        long silence = entry.get("silentMillis").asLong();
+        // A node that was unplugged while another one had the IP cannot know when that one withdrew it.
+        boolean isUnknown =
+                silence == 0 && event.unplugs(change.to()) && !change.from().equals(change.to());
         return text(entry, "to").equals(change.to())
                 && Math.abs(time(entry) - change.time()) <= TOLERANCE
-                && Math.abs(entry.get("silentMillis").asLong() - change.silentMillis()) <= TOLERANCE
+                && (isUnknown || Math.abs(silence - change.silentMillis()) <= TOLERANCE)
                 && (change.silentMillis() <= TOLERANCE
                         || Set.of("failover", "restored").contains(text(entry, "cause")));
     }
