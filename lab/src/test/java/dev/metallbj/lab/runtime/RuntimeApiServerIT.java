@@ -247,9 +247,15 @@ class RuntimeApiServerIT {
         try (EventRecorder events =
                 new EventRecorder(client, "metallb-speaker", "node-1", new Metrics(), Clock.systemUTC())) {
             for (int i = 0; i < 3; i++) {
-                events.record(ObjectRef.of(service), EventRecorder.Type.NORMAL, EventReason.NODE_ASSIGNED, "node-1");
+                events.record(
+                        ObjectRef.of(service),
+                        EventRecorder.Type.NORMAL,
+                        EventReason.NODE_ASSIGNED,
+                        "node-1",
+                        Map.of("metallb.io/move-cause", "asked"));
+                events.record(ObjectRef.of(service), EventRecorder.Type.WARNING, EventReason.ANNOUNCE_FAILED, "no");
             }
-            assertTrue(Await.until(TIMEOUT, () -> eventsAbout(service).size() == 3), () -> "" + eventsAbout(service));
+            assertTrue(Await.until(TIMEOUT, () -> eventsAbout(service).size() == 6), () -> "" + eventsAbout(service));
         }
     }
 

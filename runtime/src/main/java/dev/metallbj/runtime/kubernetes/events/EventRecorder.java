@@ -84,7 +84,7 @@ public final class EventRecorder implements AutoCloseable {
         record(about, type, reason, message, Map.of());
     }
 
-    /** Queues an Event with annotations. A repetition that only increments a count does not update them. */
+    /** Queues an Event with annotations. They describe one occurrence, so the Event is never merged with another. */
     public void record(
             ObjectRef about, Type type, EventReason reason, String message, Map<String, String> annotations) {
         if (pending.incrementAndGet() > maxPending) {

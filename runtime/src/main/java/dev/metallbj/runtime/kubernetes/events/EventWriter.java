@@ -37,10 +37,9 @@ final class EventWriter {
     /** How long an Event is reused for repetitions. By default, the API server deletes it after an hour. */
     static final Duration WINDOW = Duration.ofMinutes(50);
 
-    /** The history needs the time of each of these Events, so they are never merged. The rate limit still applies. */
+    /** The history needs each occurrence of these Events, and of those with annotations. The rate limit still applies. */
     private static final Set<String> HISTORY_REASONS = Stream.of(
                     EventReason.IP_ALLOCATED,
-                    EventReason.NODE_ASSIGNED,
                     EventReason.ANNOUNCE_FAILED,
                     EventReason.SESSION_UP,
                     EventReason.SESSION_DOWN)
@@ -128,7 +127,7 @@ final class EventWriter {
                 throw e;
             }
         }
-        if (!HISTORY_REASONS.contains(event.reason())) {
+        if (event.annotations().isEmpty() && !HISTORY_REASONS.contains(event.reason())) {
             recent.put(event.identity(), new Written(name, event.at(), 1));
         }
     }
