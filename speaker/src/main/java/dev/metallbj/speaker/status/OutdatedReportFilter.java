@@ -5,8 +5,8 @@ import dev.metallbj.runtime.report.NodeReport;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Withholds what a speaker observes while its node is cut off from the API server. Such a report could be delivered
@@ -16,19 +16,25 @@ import java.util.function.Consumer;
  */
 final class OutdatedReportFilter implements Consumer<NodeReport> {
     /** How long a returning speaker needs to rejoin, and all speakers to report that. */
-    static final Duration REJOIN_TIME = Duration.ofSeconds(10);
+    private static final Duration REJOIN_TIME = Duration.ofSeconds(10);
+
+    /** A slower response may have waited for this node's network to return. */
+    private static final Duration PROMPT_TIMEOUT = Duration.ofSeconds(1);
+
+    /** An API server that is always slow must not withhold the reports forever. */
+    private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
-    private final BooleanSupplier isApiReachable;
+    private final Predicate<Duration> isApiReachable;
     private final BatchedWrites.Timer timer;
     private final Consumer<NodeReport> listener;
     private NodeReport latest = NodeReport.NONE;
     private NodeReport passed = NodeReport.NONE;
     private boolean isWaiting;
 
-    /** @param isApiReachable sends a request with a short timeout, and blocks until it completes */
-    OutdatedReportFilter(BooleanSupplier isApiReachable, BatchedWrites.Timer timer, Consumer<NodeReport> listener) {
+    /** @param isApiReachable sends a request with the given timeout, and blocks until it completes */
+    OutdatedReportFilter(Predicate<Duration> isApiReachable, BatchedWrites.Timer timer, Consumer<NodeReport> listener) {
         this.isApiReachable = isApiReachable;
         this.timer = timer;
         this.listener = listener;
@@ -38,24 +44,25 @@ final class OutdatedReportFilter implements Consumer<NodeReport> {
     public void accept(NodeReport report) {
         latest = report;
         // The first complete report replaces that of the previous speaker, and is written only if the API responds.
-        if (passed.election().isEmpty() || isUnremarkable() || !isWaiting && isApiReachable.getAsBoolean()) {
+        if (passed.election().isEmpty() || isUnremarkable() || !isWaiting && isApiReachable.test(PROMPT_TIMEOUT)) {
             pass();
         } else if (!isWaiting) {
             isWaiting = true;
-            timer.after(RETRY_INTERVAL, this::retry);
+            timer.after(RETRY_INTERVAL, () -> retry(false));
         }
     }
 
-    private void retry() {
+    /** @param hasRejoined whether the API server responded {@link #REJOIN_TIME} ago */
+    private void retry(boolean hasRejoined) {
         if (isUnremarkable()) {
             isWaiting = false;
-        } else if (isApiReachable.getAsBoolean()) {
-            timer.after(REJOIN_TIME, () -> {
-                isWaiting = false;
-                accept(latest);
-            });
+        } else if (!isApiReachable.test(RETRY_TIMEOUT)) {
+            timer.after(RETRY_INTERVAL, () -> retry(false));
+        } else if (hasRejoined) {
+            isWaiting = false;
+            pass();
         } else {
-            timer.after(RETRY_INTERVAL, this::retry);
+            timer.after(REJOIN_TIME, () -> retry(true));
         }
     }
 

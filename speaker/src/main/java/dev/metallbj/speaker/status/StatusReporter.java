@@ -45,9 +45,6 @@ public final class StatusReporter implements AnnouncedServices {
     /** A speaker that is still starting after this time may be blocked, so it reports its state anyway. */
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(20);
 
-    /** A slower response may have waited for this node's network to return. */
-    private static final Duration API_CHECK_TIMEOUT = Duration.ofSeconds(1);
-
     private final KubernetesClient client;
     private final String namespace;
     private final String node;
@@ -250,9 +247,9 @@ public final class StatusReporter implements AnnouncedServices {
         }
     }
 
-    private boolean isApiReachable() {
+    private boolean isApiReachable(Duration timeout) {
         try {
-            var _ = new BoundedRequests(client, API_CHECK_TIMEOUT).send(bounded -> bounded.raw("/version"));
+            var _ = new BoundedRequests(client, timeout).send(bounded -> bounded.raw("/version"));
             return true;
         } catch (KubernetesClientException e) {
             return e.getCode() > 0; // Any response will do.

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.metallbj.runtime.report.ElectionReport;
 import dev.metallbj.runtime.report.InterfaceSubnets;
 import dev.metallbj.runtime.report.NodeReport;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -26,15 +27,16 @@ class OutdatedReportFilterTest {
     private final OutdatedReportFilter filter =
             new OutdatedReportFilter(this::request, (_, task) -> timers.add(task), passed::add);
     private boolean isApiReachable = true;
+    private Duration latency = Duration.ZERO;
     private int requests;
 
     OutdatedReportFilterTest() {
         filter.accept(HEALTHY);
     }
 
-    private boolean request() {
+    private boolean request(Duration timeout) {
         requests++;
-        return isApiReachable;
+        return isApiReachable && latency.compareTo(timeout) < 0;
     }
 
     private static NodeReport report(boolean isUp, Map<String, Instant> dead) {
@@ -72,6 +74,15 @@ class OutdatedReportFilterTest {
         timers.remove().run();
         assertEquals(Set.of(HEALTHY), Set.copyOf(passed));
         assertEquals(List.of(), List.copyOf(timers));
+    }
+
+    @Test
+    void aSlowApiServerOnlyDelaysAReport() {
+        latency = Duration.ofSeconds(2);
+        filter.accept(UNPLUGGED);
+        timers.remove().run();
+        timers.remove().run();
+        assertEquals(List.of(HEALTHY, UNPLUGGED), passed);
     }
 
     @Test
