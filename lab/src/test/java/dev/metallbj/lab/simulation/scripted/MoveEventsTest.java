@@ -7,10 +7,12 @@ import dev.metallbj.election.ServiceView.TrafficPolicy;
 import dev.metallbj.runtime.report.Move;
 import dev.metallbj.runtime.report.Move.Cause;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the speakers' Events with the replies that a client gets (behaviour 4.10). */
@@ -18,20 +20,32 @@ class MoveEventsTest {
     private static final long TOLERANCE_MILLIS = 500;
 
     private final Script script = new Script("nodes=3 services=0");
-    private String service = "";
+    private final List<String> services = new ArrayList<>();
 
     /** Creates the Service with Pods on these nodes, and has the first one announce it. */
     private void start(TrafficPolicy policy, String... nodes) {
-        service = script.addService(script.poolAddress(0), policy);
+        services.add(script.addService(script.poolAddress(0), policy));
+        settleOn(nodes);
+    }
+
+    /** Creates two Local Services with one IP and a Pod on n1, as for DNS over TCP and UDP. */
+    private void startWithSharedIp() {
+        services.addAll(List.of(script.addService(script.poolAddress(0), TrafficPolicy.LOCAL), "udp"));
+        services.forEach(
+                name -> script.api().apply(name, script.poolAddress(0), TrafficPolicy.LOCAL, true, List.of("n1")));
+        settleOn("n1");
+    }
+
+    private void settleOn(String... nodes) {
         runPodsOn(nodes);
         script.runIdle(Script.BOOT_DELAY + 5_000);
-        script.api().setHome(service, nodes[0]);
+        services.forEach(name -> script.api().setHome(name, nodes[0]));
         script.settle(10_000);
         assertEquals(List.of(nodes[0]), script.owners());
     }
 
     private void runPodsOn(String... nodes) {
-        script.api().setPods(service, List.of(nodes), List.of(nodes));
+        services.forEach(name -> script.api().setPods(name, List.of(nodes), List.of(nodes)));
     }
 
     /** Returns the Event of the node that announces the Service now. */
@@ -122,6 +136,34 @@ class MoveEventsTest {
         script.during(20_000, fault);
         script.run(20_000, 10);
         assertEquals(List.of(), script.api().warningEvents());
+    }
+
+    @Test
+    void theOutageOfASharedIpIsMeasured() {
+        startWithSharedIp();
+        script.begin("CORDON n1");
+        removePodsFor(20_000, "n2");
+        assertLastMove(Optional.of("n1"), Cause.DRAIN);
+    }
+
+    @Test
+    void theStandInOfASharedIpCausesNoWarning() {
+        startWithSharedIp();
+        script.during(10_000, "REPLACE n1");
+        script.run(10_000, 10);
+        script.assertOutageAtMost(0);
+        assertEquals(List.of(), script.api().warningEvents());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CORDON n1, DRAIN", "CABLE n1 eth0, FAILOVER"})
+    void aNodeBehindAFirewallHasNotBeenSilent(String fault, Cause cause) {
+        start(TrafficPolicy.CLUSTER, "n1", "n2", "n3");
+        script.begin("GOSSIP_BLOCKED n1");
+        script.runIdle(60_000);
+        script.begin(fault);
+        script.run(10_000, 10);
+        assertLastMove(Optional.of("n1"), cause);
     }
 
     @Test

@@ -468,9 +468,18 @@ public final class AnnouncementPlanner {
                 service.placement
                         .filter(each -> context.cluster.isAnnouncedOtherwise(each.pool()))
                         .isPresent();
-            case NO_CANDIDATE -> mayBeIsolated() && elections.decideByApi(service, view) instanceof Decision.Announce;
+            case NO_CANDIDATE ->
+                hasSharedStandIn(service, view)
+                        || mayBeIsolated() && elections.decideByApi(service, view) instanceof Decision.Announce;
             default -> false;
         };
+    }
+
+    /** Only the Service that decides about a shared IP elects a stand-in, which replies for the other ones too. */
+    private boolean hasSharedStandIn(ServiceState service, ServiceView view) {
+        return service.silentSince == ServiceState.NOT_SILENT
+                && view.endpoints().servingNodes().contains(service.receiver)
+                && !table.decider(service, view.rankingIp()).equals(service);
     }
 
     /** A speaker without contact cannot tell whether the other nodes have failed, until they are NotReady. */

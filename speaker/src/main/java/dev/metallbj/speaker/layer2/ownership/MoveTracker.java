@@ -45,9 +45,16 @@ final class MoveTracker {
             service.origin = service.origin.resumedAfter(service.silence(now));
         }
         setReceiver(service, receiver, situation);
-        if (!isUnowned) {
+        if (isUnowned) {
+            unowned(service, now);
+        } else {
             service.silentSince = ServiceState.NOT_SILENT;
-        } else if (!service.receiver.isEmpty() && service.silentSince == ServiceState.NOT_SILENT) {
+        }
+    }
+
+    /** Records that no speaker announces the Service. */
+    void unowned(ServiceState service, long now) {
+        if (!service.receiver.isEmpty() && service.silentSince == ServiceState.NOT_SILENT) {
             Peer peer = context.group.peers().get(service.receiver);
             service.silentSince = peer != null && peer.status() == Status.DEAD ? heardAt(service.receiver, peer) : now;
         }
@@ -72,9 +79,12 @@ final class MoveTracker {
             return;
         }
         Peer peer = context.group.peers().get(previous);
+        boolean isMember = situation.isMember(previous);
         // A node that fails after it has stopped replying causes no failover.
-        boolean isDead = peer != null && peer.status() == Status.DEAD && peer.heardAt() <= service.silentSince;
-        if (peer != null && (isDead || peer.hasFailedInterface() && plannedCause(service, previous) == Cause.RULES)) {
+        boolean isDead =
+                peer != null && peer.status() == Status.DEAD && !isMember && peer.heardAt() <= service.silentSince;
+        Cause planned = plannedCause(service, previous, isMember);
+        if (peer != null && (isDead || peer.hasFailedInterface() && planned == Cause.RULES)) {
             long silence = isDead
                     ? Math.max(service.silence(now), now - heardAt(previous, peer))
                     : service.silence(now) + InterfaceMonitor.DETECTION_TIME;
@@ -82,23 +92,23 @@ final class MoveTracker {
             service.origin = new Origin(previous, Cause.FAILOVER, situation.mayBeIsolated() ? 0 : silence);
             context.notices.accept(new Notice.Failover(service.name, ip, previous, isDead, silence, now - silence));
         } else {
-            service.origin = new Origin(previous, plannedCause(service, previous), service.silence(now));
+            service.origin = new Origin(previous, planned, service.silence(now));
         }
         service.homeRequested = false;
     }
 
-    /** A node keeps serving its IPs without its speaker, for as long as another one stands in. */
+    /** A node that gossip has lost keeps serving its IPs while it sends proofs, or while another speaker stands in. */
     private long heardAt(String node, Peer peer) {
-        return Math.max(peer.heardAt(), context.standIns.heardAt(node));
+        return Math.max(peer.heardAt(), Math.max(context.proofs.heardAt(node), context.standIns.heardAt(node)));
     }
 
-    private Cause plannedCause(ServiceState service, String previous) {
+    private Cause plannedCause(ServiceState service, String previous, boolean isMember) {
         boolean schedulable = context.elections
                 .snapshot()
                 .node(previous)
                 .filter(node -> !node.unschedulable())
                 .isPresent();
-        if (!context.elections.isLive(previous) || !schedulable) {
+        if (!isMember || !schedulable) {
             return Cause.DRAIN;
         }
         if (service.home.filter(home -> home.name().equals(context.node)).isEmpty()) {

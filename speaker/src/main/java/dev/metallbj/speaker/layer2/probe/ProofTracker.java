@@ -290,6 +290,12 @@ public final class ProofTracker {
         return respondedAt;
     }
 
+    /** Returns when the last proof of a speaker that gossip has lost arrived, or a time long ago. */
+    public long heardAt(String node) {
+        LostSpeaker speaker = lost.get(node);
+        return speaker == null ? LostSpeaker.LONG_AGO : speaker.heardAt;
+    }
+
     /** Returns whether no speaker has responded to the last two requests. */
     public boolean isSilent(long now) {
         return now - respondedAt > REQUEST_VALIDITY;
