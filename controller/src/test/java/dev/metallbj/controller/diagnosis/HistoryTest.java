@@ -116,6 +116,22 @@ class HistoryTest {
     }
 
     @Test
+    void aLaterOutageDoesNotContinueAFailureWhoseEndHasNoEvent() {
+        cluster.event("web", "announceFailed", "no node can announce LB IP \"198.18.0.1\": no live speaker: a");
+        waitSeconds(600);
+        cluster.moved("web", "", "a", "rules", 2_000);
+        assertHistory("198.18.0.1 - a restored -", "198.18.0.1 a - withdrawn -", "198.18.0.1 - - failed -");
+    }
+
+    @Test
+    void aSlowClockOnTheNodeDoesNotHideTheIp() {
+        cluster.now =
+                cluster.diagnose().snapshot().services().getFirst().created().minusSeconds(2);
+        cluster.moved("web", "", "a", "new", 0);
+        assertHistory("198.18.0.1 - a new -");
+    }
+
+    @Test
     void aSpeakerThatWasCutOffDoesNotKnowTheOutage() {
         cluster.moved("web", "a", "b", "failover", 312);
         waitSeconds(35);

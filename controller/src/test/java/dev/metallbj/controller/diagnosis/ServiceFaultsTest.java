@@ -348,8 +348,10 @@ class ServiceFaultsTest {
     @Test
     void theMissingStatusOfAReturningNodeIsNoOutage() {
         cluster.service("s0").home = "b";
-        cluster.moved("s0", "", "b", "rules", 35_000);
+        cluster.moved("s0", "", "b", "rules", 2_000);
         cluster.waitForGracePeriod();
+        assertEquals(List.of("error not-announced/b"), cluster.problems());
+        cluster.moved("s0", "", "b", "rules", 35_000);
         assertEquals(List.of(), cluster.problems());
         assertEquals(Level.UNKNOWN, cluster.overview("").health().level());
         cluster.now = cluster.now.plusSeconds(90);

@@ -43,7 +43,10 @@ import java.util.stream.Stream;
 final class ServiceChecks {
     private static final int MAX_NAMED_SHARERS = 5;
 
-    /** After a node's outage, its speaker's watches and retries can take this long to resume. */
+    /** After a shorter outage of its node, a speaker corrects its statuses within the grace period. */
+    private static final Duration LONG_OUTAGE = Duration.ofSeconds(5);
+
+    /** After a longer one, the speaker's watches and retries can take this long to resume. */
     private static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(90);
 
     /** Keeps an announced Service from being green. It is not a problem. */
@@ -62,7 +65,7 @@ final class ServiceChecks {
     private final SplitCheck split;
     private final long processed;
     private final Map<String, Instant> lastWriteByNode = new HashMap<>();
-    /** For each Service, the newest Event in which a speaker reports that it has ended an outage. */
+    /** For each Service, the newest Event in which a speaker reports that it has ended a long outage. */
     private final Map<String, EventInfo> restorations = new HashMap<>();
 
     private final Map<IpAddress, NodeInfo> nodesByOwnAddress = new HashMap<>();
@@ -84,7 +87,7 @@ final class ServiceChecks {
                 .values()
                 .forEach(node -> node.view().addresses().forEach(ip -> nodesByOwnAddress.put(ip, node)));
         snapshot.onDemand().events().stream()
-                .filter(EventInfo::isRestoration)
+                .filter(event -> event.isRestorationAfter(LONG_OUTAGE))
                 .forEach(event -> restorations.putIfAbsent(event.object(), event));
         processed = snapshot.services().stream()
                 .filter(AllocationCauses::isProcessed)

@@ -26,6 +26,9 @@ final class ServiceHistory {
     /** Two speakers notice the same outage within this time. */
     private static final Duration TOLERANCE = Duration.ofSeconds(2);
 
+    /** An Event has its node's time, but a Service's creation has that of the API server. */
+    private static final Duration MAX_CLOCK_DIFFERENCE = Duration.ofSeconds(10);
+
     private final List<EventInfo> events;
     private final boolean mayUseBgp;
     private final List<MoveRow> rows = new ArrayList<>();
@@ -62,7 +65,7 @@ final class ServiceHistory {
         String name = event.object();
         int slash = name.indexOf('/');
         return snapshot.service(new ServiceKey(name.substring(0, Math.max(slash, 0)), name.substring(slash + 1)))
-                .filter(service -> !event.time().isBefore(service.created()))
+                .filter(service -> !event.time().plus(MAX_CLOCK_DIFFERENCE).isBefore(service.created()))
                 .map(ServiceInfo::addresses)
                 .orElse(List.of());
     }
@@ -99,7 +102,7 @@ final class ServiceHistory {
             // The speaker was cut off and missed the last announcement, so it knows only that the outage has ended.
             addRestoration(time, move.to(), withdrawal);
         } else if (start.isPresent()) {
-            if (firstFailure.isEmpty()) {
+            if (firstFailure.isEmpty() || withdrawal.isEmpty() && followsFailure(start.get())) {
                 // A short or repeated outage has no Event of its own.
                 add(start.get(), move.from().isEmpty() ? move.to() : move.from(), "", "withdrawn", 0, "");
             }

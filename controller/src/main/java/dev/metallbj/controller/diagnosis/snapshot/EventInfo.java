@@ -1,5 +1,6 @@
 package dev.metallbj.controller.diagnosis.snapshot;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -48,10 +49,11 @@ public record EventInfo(
                 .isPresent();
     }
 
-    /** Returns whether a node announces a Service after an outage, other than by a failover. */
-    public boolean isRestoration() {
-        return move.filter(
-                        change -> !change.to.isEmpty() && change.silentMillis > 0 && !change.cause.equals("failover"))
+    /** Returns whether a node announces a Service after an outage of this length or more, other than by a failover. */
+    public boolean isRestorationAfter(Duration outage) {
+        return move.filter(change -> !change.to.isEmpty()
+                        && change.silentMillis >= outage.toMillis()
+                        && !change.cause.equals("failover"))
                 .isPresent();
     }
 
