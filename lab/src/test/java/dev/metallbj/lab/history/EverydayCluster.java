@@ -64,7 +64,7 @@ final class EverydayCluster implements AutoCloseable {
         runPods(WEB, lab.nodes());
         runPods(MAIL, List.of(any(lab.nodes())));
         runPods(DNS, List.of(any(lab.nodes())));
-        product.awaitAnnouncedBy(ip(DNS), pods.get(DNS).getFirst(), "eth0");
+        product.awaitAnnouncedBy(ip(DNS), podsOf(DNS).getFirst(), "eth0");
     }
 
     PageCluster product() {
@@ -82,11 +82,11 @@ final class EverydayCluster implements AutoCloseable {
         switch (kind) {
             case POD_RESTARTS -> {
                 subject = any(SERVICES);
-                replacePods(subject, seconds(1, 6), pods.get(subject));
+                replacePods(subject, seconds(1, 6), podsOf(subject));
             }
             case POD_MOVES -> {
                 subject = DNS;
-                replacePods(DNS, seconds(0, 2), List.of(another(pods.get(DNS).getFirst())));
+                replacePods(DNS, seconds(0, 2), List.of(another(podsOf(DNS).getFirst())));
             }
             case CABLE_IS_PULLED -> pullCable(node, () -> Await.pause(seconds(2, 36)));
             case CABLE_IS_PULLED_UNTIL_NOT_READY -> {
@@ -129,7 +129,7 @@ final class EverydayCluster implements AutoCloseable {
     private void drain(LabNode node) {
         node.setUnschedulable(true);
         List<String> evicted = SERVICES.stream()
-                .filter(service -> pods.get(service).equals(List.of(node)))
+                .filter(service -> podsOf(service).equals(List.of(node)))
                 .toList();
         evicted.forEach(service -> runPods(service, List.of()));
         Await.pause(seconds(2, 6));
@@ -158,13 +158,17 @@ final class EverydayCluster implements AutoCloseable {
         runPods(service, next);
     }
 
+    private List<LabNode> podsOf(String service) {
+        return pods.getOrDefault(service, List.of());
+    }
+
     private void runPods(String service, List<LabNode> nodes) {
         pods.put(service, nodes);
         writeEndpoints(service, Optional.empty());
     }
 
     private void writeEndpoints(String service, Optional<LabNode> notReady) {
-        List<ServiceEndpoint> endpoints = pods.get(service).stream()
+        List<ServiceEndpoint> endpoints = podsOf(service).stream()
                 .map(node -> notReady.equals(Optional.of(node))
                         ? ServiceEndpoint.notReady(node)
                         : ServiceEndpoint.ready(node))

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** Finds the differences between the reports about one event and the ARP replies. Times are in epoch milliseconds. */
@@ -35,6 +36,10 @@ final class ReportChecker {
         return errors;
     }
 
+    private List<Period> repliesFor(String service) {
+        return Objects.requireNonNull(replies.get(service), service);
+    }
+
     private void require(boolean holds, String error) {
         if (!holds) {
             errors.add(error);
@@ -43,7 +48,7 @@ final class ReportChecker {
 
     /** @param history the Service's entries, newest first */
     void checkHistory(String service, List<JsonNode> history) {
-        List<Change> changes = ArpTimeline.changes(replies.get(service));
+        List<Change> changes = ArpTimeline.changes(repliesFor(service));
         require(
                 !history.isEmpty()
                         && text(history.getFirst(), "to")
@@ -79,8 +84,8 @@ final class ReportChecker {
         long silence = entry.get("silentMillis").asLong();
         String from = text(entry, "from");
         String to = text(entry, "to");
-        List<List<String>> then = ArpTimeline.replies(replies.get(service), time - TOLERANCE, time + TOLERANCE);
-        List<List<String>> before = ArpTimeline.replies(replies.get(service), time - silence - TOLERANCE, time);
+        List<List<String>> then = ArpTimeline.replies(repliesFor(service), time - TOLERANCE, time + TOLERANCE);
+        List<List<String>> before = ArpTimeline.replies(repliesFor(service), time - silence - TOLERANCE, time);
         boolean hasCause = switch (text(entry, "cause")) {
             case "failover" -> event.unplugs(from);
             case "drain" -> event.equals(new Event(Kind.NODE_IS_DRAINED, from));
@@ -95,7 +100,7 @@ final class ReportChecker {
                 && (from.isEmpty() || before.stream().anyMatch(nodes -> nodes.contains(from)))
                 && (silence <= TOLERANCE
                         || Set.copyOf(ArpTimeline.replies(
-                                        replies.get(service), time - silence + TOLERANCE, time - TOLERANCE / 2))
+                                        repliesFor(service), time - silence + TOLERANCE, time - TOLERANCE / 2))
                                 .stream()
                                 .allMatch(List::isEmpty));
     }
@@ -106,7 +111,7 @@ final class ReportChecker {
         String headline = Instant.ofEpochMilli(view.time()) + " \"" + text(overview.get("health"), "headline") + "\"";
         for (JsonNode service : overview.get("services")) {
             String name = text(service, "name");
-            List<List<String>> recent = ArpTimeline.replies(replies.get(name), view.time() - REPORT_DELAY, view.time());
+            List<List<String>> recent = ArpTimeline.replies(repliesFor(name), view.time() - REPORT_DELAY, view.time());
             require(
                     !text(overview.get("health"), "level").equals("ok") || !recent.equals(List.of(List.<String>of())),
                     headline + " is green while " + name + " is down");

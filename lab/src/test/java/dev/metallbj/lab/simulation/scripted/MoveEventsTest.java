@@ -57,7 +57,8 @@ class MoveEventsTest {
     private void assertLastMove(Optional<String> from, Cause cause) {
         Move move = lastMove();
         assertEquals(List.of(from, cause), List.of(move.from(), move.cause()));
-        assertEquals(script.recorder().longestOutage(), move.silent().toMillis(), TOLERANCE_MILLIS);
+        long outage = script.recorder().longestOutage();
+        assertTrue(Math.abs(move.silent().toMillis() - outage) <= TOLERANCE_MILLIS, move + " after " + outage + " ms");
     }
 
     private void removePodsFor(long millis, String... next) {
