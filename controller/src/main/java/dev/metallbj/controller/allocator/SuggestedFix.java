@@ -8,7 +8,7 @@ import java.util.stream.Stream;
  * diagnosis reads it back.
  */
 public enum SuggestedFix {
-    ADD_ADDRESSES("Add addresses of each missing IP family to the full pool, or release an assigned one."),
+    ADD_ADDRESSES("Add addresses of each needed IP family to the full pool, or release an assigned IP."),
     ADD_FAMILY("Add addresses of that family to the pool that lacks them."),
     REQUEST_POOL("To use a pool with autoAssign false, name it in the annotation metallb.io/address-pool."),
     SET_FAMILY_POLICY("Set ipFamilyPolicy to PreferDualStack or RequireDualStack."),

@@ -43,7 +43,7 @@ class AllocationErrorTest {
                         + "the pool \"c\" does not allow the namespace \"d\"; "
                         + "the serviceSelectors of the pool \"d\" do not match the service; "
                         + "the pool \"e\" has autoAssign false. "
-                        + "Add addresses of each missing IP family to the full pool, or release an assigned one.",
+                        + "Add addresses of each needed IP family to the full pool, or release an assigned IP.",
                 refusal.message());
     }
 

@@ -24,7 +24,7 @@ class AllocationAdviceTest {
     private static final String IPV6 = "2001:db8::/120";
     private static final Map<String, String> SHARED = Map.of(Step.SHARING_KEY, "key");
     private static final String ADD_TO_FULL_POOL =
-            "Add addresses of each missing IP family to the full pool, or release";
+            "Add addresses of each needed IP family to the full pool, or release";
 
     private final SimulatedCluster cluster = new SimulatedCluster(true);
     private final TestService holder = svc("holder");

@@ -29,7 +29,7 @@ class AssignmentLoopTest {
     private static final int SOME = 200;
     private static final String GREEN = "no available IPs: no IP left in the pool \"green\"";
     private static final String HELP =
-            ". Add addresses of each missing IP family to the full pool, or release an assigned one.";
+            ". Add addresses of each needed IP family to the full pool, or release an assigned IP.";
 
     private final SimulatedCluster cluster = new SimulatedCluster(true);
     private final FakeServiceStore services = cluster.services;

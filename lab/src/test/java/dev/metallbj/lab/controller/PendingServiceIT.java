@@ -72,7 +72,7 @@ class PendingServiceIT {
                 no available IPs: no IP left in the pool "green"; \
                 no IP left in the pool "six" for this service, because the pool has no IPv4 addresses; \
                 the pool "team" does not allow the namespace "%s"; the pool "closed" has autoAssign false. \
-                Add addresses of each missing IP family to the full pool, or release an assigned one.""".formatted(shop));
+                Add addresses of each needed IP family to the full pool, or release an assigned IP.""".formatted(shop));
         expect(
                 expected,
                 "wrong-pool",

@@ -345,7 +345,7 @@ class AllocationRulesTest {
         assertEquals(List.of(), plan(web));
         assertEquals(
                 "no available IPs: no IP left in the pool \"p\", where no IPv6 address is free; "
-                        + "no IP left in the pool \"q\" for this service, because the pool has no IPv6 addresses. Add addresses of each missing IP family to the full pool, or release an assigned one.",
+                        + "no IP left in the pool \"q\" for this service, because the pool has no IPv6 addresses. Add addresses of each needed IP family to the full pool, or release an assigned IP.",
                 web.condition().orElseThrow().message());
     }
 

@@ -168,7 +168,7 @@ class ServicePlannerTest {
         planner.plan(svc("holder").view());
         assertEquals(
                 "Failed to allocate IP for \"d/web\": no available IPs: no IP left in the pool \"small\"; "
-                        + "the pool \"closed\" has autoAssign false. Add addresses of each missing IP family to the full pool, or release an assigned one.",
+                        + "the pool \"closed\" has autoAssign false. Add addresses of each needed IP family to the full pool, or release an assigned IP.",
                 planner.plan(svc("web").view()).events().getFirst().message());
     }
 
