@@ -101,7 +101,7 @@ public final class Screenshots {
     /** A JVM's first failover also loads its code, which takes about a second on saturated CPUs. */
     private void requireTypicalFailovers() {
         int longest = browser.evaluate(
-                        "import('./model.js').then(({cluster}) => Math.max(...cluster.moves.map(move => move.silentMillis)))")
+                        "import('./model.js').then(({cluster}) => Math.max(...cluster.moves.values().map(move => move.silentMillis)))")
                 .asInt();
         if (longest > MAX_FAILOVER_MILLIS) {
             throw new IllegalStateException(
