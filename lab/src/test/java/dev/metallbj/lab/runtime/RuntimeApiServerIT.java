@@ -27,6 +27,7 @@ import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.text.EventReason;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -256,6 +257,27 @@ class RuntimeApiServerIT {
                 events.record(ObjectRef.of(service), EventRecorder.Type.WARNING, EventReason.ANNOUNCE_FAILED, "no");
             }
             assertTrue(Await.until(TIMEOUT, () -> eventsAbout(service).size() == 6), () -> "" + eventsAbout(service));
+        }
+    }
+
+    @Test
+    void anEventInATerminatingNamespaceDelaysNoOther() {
+        admin.resource(new NamespaceBuilder()
+                        .withNewMetadata()
+                        .withName("terminating")
+                        .endMetadata()
+                        .build())
+                .create();
+        admin.namespaces().withName("terminating").delete();
+        Service service = get(create());
+        try (EventRecorder events =
+                new EventRecorder(client, "metallb-speaker", "node-1", new Metrics(), Clock.systemUTC())) {
+            // The same UID selects the same queue.
+            ObjectRef doomed = ObjectRef.service(
+                    "terminating", "web", service.getMetadata().getUid(), "1");
+            events.record(doomed, EventRecorder.Type.WARNING, EventReason.ANNOUNCE_FAILED, "rejected");
+            events.record(ObjectRef.of(service), EventRecorder.Type.WARNING, EventReason.ANNOUNCE_FAILED, "written");
+            assertTrue(Await.until(TIMEOUT, () -> eventsAbout(service).size() == 1));
         }
     }
 

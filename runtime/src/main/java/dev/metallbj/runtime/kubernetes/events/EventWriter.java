@@ -182,9 +182,8 @@ final class EventWriter {
     }
 
     private static Outcome outcome(KubernetesClientException e, PendingEvent event) {
-        Failure failure = Failure.of(e);
-        // A 403 is temporary, because the RBAC permission can still be granted.
-        if (failure != Failure.SERVER && failure != Failure.FORBIDDEN) {
+        // An RBAC permission can still be granted. Retrying any other 403 would block the Events behind this one.
+        if (Failure.of(e) != Failure.SERVER && !Failure.isDeniedByRbac(e)) {
             LOG.atDebug()
                     .addKeyValue(
                             "object",
