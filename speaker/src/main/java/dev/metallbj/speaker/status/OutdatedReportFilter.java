@@ -1,9 +1,13 @@
 package dev.metallbj.speaker.status;
 
 import dev.metallbj.runtime.report.BatchedWrites;
+import dev.metallbj.runtime.report.ElectionReport;
 import dev.metallbj.runtime.report.NodeReport;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -24,19 +28,28 @@ final class OutdatedReportFilter implements Consumer<NodeReport> {
     /** An API server that is always slow must not withhold the reports forever. */
     private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(5);
 
+    /** A death is normally reported within this time. It takes longer if a request has blocked the reporting thread. */
+    private static final Duration MAX_REPORT_DELAY = Duration.ofSeconds(6);
+
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
     private final Predicate<Duration> isApiReachable;
     private final BatchedWrites.Timer timer;
+    private final InstantSource clock;
     private final Consumer<NodeReport> listener;
     private NodeReport latest = NodeReport.NONE;
     private NodeReport passed = NodeReport.NONE;
     private boolean isWaiting;
 
     /** @param isApiReachable sends a request with the given timeout, and blocks until it completes */
-    OutdatedReportFilter(Predicate<Duration> isApiReachable, BatchedWrites.Timer timer, Consumer<NodeReport> listener) {
+    OutdatedReportFilter(
+            Predicate<Duration> isApiReachable,
+            BatchedWrites.Timer timer,
+            InstantSource clock,
+            Consumer<NodeReport> listener) {
         this.isApiReachable = isApiReachable;
         this.timer = timer;
+        this.clock = clock;
         this.listener = listener;
     }
 
@@ -44,7 +57,9 @@ final class OutdatedReportFilter implements Consumer<NodeReport> {
     public void accept(NodeReport report) {
         latest = report;
         // The first complete report replaces that of the previous speaker, and is written only if the API responds.
-        if (passed.election().isEmpty() || isUnremarkable() || !isWaiting && isApiReachable.test(PROMPT_TIMEOUT)) {
+        if (passed.election().isEmpty()
+                || isUnremarkable()
+                || !isWaiting && !isLate() && isApiReachable.test(PROMPT_TIMEOUT)) {
             pass();
         } else if (!isWaiting) {
             isWaiting = true;
@@ -64,6 +79,17 @@ final class OutdatedReportFilter implements Consumer<NodeReport> {
         } else {
             timer.after(REJOIN_TIME, () -> retry(true));
         }
+    }
+
+    /** Returns whether the report has waited for a request, which may have ended only when the network returned. */
+    private boolean isLate() {
+        Map<String, Instant> dead = deadPeers(latest);
+        return !deadPeers(passed).keySet().containsAll(dead.keySet())
+                && dead.values().stream().allMatch(clock.instant().minus(MAX_REPORT_DELAY)::isAfter);
+    }
+
+    private static Map<String, Instant> deadPeers(NodeReport report) {
+        return report.election().map(ElectionReport::deadPeers).orElse(Map.of());
     }
 
     private void pass() {

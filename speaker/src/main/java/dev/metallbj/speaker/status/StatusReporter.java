@@ -97,7 +97,10 @@ public final class StatusReporter implements AnnouncedServices {
         this.configuration = new ConfigurationReport(
                 client, namespace, Component.speaker(node), this::nodeAsOwner, machine, InstantSource.system());
         this.nodeReports = new NodeReportAggregator(
-                version, machine, new OutdatedReportFilter(this::isApiReachable, machine.timer(), configuration::node));
+                version,
+                machine,
+                new OutdatedReportFilter(
+                        this::isApiReachable, machine.timer(), InstantSource.system(), configuration::node));
         machine.timer().after(STARTUP_TIMEOUT, this::startConfigurationReport);
     }
 

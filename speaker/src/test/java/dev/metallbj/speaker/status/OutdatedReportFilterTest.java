@@ -25,13 +25,18 @@ class OutdatedReportFilterTest {
     private final Queue<Runnable> timers = new ArrayDeque<>();
     private final List<NodeReport> passed = new ArrayList<>();
     private final OutdatedReportFilter filter =
-            new OutdatedReportFilter(this::request, (_, task) -> timers.add(task), passed::add);
+            new OutdatedReportFilter(this::request, (_, task) -> timers.add(task), this::now, passed::add);
     private boolean isApiReachable = true;
     private Duration latency = Duration.ZERO;
+    private Instant now = Instant.EPOCH;
     private int requests;
 
     OutdatedReportFilterTest() {
         filter.accept(HEALTHY);
+    }
+
+    private Instant now() {
+        return now;
     }
 
     private boolean request(Duration timeout) {
@@ -74,6 +79,15 @@ class OutdatedReportFilterTest {
         timers.remove().run();
         assertEquals(Set.of(HEALTHY), Set.copyOf(passed));
         assertEquals(List.of(), List.copyOf(timers));
+    }
+
+    @Test
+    void aReportThatWaitedForABlockedWriteIsWithheld() {
+        now = now.plusSeconds(16);
+        filter.accept(ISOLATED);
+        filter.accept(HEALTHY);
+        timers.remove().run();
+        assertEquals(Set.of(HEALTHY), Set.copyOf(passed));
     }
 
     @Test
