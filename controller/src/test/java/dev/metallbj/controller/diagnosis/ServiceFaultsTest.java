@@ -346,6 +346,14 @@ class ServiceFaultsTest {
     }
 
     @Test
+    void aReturningNodeMayTakeAnIpBackBeforeItWritesAStatus() {
+        cluster.service("s0").home = "b";
+        cluster.moved("s0", "b", "a", "return", 0);
+        cluster.waitForGracePeriod();
+        assertEquals(List.of(), cluster.problems());
+    }
+
+    @Test
     void theMissingStatusOfAReturningNodeIsNoOutage() {
         cluster.service("s0").home = "b";
         cluster.moved("s0", "", "b", "rules", 2_000);

@@ -65,7 +65,7 @@ final class ServiceChecks {
     private final SplitCheck split;
     private final long processed;
     private final Map<String, Instant> lastWriteByNode = new HashMap<>();
-    /** For each Service, the newest Event in which a speaker reports that it has ended a long outage. */
+    /** For each Service, the newest Event in which a speaker reports that it has ended a long outage, or has taken it back. */
     private final Map<String, EventInfo> restorations = new HashMap<>();
 
     private final Map<IpAddress, NodeInfo> nodesByOwnAddress = new HashMap<>();
@@ -87,7 +87,7 @@ final class ServiceChecks {
                 .values()
                 .forEach(node -> node.view().addresses().forEach(ip -> nodesByOwnAddress.put(ip, node)));
         snapshot.onDemand().events().stream()
-                .filter(event -> event.isRestorationAfter(LONG_OUTAGE))
+                .filter(event -> event.isRestorationAfter(LONG_OUTAGE) || event.isReturn())
                 .forEach(event -> restorations.putIfAbsent(event.object(), event));
         processed = snapshot.services().stream()
                 .filter(AllocationCauses::isProcessed)
@@ -409,7 +409,7 @@ final class ServiceChecks {
         boolean writesNoStatus = context.metalLbNodes.contains(node) && !lastWriteByNode.containsKey(node);
         if (speaker == null
                 || writesNoStatus
-                || mayBeReconnecting(service, node)
+                || mayBeReconnecting(service)
                 || !context.hasLasted(lastWriteByNode.getOrDefault(node, Instant.EPOCH), Diagnosis.GRACE_PERIOD)) {
             return Optional.empty();
         }
@@ -419,10 +419,10 @@ final class ServiceChecks {
     }
 
     /** A node that has returned emits its Events at once, but may correct its statuses only much later. */
-    private boolean mayBeReconnecting(ServiceInfo service, String node) {
+    private boolean mayBeReconnecting(ServiceInfo service) {
         EventInfo event = restorations.get(service.name());
         return event != null
-                && event.move().orElseThrow().to().equals(node)
+                && context.nodes.hasLiveSpeaker(event.move().orElseThrow().to())
                 && !context.hasLasted(event.time(), RECONNECT_TIMEOUT);
     }
 

@@ -57,6 +57,11 @@ public record EventInfo(
                 .isPresent();
     }
 
+    /** Returns whether a Service has returned to its home node. */
+    public boolean isReturn() {
+        return move.filter(change -> change.cause.equals("return")).isPresent();
+    }
+
     public boolean isFailoverFrom(String node) {
         return move.isPresent()
                 && move.get().from.equals(node)
