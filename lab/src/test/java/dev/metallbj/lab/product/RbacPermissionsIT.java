@@ -119,6 +119,7 @@ class RbacPermissionsIT {
         lab.endpoints().setReady("default", "web", lab.nodes());
         await("a status", () -> count("ServiceL2Status") == 1);
         exerciseBgp();
+        exerciseBgp(); // The speakers repeat their BGP Events, and patch them.
         controller.metrics();
         awaitControllerRequest("watch", "endpointslices");
         statusPage("/overview");
