@@ -8,6 +8,7 @@ import dev.metallbj.runtime.kubernetes.filter.WatchEscapingInterceptor;
 import dev.metallbj.runtime.kubernetes.http.ApiHttpClientFactory;
 import dev.metallbj.runtime.kubernetes.http.ApiProxy;
 import dev.metallbj.runtime.kubernetes.http.ApiTimeouts;
+import dev.metallbj.runtime.kubernetes.http.CertificateAddresses;
 import dev.metallbj.runtime.kubernetes.model.EndpointSlice;
 import dev.metallbj.runtime.kubernetes.model.Lease;
 import dev.metallbj.runtime.kubernetes.model.Namespace;
@@ -176,8 +177,8 @@ public final class Clients {
      * @throws IllegalArgumentException if this class did not create the client
      */
     public static void exportMetrics(KubernetesClient client, Metrics metrics) {
-        interceptor(client, RequestMetricsInterceptor.class).exportTo(metrics);
-        interceptor(client, StaleCacheReporter.class).exportTo(metrics);
+        tag(client, RequestMetricsInterceptor.class).exportTo(metrics);
+        tag(client, StaleCacheReporter.class).exportTo(metrics);
     }
 
     /**
@@ -186,16 +187,25 @@ public final class Clients {
      * @throws IllegalArgumentException if this class did not create the client
      */
     public static Optional<Instant> unreachableSince(KubernetesClient client) {
-        return interceptor(client, StaleCacheReporter.class).unreachableSince();
+        return tag(client, StaleCacheReporter.class).unreachableSince();
     }
 
-    /** Returns one of a client's interceptors. Throws if this class did not create the client. */
-    static <T extends Interceptor> T interceptor(KubernetesClient client, Class<T> type) {
-        T interceptor = client.getHttpClient() instanceof Interceptor.RequestTags tags ? tags.getTag(type) : null;
-        if (interceptor == null) {
+    /**
+     * Returns the tracker of the IPs in the certificate of a client's API server.
+     *
+     * @throws IllegalArgumentException if this class did not create the client
+     */
+    public static CertificateAddresses certificateAddresses(KubernetesClient client) {
+        return tag(client, CertificateAddresses.class);
+    }
+
+    /** Returns one of a client's interceptors or other tags. Throws if this class did not create the client. */
+    static <T> T tag(KubernetesClient client, Class<T> type) {
+        T tag = client.getHttpClient() instanceof Interceptor.RequestTags tags ? tags.getTag(type) : null;
+        if (tag == null) {
             throw new IllegalArgumentException("the client was not created by Clients.connect");
         }
-        return interceptor;
+        return tag;
     }
 
     private static Config configure(Config config, String component, ApiTimeouts timeouts) {

@@ -44,7 +44,7 @@ public final class Listings implements Interceptor {
      * @throws IllegalArgumentException if {@link Clients} did not create the client
      */
     public static Listings of(KubernetesClient client) {
-        return Clients.interceptor(client, Listings.class);
+        return Clients.tag(client, Listings.class);
     }
 
     /**

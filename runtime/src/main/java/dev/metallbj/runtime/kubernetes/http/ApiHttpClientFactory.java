@@ -25,6 +25,7 @@ public final class ApiHttpClientFactory implements HttpClient.Factory, AutoClose
 
     private final ThreadPoolExecutor readerThread = WorkThreads.lasting("kubernetes-http");
     private final KeyExchangeOffer offer = new KeyExchangeOffer(readerThread);
+    private final CertificateAddresses certificateAddresses = new CertificateAddresses();
     private final Set<TimedExchange> exchanges = ConcurrentHashMap.newKeySet();
     private final Config config;
     private final ApiTimeouts timeouts;
@@ -72,11 +73,12 @@ public final class ApiHttpClientFactory implements HttpClient.Factory, AutoClose
                 SSLParameters tls = TlsPreference.parameters();
                 addresses.serverName().ifPresent(name -> tls.setServerNames(List.of(name)));
                 builder.sslParameters(tls)
-                        .sslContext(ReloadingSslContext.create(config, addresses.host(), offer))
+                        .sslContext(ReloadingSslContext.create(config, addresses.host(), offer, certificateAddresses))
                         .followRedirects(java.net.http.HttpClient.Redirect.NEVER);
             }
         };
         HttpClient.Builder builder = jdk.newBuilder(config);
+        builder.tag(certificateAddresses);
         proxy.ifPresent(selected -> selected.configure(builder));
         return ApiHttpClient.Builder.wrapping(builder, this);
     }

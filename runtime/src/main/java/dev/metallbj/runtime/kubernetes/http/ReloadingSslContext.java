@@ -42,20 +42,23 @@ final class ReloadingSslContext extends SSLContextSpi {
     private final Config config;
     private final String host;
     private final KeyExchangeOffer offer;
+    private final CertificateAddresses certificateAddresses;
     private final List<String> files;
     private List<String> contents;
     private SSLContext delegate;
 
-    private ReloadingSslContext(Config config, String host, KeyExchangeOffer offer)
+    private ReloadingSslContext(
+            Config config, String host, KeyExchangeOffer offer, CertificateAddresses certificateAddresses)
             throws GeneralSecurityException, IOException {
         this.config = config;
         this.host = host;
         this.offer = offer;
+        this.certificateAddresses = certificateAddresses;
         this.files = Stream.of(config.getCaCertFile(), config.getClientCertFile(), config.getClientKeyFile())
                 .filter(Utils::isNotNullOrEmpty)
                 .toList();
         this.contents = readFiles();
-        this.delegate = SSLUtils.sslContext(config);
+        this.delegate = load();
     }
 
     /**
@@ -64,14 +67,21 @@ final class ReloadingSslContext extends SSLContextSpi {
      * @param host the name or address that the server's certificate must have, whichever address is dialed
      * @throws KubernetesClientException if the files are invalid
      */
-    static SSLContext create(Config config, String host, KeyExchangeOffer offer) {
+    static SSLContext create(
+            Config config, String host, KeyExchangeOffer offer, CertificateAddresses certificateAddresses) {
         try {
-            ReloadingSslContext spi = new ReloadingSslContext(config, host, offer);
+            ReloadingSslContext spi = new ReloadingSslContext(config, host, offer, certificateAddresses);
             return new SSLContext(
                     spi, spi.current().getProvider(), spi.current().getProtocol()) {};
         } catch (GeneralSecurityException | IOException e) {
             throw KubernetesClientException.launderThrowable(e);
         }
+    }
+
+    private SSLContext load() throws GeneralSecurityException, IOException {
+        return SSLUtils.sslContext(
+                SSLUtils.keyManagers(config),
+                ObservingTrustManager.wrap(SSLUtils.trustManagers(config), certificateAddresses::accepted));
     }
 
     /** A file that is missing or unreadable counts as empty. */
@@ -97,7 +107,7 @@ final class ReloadingSslContext extends SSLContextSpi {
             if (config.getCaCertData() == null && Utils.isNotNullOrEmpty(config.getCaCertFile())) {
                 requireCertificate(read.getFirst());
             }
-            delegate = SSLUtils.sslContext(config);
+            delegate = load();
             LOG.atInfo()
                     .addKeyValue("event", LogEvent.API_CERTIFICATES_RELOADED)
                     .addKeyValue("files", files)

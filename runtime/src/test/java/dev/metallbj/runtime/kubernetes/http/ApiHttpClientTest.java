@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.metallbj.config.IpAddress;
 import dev.metallbj.runtime.kubernetes.Clients;
 import dev.metallbj.runtime.metrics.ExpositionText;
 import dev.metallbj.runtime.metrics.Metrics;
@@ -33,6 +34,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -122,6 +124,29 @@ class ApiHttpClientTest {
         assertThrows(SSLException.class, server.accept()::startHandshake);
         assertThrows(SSLException.class, server.accept()::startHandshake);
         assertFails(SSLException.class, response);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theIpsInTheCertificateAreKnownBeforeTheFirstResponse(boolean insecure) throws Exception {
+        use(config().withTrustCerts(insecure));
+        BlockingQueue<Set<IpAddress>> reported = new LinkedBlockingQueue<>();
+        Clients.certificateAddresses(client).setListener(reported::add);
+        Future<HttpResponse<String>> response = send(request());
+        Socket connection = server.accept();
+        TlsServer.read(connection);
+        assertEquals(List.of(Set.of(), Set.of(IpAddress.parse("127.0.0.1"))), List.copyOf(reported));
+        TlsServer.write(connection, "HTTP/1.1 204 No Content||");
+        assertEquals(204, response.get().code());
+    }
+
+    @Test
+    void theIpsInARejectedCertificateAreIgnored() throws Exception {
+        use(config().withMasterUrl("https://localhost:" + server.port()));
+        assertNoRequestArrives();
+        BlockingQueue<Set<IpAddress>> reported = new LinkedBlockingQueue<>();
+        Clients.certificateAddresses(client).setListener(reported::add);
+        assertEquals(List.of(Set.of()), List.copyOf(reported));
     }
 
     @Test
