@@ -151,6 +151,7 @@ public final class Controller implements AutoCloseable {
                     unsupportedNodes.nodeChanged(change);
                 },
                 reconciler::nodes);
+        Clients.certificateAddresses(client).setListener(reconciler::apiServerIps);
         ConflictGuard conflictGuard =
                 new ConflictGuard(replicaIdentity(arguments, namespace), events, scheduler, reconciler);
         leadership = new Leadership(

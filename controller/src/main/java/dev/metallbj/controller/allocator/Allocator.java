@@ -44,6 +44,7 @@ public final class Allocator {
     private final UnmanagedAddresses unmanaged = new UnmanagedAddresses();
     private PoolTable pools = new PoolTable(List.of(), Map.of());
     private Map<IpAddress, String> nodeByIp = Map.of();
+    private Set<IpAddress> apiServerIps = Set.of();
 
     /**
      * Replaces all pools. An assignment that still lies in one pool is kept, even if the pool's
@@ -85,6 +86,14 @@ public final class Allocator {
         nodeByIp.keySet().forEach(this::updateLastResort);
     }
 
+    /** Sets the IPs in the API server's certificate, such as a floating IP. They are assigned like node IPs. */
+    public void setApiServerIps(Set<IpAddress> addresses) {
+        Set<IpAddress> before = apiServerIps;
+        apiServerIps = Set.copyOf(addresses);
+        before.forEach(this::updateLastResort);
+        apiServerIps.forEach(this::updateLastResort);
+    }
+
     /**
      * Sets the IPs in the status of a Service that this installation does not manage. They are treated like node IPs.
      *
@@ -109,9 +118,21 @@ public final class Allocator {
         return unmanaged.serviceOf(address);
     }
 
-    /** Returns whether a node or an unmanaged Service has this IP. */
-    public boolean isLastResort(IpAddress address) {
+    /** Returns whether the API server's certificate lists this IP. */
+    public boolean isApiServerIp(IpAddress address) {
+        return apiServerIps.contains(address);
+    }
+
+    /**
+     * Returns whether a node or an unmanaged Service has this IP, so that it does not return from a Service's history.
+     * An IP of the API server does return, because the Service that had it may be the one that exposes the API.
+     */
+    public boolean hasOtherOwner(IpAddress address) {
         return nodeByIp.containsKey(address) || unmanaged.addresses().contains(address);
+    }
+
+    private boolean isLastResort(IpAddress address) {
+        return hasOtherOwner(address) || isApiServerIp(address);
     }
 
     private void updateLastResort(IpAddress address) {
@@ -571,6 +592,7 @@ public final class Allocator {
         pools = next;
         uses.values().forEach(this::enterInPool);
         nodeByIp.keySet().forEach(this::updateLastResort);
+        apiServerIps.forEach(this::updateLastResort);
         unmanaged.addresses().forEach(this::updateLastResort);
         for (Assignment assignment : assignments.values()) {
             poolOf(assignment).serviceAdded();

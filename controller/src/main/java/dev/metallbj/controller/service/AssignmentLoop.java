@@ -157,6 +157,11 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         allocator.setNodes(nodes);
     }
 
+    /** Sets the IPs in the API server's certificate. No Service loses an IP as a result. */
+    void setApiServerIps(Set<IpAddress> addresses) {
+        allocator.setApiServerIps(addresses);
+    }
+
     /** Reconciles the Services that waited for the check, and all pending ones if their hint changes. */
     private void legacyConfigChecked(Optional<String> configMap, List<ServiceKey> postponed) {
         if (phase != Phase.ENDED) {

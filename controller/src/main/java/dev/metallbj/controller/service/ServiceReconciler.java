@@ -40,6 +40,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
@@ -103,6 +104,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
     // The remaining fields are used only on the reconciler thread.
     private Optional<PoolConfiguration> pools = Optional.empty();
     private Optional<Map<IpAddress, String>> nodes = Optional.empty();
+    private Set<IpAddress> apiServerIps = Set.of();
     private Optional<AssignmentLoop> loop = Optional.empty();
     private Optional<HomeMoveScheduler> homeMoves = Optional.empty();
     private AssignmentReporter reporter;
@@ -245,6 +247,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
                 this::scheduleCount);
         loop = Optional.of(begun);
         nodes.ifPresent(begun::setNodes);
+        begun.setApiServerIps(apiServerIps);
         if (relist.isRelisting()) {
             begun.suspend();
         }
@@ -280,6 +283,14 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         thread.execute(() -> {
             nodes = Optional.of(addresses);
             loop.ifPresent(current -> current.setNodes(addresses));
+        });
+    }
+
+    /** Sets the IPs in the API server's certificate. Any thread; returns at once. */
+    public void apiServerIps(Set<IpAddress> addresses) {
+        thread.execute(() -> {
+            apiServerIps = addresses;
+            loop.ifPresent(current -> current.setApiServerIps(addresses));
         });
     }
 

@@ -355,6 +355,25 @@ class AssignmentIT {
         cluster.client().resource(node).delete();
     }
 
+    /** The lab's certificate lists the cluster IP of the Service "kubernetes", which no Node reports. */
+    @Test
+    void anIpInTheCertificateOfTheApiServerIsAssignedOnlyOnRequest() {
+        cluster.create(shop, "early", annotated("address-pool", "blue"));
+        cluster.awaitEvent(shop, "early", "AllocationFailed");
+        cluster.applyPool("blue", "198.18.0.1-198.18.0.4");
+        cluster.awaitIps(shop, "early", "198.18.0.2");
+
+        cluster.create(shop, "api", annotated("loadBalancerIPs", "198.18.0.1"));
+        cluster.awaitIps(shop, "api", "198.18.0.1");
+        cluster.awaitEvent(shop, "api", "NodeAddress", "198.18.0.1", "certificate");
+        cluster.delete(shop, "api");
+
+        cluster.stopController();
+        cluster.create(shop, "waiting", annotated("address-pool", "blue"));
+        cluster.runController();
+        cluster.awaitIps(shop, "waiting", "198.18.0.3");
+    }
+
     @Test
     void concurrentEditsDoNotPreventAssignment() {
         List<String> names = List.of("a", "b", "c", "d");

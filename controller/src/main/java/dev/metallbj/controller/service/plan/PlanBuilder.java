@@ -206,14 +206,17 @@ final class PlanBuilder {
         return true;
     }
 
-    /** Warns about an IP of a node or an unmanaged Service, which is assigned only on request or as a last resort. */
+    /** Warns about an IP of a node, the API server or an unmanaged Service, which is assigned only on request or as a last resort. */
     private void warnAboutLastResorts(Assignment assignment) {
         for (IpAddress address : assignment.addresses()) {
             if (!service.ingress().contains(address.toString())) {
                 allocator
                         .nodeOf(address)
-                        .ifPresent(node ->
-                                events.add(warning(EventReason.NODE_ADDRESS, PlanMessages.nodeAddress(address, node))));
+                        .map(node -> PlanMessages.nodeAddress(address, node))
+                        .or(() -> Optional.of(address)
+                                .filter(allocator::isApiServerIp)
+                                .map(PlanMessages::apiServerAddress))
+                        .ifPresent(message -> events.add(warning(EventReason.NODE_ADDRESS, message)));
                 allocator
                         .unmanagedServiceOf(address)
                         .ifPresent(other -> events.add(

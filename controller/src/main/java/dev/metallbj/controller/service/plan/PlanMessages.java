@@ -81,6 +81,11 @@ public final class PlanMessages {
                 + " pool, or request another IP";
     }
 
+    static String apiServerAddress(IpAddress address) {
+        return address + " is in the API server's certificate, so it may be the control plane's address. Unless this"
+                + " Service exposes the API server, request another IP for it, because the API may become unreachable";
+    }
+
     static String unmanagedAddress(IpAddress address, ServiceKey other) {
         return address + " is also in the status of the Service " + other + ", which has another loadBalancerClass, so"
                 + " clients may reach the wrong Service. Delete that Service, or request another IP for this one";

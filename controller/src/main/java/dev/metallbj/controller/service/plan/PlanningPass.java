@@ -222,11 +222,11 @@ final class PlanningPass {
                 allocator, request, service.annotations().addressPool(), addresses);
     }
 
-    /** Returns the current and then the previous IPs, newest first, without previous IPs that are now a last resort. */
+    /** Returns the current and then the previous IPs, newest first, without previous IPs that now have another owner. */
     private SequencedSet<IpAddress> history(List<IpAddress> current) {
         SequencedSet<IpAddress> history = new LinkedHashSet<>(current);
         for (IpAddress address : AddressHistory.of(service, allocator)) {
-            if (!allocator.isLastResort(address)) {
+            if (!allocator.hasOtherOwner(address)) {
                 history.add(address);
             }
         }

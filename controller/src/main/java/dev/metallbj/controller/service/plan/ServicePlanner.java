@@ -205,7 +205,7 @@ public final class ServicePlanner {
         if (RequestedAddresses.of(service) instanceof RequestedAddresses.Specific(List<IpAddress> requested)) {
             wanted.retainAll(requested);
         } else {
-            wanted.removeIf(allocator::isLastResort);
+            wanted.removeIf(allocator::hasOtherOwner);
         }
         new PreviousAddressAssigner(
                         allocator,

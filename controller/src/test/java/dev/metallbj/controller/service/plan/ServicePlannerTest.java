@@ -14,6 +14,7 @@ import dev.metallbj.controller.service.request.ServiceAnnotations;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Checks the planner's guarantees (behaviour 2 to 4). */
@@ -226,6 +227,49 @@ class ServicePlannerTest {
                 write("p", "192.0.2.0"),
                 given(planner.plan(first.has().view())),
                 "its previous IP now belongs to a node");
+    }
+
+    @Test
+    void anIpOfTheApiServerIsAssignedOnlyOnRequestOrLast() {
+        allocator.setNodes(Map.of(IpAddress.parse("192.0.2.3"), "node-a"));
+        allocator.setApiServerIps(
+                Set.of(IpAddress.parse("192.0.2.0"), IpAddress.parse("192.0.2.2"), IpAddress.parse("192.0.2.3")));
+        pools(pool("p", "192.0.2.0-192.0.2.3"));
+        Plan first = planner.plan(svc("first").view());
+        assertEquals(write("p", "192.0.2.1"), given(first));
+        assertEquals(List.of("IPAllocated"), reasons(first));
+
+        Plan asked = planner.plan(svc("asks").requests("192.0.2.2").view());
+        assertEquals(write("p", "192.0.2.2"), given(asked));
+        assertEquals(List.of("IPAllocated", "NodeAddress"), reasons(asked));
+        assertTrue(asked.events().getLast().message().startsWith("192.0.2.2 is in the API server's certificate"));
+
+        Plan onNode = planner.plan(svc("node").requests("192.0.2.3").view());
+        assertEquals(List.of("IPAllocated", "NodeAddress"), reasons(onNode));
+        assertTrue(onNode.events().getLast().message().startsWith("192.0.2.3 is also an address of the node"));
+
+        assertEquals(write("p", "192.0.2.0"), given(planner.plan(svc("last").view())), "there is no other");
+    }
+
+    @Test
+    void anIpThatLeavesTheCertificateIsAssignedAgain() {
+        pools(pool("p", "192.0.2.0-192.0.2.3"));
+        allocator.setApiServerIps(Set.of(IpAddress.parse("192.0.2.0")));
+        assertEquals(write("p", "192.0.2.1"), given(planner.plan(svc("first").view())));
+        allocator.setApiServerIps(Set.of());
+        assertEquals(write("p", "192.0.2.0"), given(planner.plan(svc("second").view())));
+    }
+
+    @Test
+    void aServiceThatExposesTheApiKeepsItsIpAndGetsItBackFromItsHistory() {
+        pools(pool("p", "192.0.2.0-192.0.2.3"));
+        PlanFixtures.TestService api = svc("api");
+        api.carryOut(planner.plan(api.view()));
+        allocator.setApiServerIps(Set.of(IpAddress.parse("192.0.2.0")));
+        assertEquals(Optional.empty(), planner.plan(api.view()).write());
+
+        planner.forget(api.key());
+        assertEquals(write("p", "192.0.2.0"), given(planner.plan(api.has().view())));
     }
 
     @Test
