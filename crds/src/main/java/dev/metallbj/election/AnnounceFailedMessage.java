@@ -77,8 +77,8 @@ public final class AnnounceFailedMessage {
                                 AnnounceFailedMessage::serviceSelectors)
                         + "remove spec.serviceSelectors, or remove the annotation, which can change the service's IP";
             case NO_ENDPOINTS ->
-                ip + " is not announced: the service has no ready endpoints; check its selector and the readiness of"
-                        + " its Pods";
+                ip + " is not announced: the service has no ready endpoints; check that its Pods and their nodes are"
+                        + " ready, and that its selector matches them";
             case IP_NOT_ALLOWED -> ip + " is not announced: no IPAddressPool contains it; add it to a pool";
             case NO_MATCHING_ADVERTISEMENT ->
                 missingAdvertisement(
