@@ -27,7 +27,7 @@ public enum Exclusion {
             (node, scope) -> scope.lacksEndpoint(node.name())),
     ADDRESS_OF_ANOTHER_NODE(
             "the address belongs to another node",
-            "remove node addresses from the pool, or give the service another IP",
+            "give the service another IP, and remove node addresses from the pool",
             (node, scope) -> scope.isAddressOfAnother(node.name())),
     NO_INTERFACE(
             "none of the allowed interfaces is up",

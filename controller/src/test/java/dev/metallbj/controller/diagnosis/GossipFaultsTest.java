@@ -77,7 +77,11 @@ class GossipFaultsTest {
     void aConflictWithANodeNamesTheNode() {
         reportConflict("a", "198.18.0.1", "02:00:00:00:00:0c");
         cluster.run("/status")
-                .assertHas(1, "also used by node c (MAC 02:00:00:00:00:0c)", "from the interfaces of node c");
+                .assertHas(
+                        1,
+                        "also used by node c (MAC 02:00:00:00:00:0c)",
+                        "on node c. To end the conflict, remove the IP from the pool",
+                        "from that node instead only if nothing needs it there");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.metallbj.speaker.netlink;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.text.AddressAdvice;
 import java.util.Map;
 import java.util.Set;
 
@@ -16,10 +17,8 @@ public record Gateways(Map<String, IpAddress> byInterface, Set<IpAddress> nextHo
     public static final Gateways NONE = new Gateways(Map.of(), Set.of(), Set.of());
 
     /** The suggested fix for a pool that contains a gateway's address. */
-    public static final String FIX = "Limit the pool's spec.addresses to addresses that no other host uses. Every"
-            + " Service whose IP you remove gets another one. If a Service requests this IP, also change its"
-            + " annotation metallb.io/loadBalancerIPs or spec.loadBalancerIP. If no router has this IP, delete the route"
-            + " through it instead";
+    public static final String FIX = "Limit the pool's spec.addresses to addresses that no other host uses. "
+            + AddressAdvice.REASSIGNMENT + ". If no router has this IP, delete the route through it instead";
 
     private static final long LINK_LOCAL_PREFIX = 0xfe80_0000_0000_0000L;
 

@@ -224,7 +224,8 @@ class ForeignHostTest {
             claim(replyMac, Claim.Form.REPLY);
         }
         assertEquals(1, events("DuplicateAnswer"));
-        assertTrue(bench.events.toString().contains("strictARP"));
+        assertTrue(bench.events.toString().contains("If that node has the IP only on kube-ipvs0, set ipvs.strictARP"));
+        assertTrue(bench.events.toString().contains("Otherwise, remove the IP from the pool"));
         assertTrue(bench.events.toString().contains("node-2"));
         assertTrue(bench.announces(IP));
         assertTrue(bench.scrape().contains("metallb_layer2_duplicate_answers 1"));

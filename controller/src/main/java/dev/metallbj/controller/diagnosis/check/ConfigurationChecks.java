@@ -16,6 +16,7 @@ import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.diagnosis.snapshot.DataGap;
 import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
 import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport;
+import dev.metallbj.text.AddressAdvice;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -153,10 +154,8 @@ final class ConfigurationChecks {
         }
         byPool.forEach((pool, addresses) -> {
             String text = "Pool \"" + pool + "\" contains node addresses: " + Phrases.list(addresses);
-            context.add(
-                    Cause.warning(ProblemCode.NODES_IN_POOL, ObjectName.pool(pool), text)
-                            .fix(
-                                    "remove them from spec.addresses. A Service that has one of them gets another IP, unless it requests that one"));
+            context.add(Cause.warning(ProblemCode.NODES_IN_POOL, ObjectName.pool(pool), text)
+                    .fix("remove them from spec.addresses. " + AddressAdvice.REASSIGNMENT));
         });
     }
 }

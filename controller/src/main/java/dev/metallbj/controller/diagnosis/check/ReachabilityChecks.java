@@ -11,6 +11,7 @@ import dev.metallbj.controller.diagnosis.snapshot.BgpState.Route;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.diagnosis.snapshot.EndpointInfo;
 import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
+import dev.metallbj.text.AddressAdvice;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -63,7 +64,7 @@ final class ReachabilityChecks {
         String text = ip + " is the " + name + " address of the nodes' subnet " + subnet + ", so " + effect;
         // With avoidBuggyIPs, the Service would get the next address of the subnet, which is usually the router's.
         String fix = "limit spec.addresses of pool \"" + pool.name() + "\" to a range that no other host uses, without"
-                + " this address and the router's. Every Service whose IP you remove gets another one";
+                + " this address and the router's. " + AddressAdvice.REASSIGNMENT;
         return Cause.warning(isBroadcast ? ProblemCode.BROADCAST_ADDRESS : ProblemCode.NETWORK_ADDRESS, pool, text)
                 .fix(fix)
                 .withValue(ip.toString())

@@ -15,6 +15,7 @@ import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
 import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport;
 import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport.NodeProblem;
 import dev.metallbj.controller.placement.SpeakerInfo;
+import dev.metallbj.text.AddressAdvice;
 import dev.metallbj.text.ProblemFormats;
 import dev.metallbj.text.SpeakerFact;
 import java.time.Duration;
@@ -196,8 +197,8 @@ final class ReportChecks {
         }
         return ProblemFormats.parseConflict(problem.text())
                 .flatMap(host -> context.snapshot.nodeWithMac(host.mac()))
-                .map(node -> "remove the IP from the interfaces of node " + node
-                        + ", and check that no other load balancer announces it there")
+                .map(node -> "check whether another load balancer announces the IP on node " + node
+                        + ". To end the conflict, " + AddressAdvice.usedBy("that node"))
                 .orElse(problem.remedy());
     }
 

@@ -20,7 +20,9 @@ final class ValuesAdvice {
                     BROADCAST_ADDRESS,
                     NETWORK_ADDRESS,
                     NOT_ON_LINK,
-                    ADDRESS_CONFLICT -> "IPAddressPool";
+                    ADDRESS_CONFLICT,
+                    DUPLICATE_ANSWER,
+                    KERNEL_ANSWERS -> "IPAddressPool";
             case NO_ADVERTISEMENT, NO_INTERFACE, ANNOUNCED_OUTSIDE_SUBNET -> "L2Advertisement";
             // These codes have many causes, and only the fix shows which object it edits.
             case NO_ELIGIBLE_NODE, NO_LOCAL_ENDPOINT ->

@@ -7,12 +7,14 @@ import dev.metallbj.controller.allocator.Allocator;
 import dev.metallbj.controller.allocator.Assignment;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.service.plan.ServicePlanner;
+import dev.metallbj.controller.service.request.RequestedAddresses;
 import dev.metallbj.controller.service.request.ServiceView;
 import dev.metallbj.controller.service.request.ServiceViews;
 import dev.metallbj.runtime.kubernetes.model.LoadBalancerIngress;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +28,12 @@ import java.util.Optional;
  * the IP. The cost is therefore proportional to the affected Services, at about 1 KiB of temporary memory each.
  */
 final class PoolChangeImpact {
-    /** A Service and the IPs that it would lose, of which there is at least one. */
-    record LostIps(ServiceKey service, List<IpAddress> addresses) {}
+    /**
+     * A Service and the IPs that it would lose, of which there is at least one.
+     *
+     * @param isRequested whether it requests one of them, or a pool that would no longer exist, and so gets no other
+     */
+    record LostIps(ServiceKey service, List<IpAddress> addresses, boolean isRequested) {}
 
     private final Optional<Pool> before;
     private final Optional<Pool> after;
@@ -81,11 +87,18 @@ final class PoolChangeImpact {
         for (ServiceView service : ours) {
             List<IpAddress> lost = lost(service, planner.plan(service).after());
             if (!lost.isEmpty()) {
-                moving.add(new LostIps(service.key(), lost));
+                moving.add(new LostIps(service.key(), lost, isRequested(service, lost, config)));
             }
         }
         moving.sort(Comparator.comparing(LostIps::service));
         return moving;
+    }
+
+    private static boolean isRequested(ServiceView service, List<IpAddress> lost, Config config) {
+        String pool = service.annotations().addressPool();
+        return (!pool.isEmpty() && config.pool(pool).isEmpty())
+                || (RequestedAddresses.of(service) instanceof RequestedAddresses.Specific(List<IpAddress> requested)
+                        && !Collections.disjoint(requested, lost));
     }
 
     private static List<IpAddress> lost(ServiceView service, Optional<Assignment> kept) {

@@ -168,10 +168,11 @@ record PoolValidator(
                 + moving.size()
                 + (moving.size() == 1 ? " Service" : " Services")
                 + gracePeriodNote
-                + "; each Service gets a new IP if one is available");
+                + "; each Service gets a new IP if one is available, unless it requests the old IP or a deleted pool");
         for (LostIps each : moving.subList(0, Math.min(MAX_LISTED, moving.size()))) {
             warnings.add("Service " + each.service() + " loses "
-                    + each.addresses().stream().map(IpAddress::toString).collect(Collectors.joining(", ")));
+                    + each.addresses().stream().map(IpAddress::toString).collect(Collectors.joining(", "))
+                    + (each.isRequested() ? ", and gets no other until you change its request" : ""));
         }
         if (moving.size() > MAX_LISTED) {
             warnings.add("and " + (moving.size() - MAX_LISTED) + " more Services");

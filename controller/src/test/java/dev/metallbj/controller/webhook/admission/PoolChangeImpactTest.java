@@ -38,10 +38,25 @@ class PoolChangeImpactTest {
         assertEquals(
                 List.of(
                         "IPAddressPool metallb-system/p: this change removes IPs from 2 Services; each Service gets"
-                                + " a new IP if one is available",
+                                + " a new IP if one is available, unless it requests the old IP or a deleted pool",
                         "Service blog/web loses 192.0.2.254",
                         "Service shop/web loses 192.0.2.200"),
                 warnings("{addresses: [192.0.2.0/25]}"));
+    }
+
+    @Test
+    void aServiceThatRequestsWhatIsRemovedIsPromisedNoOtherIp() {
+        String pending = ", and gets no other until you change its request";
+        webhook.pool("p", "{addresses: [192.0.2.0/24]}");
+        webhook.pool("q", "{addresses: [198.51.100.0/24]}");
+        webhook.service("shop", "ip", 0, Map.of("metallb.io/loadBalancerIPs", "192.0.2.200"), "192.0.2.200");
+        webhook.service("shop", "pool", 0, Map.of("metallb.io/address-pool", "p"), "192.0.2.201");
+        assertEquals(
+                List.of("Service shop/ip loses 192.0.2.200" + pending, "Service shop/pool loses 192.0.2.201"),
+                services(warnings("{addresses: [192.0.2.0/25]}")));
+        assertEquals(
+                List.of("Service shop/ip loses 192.0.2.200" + pending, "Service shop/pool loses 192.0.2.201" + pending),
+                services(webhook.deletePool("p").warnings()));
     }
 
     @Test
@@ -108,7 +123,8 @@ class PoolChangeImpactTest {
         assertEquals(
                 List.of(
                         "IPAddressPool metallb-system/p: deleting it removes IPs from 3 Services after 30 s, unless"
-                                + " another pool contains them by then; each Service gets a new IP if one is available",
+                                + " another pool contains them by then; each Service gets a new IP if one is available,"
+                                + " unless it requests the old IP or a deleted pool",
                         "Service shop/a loses 192.0.2.1",
                         "Service shop/b loses 192.0.2.1",
                         "Service shop/c loses 192.0.2.2"),

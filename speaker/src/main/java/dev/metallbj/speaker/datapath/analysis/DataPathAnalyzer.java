@@ -8,6 +8,7 @@ import dev.metallbj.config.Pool;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.speaker.netlink.LocalAddress;
+import dev.metallbj.text.AddressAdvice;
 import dev.metallbj.text.Truncation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -97,9 +98,10 @@ public final class DataPathAnalyzer {
                             + ", because the address is assigned to "
                             + owner
                             + ": two nodes reply when another node announces it",
-                    on.contains(owner)
-                            ? "Remove the address from the pool, which gives a Service that has it another IP. If the node does not need the address, remove it from the interface instead"
-                            : "Set net.ipv4.conf.all.arp_ignore=1, or remove the address from the" + " interface");
+                    (on.contains(owner)
+                                    ? "If you are moving the IP's Service here from another load balancer, finish the move"
+                                    : "If no client depends on these replies, set net.ipv4.conf.all.arp_ignore=1")
+                            + ". Otherwise, " + AddressAdvice.usedBy("the node"));
         }
     }
 

@@ -6,6 +6,7 @@ import dev.metallbj.runtime.report.NodeReport.Severity;
 import dev.metallbj.speaker.layer2.packet.Claim;
 import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.netlink.Gateways;
+import dev.metallbj.text.AddressAdvice;
 import dev.metallbj.text.ProblemFormats;
 import dev.metallbj.text.SpeakerFact;
 import java.util.LinkedHashMap;
@@ -24,6 +25,8 @@ final class AnnouncerProblemTracker {
     private static final String UNREACHABLE = "InterfaceUnreachable";
 
     static final String UNREACHABLE_FIX = "Check the cable, the switch port and the VLAN of that interface";
+
+    static final String CONFLICT_FIX = "To end the conflict, " + AddressAdvice.usedBy("that host");
 
     private record Key(String kind, String subject) {}
 
@@ -52,10 +55,7 @@ final class AnnouncerProblemTracker {
                         DUPLICATE,
                         duplicate.claim().ip().toString(),
                         "the kernel of node " + duplicate.other() + " also replies for this IP",
-                        (duplicate.claim().ip().isV4()
-                                        ? "Set ipvs.strictARP: true in kube-proxy's configuration, and remove"
-                                        : "Remove")
-                                + " the IP from the interfaces of that node");
+                        duplicateFix(duplicate.claim().ip()));
             case Notice.DuplicateEnded over -> end(DUPLICATE, over.ip().toString());
             case Notice.SpoofCheckResult(String interfaceName, boolean isOpen)
             when isOpen -> end(BLOCKED, interfaceName);
@@ -93,7 +93,16 @@ final class AnnouncerProblemTracker {
                 CONFLICT,
                 claim.ip().toString(),
                 text + (isRefused ? ", so it is not announced" : ""),
-                "Give that host a different address, or remove this IP from the pool, which gives the Service another IP");
+                CONFLICT_FIX);
+    }
+
+    /** Returns the fix for an IP for which another node's kernel replies. kube-proxy causes that only in IPv4. */
+    static String duplicateFix(IpAddress ip) {
+        return (ip.isV4()
+                        ? "If that node has the IP only on kube-ipvs0, set ipvs.strictARP: true in kube-proxy's"
+                                + " configuration. Otherwise, "
+                        : "To end the conflict, ")
+                + AddressAdvice.usedBy("that node");
     }
 
     private void beginGateway(IpAddress ip, String text) {

@@ -182,8 +182,7 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
                 + (conflict.refused()
                         ? "does not announce it until the conflict ends"
                         : "announces it anyway (--on-conflict)")
-                + "; give that host a different address, or remove this IP from the pool, which"
-                + " gives the Service another IP";
+                + ". " + AnnouncerProblemTracker.CONFLICT_FIX;
     }
 
     private void write(AddressConflict conflict) {
@@ -214,11 +213,12 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
                 + claim.interfaceName()
                 + ") also replies for "
                 + claim.ip()
-                + ", although its speaker does not announce it: the replies come from its kernel. Common causes: "
+                + ", although its speaker does not announce it: the replies come from its kernel"
                 + (claim.ip().isV4()
-                        ? "kube-proxy runs in IPVS mode without strictARP"
-                        : "the IP is the first address of the nodes' subnet, which every router and forwarding node has")
-                + ", or the IP is configured on an interface of that node";
+                        ? ""
+                        : ". The IP is on one of its interfaces, or is the first address of the nodes' subnet, which"
+                                + " every router and forwarding node has")
+                + ". " + AnnouncerProblemTracker.duplicateFix(claim.ip());
         log.atWarn()
                 .addKeyValue("event", LogEvent.DUPLICATE_ANSWER)
                 .addKeyValue("service", duplicate.service())

@@ -52,7 +52,7 @@ class DataPathAnalyzerTest {
         assertTrue(
                 message.contains("on eth0, eth1 for 198.51.100.200 of pool one, because the address is assigned to lo"),
                 message);
-        assertTrue(message.contains("arp_ignore=1"), message);
+        assertTrue(message.contains("arp_ignore=1. Otherwise, remove the IP from the pool"), message);
         for (int harmless : new int[] {1, 2, 3, 8}) {
             ignoreArp(harmless);
             assertEquals(List.of(), keys(), "arp_ignore " + harmless);

@@ -1,0 +1,23 @@
+package dev.metallbj.text;
+
+/** Suggested fixes for an IP that a pool should not contain. The controller and the speakers give the same advice. */
+public final class AddressAdvice {
+    /** States what happens to a Service when its IP is removed from the pool. */
+    public static final String REASSIGNMENT = "A Service whose IP you remove gets another one if one is free. If it"
+            + " requests the IP (metallb.io/loadBalancerIPs or spec.loadBalancerIP), change the request first, or it"
+            + " stays pending";
+
+    private AddressAdvice() {}
+
+    /**
+     * Returns the fix for a pool's IP that a host also has, starting in lowercase. No component knows what the host
+     * uses the IP for, so the fix changes the pool first.
+     *
+     * @param host such as {@code that node}
+     */
+    public static String usedBy(String host) {
+        return "remove the IP from the pool. " + REASSIGNMENT + ". Remove the IP from " + host
+                + " instead only if nothing needs it there: it may be the control plane's floating IP (kube-vip,"
+                + " keepalived, Talos)";
+    }
+}
