@@ -227,10 +227,7 @@ final class PlanBuilder {
 
     Plan plan(Optional<DesiredStatus> write, Optional<Waiting> waiting) {
         if (write.isPresent() && !write.get().leavesAddresses(service)) {
-            for (String annotation : service.annotations().deprecated()) {
-                events.add(warning(
-                        EventReason.DEPRECATED_ANNOTATION, PlanMessages.deprecated(annotation, service.annotations())));
-            }
+            events.addAll(service.annotations().deprecationWarnings());
             allocator.assignment(key).ifPresent(this::warnAboutLastResorts);
         }
         return new Plan(key, write, List.copyOf(events), waiting, before, allocator.assignment(key));

@@ -77,8 +77,8 @@ public final class PlanMessages {
         return address
                 + " is also an address of the node \""
                 + node
-                + "\", so clients may reach the node instead of the Service. Remove node addresses from the"
-                + " pool, or request another IP";
+                + "\", so clients may reach the node instead of the Service. Request another IP, and then"
+                + " remove node addresses from the pool";
     }
 
     static String apiServerAddress(IpAddress address) {
@@ -88,7 +88,8 @@ public final class PlanMessages {
 
     static String unmanagedAddress(IpAddress address, ServiceKey other) {
         return address + " is also in the status of the Service " + other + ", which has another loadBalancerClass, so"
-                + " clients may reach the wrong Service. Delete that Service, or request another IP for this one";
+                + " clients may reach the wrong Service. Request another IP for this Service, or delete that one if it"
+                + " is no longer needed";
     }
 
     /** @param lost the Service's previous IPs; may be empty */
@@ -111,13 +112,6 @@ public final class PlanMessages {
             case DUAL, DUAL_BUT_SINGLE_STACK, PREFER_DUAL_IPV4_FIRST, PREFER_DUAL_IPV6_FIRST ->
                 "it has cluster IPs of both families, so it needs one address of each";
         };
-    }
-
-    public static String deprecated(String annotation, ServiceAnnotations annotations) {
-        String text = "Service uses deprecated annotation " + annotation;
-        return annotations.overridden().contains(annotation)
-                ? text + ", which is ignored because of " + ServiceAnnotations.successor(annotation)
-                : text;
     }
 
     /** Appends a sentence about deprecated annotations that are overridden, if there are any. */

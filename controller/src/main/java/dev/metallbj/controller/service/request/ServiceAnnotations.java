@@ -103,9 +103,24 @@ public record ServiceAnnotations(
         return mixedBackends.equals("true");
     }
 
-    /** Returns a Warning for each annotation that has no effect, because its key or its value is not known. */
+    /** Returns a Warning for each deprecated annotation that is not overridden. {@link #warnings} has the others. */
+    public List<ServiceEvent> deprecationWarnings() {
+        return deprecated.stream()
+                .filter(key -> !overridden.contains(key))
+                .map(key -> deprecationWarning(key, ""))
+                .toList();
+    }
+
+    private static ServiceEvent deprecationWarning(String key, String remark) {
+        return ServiceEvent.warning(
+                EventReason.DEPRECATED_ANNOTATION, "Service uses deprecated annotation " + key + remark);
+    }
+
+    /** Returns a Warning for each annotation that has no effect: it is overridden, or its key or value is not known. */
     public List<ServiceEvent> warnings() {
         List<ServiceEvent> warnings = new ArrayList<>();
+        overridden.forEach(
+                key -> warnings.add(deprecationWarning(key, ", which is ignored because of " + successor(key))));
         unknown.forEach(key -> warnings.add(UnknownAnnotation.event(key)));
         if (!List.of("", "true", "false").contains(mixedBackends)) {
             warnings.add(ServiceEvent.warning(
@@ -148,7 +163,7 @@ public record ServiceAnnotations(
     }
 
     /** Returns the key with the current prefix instead of the deprecated one. */
-    public static String successor(String deprecated) {
+    private static String successor(String deprecated) {
         return PREFIX + deprecated.substring(OLD_PREFIX.length());
     }
 

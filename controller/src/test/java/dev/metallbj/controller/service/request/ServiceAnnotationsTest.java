@@ -31,7 +31,7 @@ class ServiceAnnotationsTest {
         assertEquals(
                 "Service uses deprecated annotation metallb.universe.tf/address-pool, "
                         + "which is ignored because of metallb.io/address-pool",
-                PlanMessages.deprecated(OLD_POOL, empty));
+                empty.warnings().getFirst().message());
     }
 
     @Test
