@@ -2,6 +2,8 @@ package dev.metallbj.controller.diagnosis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.NetworkDigest;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -34,6 +36,22 @@ class ClientTestPlanTest {
 
         cluster.run("/test?address=198.18.0.1").assertHas(0, "ip 198.18.0.1 80/TCP,81/TCP a ");
         cluster.run("/test?service=shop/admin").assertHas(0, "ip 198.18.0.1 81/TCP - - failed not announced\n");
+    }
+
+    @Test
+    void onlyAnIpOutsideTheNodesSubnetsHasTheNote() {
+        web.addresses = List.of("198.18.0.1", "2001:db8::1");
+        var subnet = NetworkDigest.containing(IpAddress.parse("2001:db8::"), 64);
+        cluster.reports.values().forEach(report -> report.networks = List.of(subnet));
+
+        String note = "not-on-link 198.18.0.1 IPs of pool \"home\" are in no node's subnet, so clients need a route to"
+                + " them.";
+        for (String target : List.of("service=shop/web", "address=198.18.0.1")) {
+            var lines = cluster.run("/test?" + target).text().lines();
+            assertEquals(
+                    List.of(note),
+                    lines.filter(line -> line.startsWith("not-on-link")).toList());
+        }
     }
 
     @Test

@@ -42,6 +42,8 @@ class PluginNetworkIT {
     private static final String V6 = "2001:db8:100::1";
     private static final String DNS_IP = "192.0.2.2";
 
+    private static final String SUBNET_NOTE = "IPs of pool \"lan\" are in no node's subnet";
+
     private static final String OBJECTS = """
             apiVersion: metallb.io/v1beta1
             kind: IPAddressPool
@@ -265,7 +267,8 @@ class PluginNetworkIT {
                         node.addresses().mac(),
                         "dev",
                         "eth0");
-        run(client, "test " + V4).expect(1, "timed out.", "no static route to the IP through a node", "firewalls");
+        run(client, "test " + V4)
+                .expect(1, "timed out.\n" + SUBNET_NOTE, "no static route to the IP through a node", "firewalls");
     }
 
     @Test
@@ -277,7 +280,7 @@ class PluginNetworkIT {
         run(client, "test " + V4).expect(0, "not on-link", "connected");
         run(client, "test " + DNS_IP).expect(1, "The path to default/dns could not be checked.");
         client.namespace().ip("route", "del", prefix);
-        run(client, "test " + V4).expect(1, "breaks at 80/TCP: network is unreachable.");
+        run(client, "test " + V4).expect(1, "breaks at 80/TCP: network is unreachable.\n" + SUBNET_NOTE);
     }
 
     @Test

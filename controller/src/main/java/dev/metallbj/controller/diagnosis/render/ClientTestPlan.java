@@ -4,7 +4,9 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.diagnosis.check.Diagnosis;
 import dev.metallbj.controller.diagnosis.check.ServiceStatus;
+import dev.metallbj.controller.diagnosis.model.ClientNetworks;
 import dev.metallbj.controller.diagnosis.problem.Level;
+import dev.metallbj.controller.diagnosis.problem.ProblemCode;
 import dev.metallbj.controller.diagnosis.row.ServiceRow;
 import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
 import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport;
@@ -21,6 +23,7 @@ import java.util.List;
  * service NAMESPACE/NAME
  * mac MAC NODE                           (for each interface of each node)
  * ip IP PORTS NODE MACS RESULT DETAILS...  (NODE and MACS are those of the layer 2 announcement)
+ * not-on-link IP NOTE...                 (for each IP that is in no node's subnet)
  * </pre>
  */
 public final class ClientTestPlan {
@@ -38,7 +41,7 @@ public final class ClientTestPlan {
                 diagnosis,
                 key,
                 service.ips().stream()
-                        .map(ip -> ipLine(diagnosis, ip, status.of(ip), service.ports()))
+                        .flatMap(ip -> describe(diagnosis, ip, status.of(ip), service.ports()).stream())
                         .toList());
     }
 
@@ -53,7 +56,7 @@ public final class ClientTestPlan {
                 .flatMap(status -> status.service().ports().stream())
                 .distinct()
                 .toList();
-        return plan(diagnosis, first.service().key(), List.of(ipLine(diagnosis, ip, first, ports)));
+        return plan(diagnosis, first.service().key(), describe(diagnosis, ip, first, ports));
     }
 
     /** Reports that a Service has no IP from this installation. */
@@ -77,6 +80,20 @@ public final class ClientTestPlan {
 
     private static Response respond(boolean isFailure, List<String> lines) {
         return new Response(isFailure, lines, out -> lines.forEach(out::line));
+    }
+
+    private static List<String> describe(Diagnosis diagnosis, IpAddress ip, ServiceStatus status, List<String> ports) {
+        String line = ipLine(diagnosis, ip, status, ports);
+        return status.causes().stream()
+                .filter(cause -> cause.code() == ProblemCode.NOT_ON_LINK)
+                .findFirst()
+                // The note is about the pool, and may be due to the Service's other IP.
+                .filter(_ -> new ClientNetworks(diagnosis.snapshot())
+                        .of(ip)
+                        .subnets()
+                        .isEmpty())
+                .map(note -> List.of(line, "not-on-link " + ip + " " + note.text()))
+                .orElse(List.of(line));
     }
 
     private static String ipLine(Diagnosis diagnosis, IpAddress ip, ServiceStatus status, List<String> ports) {
