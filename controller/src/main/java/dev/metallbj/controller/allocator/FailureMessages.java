@@ -62,8 +62,11 @@ public final class FailureMessages {
             where.add(describeLocation(place));
             allInPools &= place.pool().isPresent() && !place.avoided();
         }
-        return Truncation.quoteAll(addresses) + " is not allowed in config: " + String.join(", ", where)
-                + (allInPools ? "; all addresses of a service must be from one pool" : "");
+        String text = Truncation.quoteAll(addresses) + " is not allowed in config: " + String.join(", ", where);
+        return allInPools
+                ? SuggestedFix.REQUEST_FROM_ONE_POOL.appendTo(
+                        text + "; all addresses of a service must be from one pool")
+                : text;
     }
 
     private static String describeLocation(AddressLocation place) {

@@ -12,10 +12,12 @@ public enum SuggestedFix {
     ADD_FAMILY("Add addresses of that family to the pool that lacks them."),
     REQUEST_POOL("To use a pool with autoAssign false, name it in the annotation metallb.io/address-pool."),
     SET_FAMILY_POLICY("Set ipFamilyPolicy to PreferDualStack or RequireDualStack."),
-    MATCH_BACKENDS("Give all Services of the IP the same externalTrafficPolicy and, with Local, the same selector, or"
-            + " annotate each with metallb.io/allow-mixed-backends=true."),
+    MATCH_BACKENDS("Give all Services of the IP the same externalTrafficPolicy and, with Local, the same selector, or,"
+            + " if one node has Pods of all Local ones, annotate each with metallb.io/allow-mixed-backends=true."),
     CHANGE_PORTS("Request another IP, or change the ports that are in use."),
     REQUEST_OTHER_IP("Request another IP, because Services that use the same port cannot share one."),
+    REQUEST_FROM_ONE_POOL("Request both IPs from a pool that has both IP families. If there is none, first add unused"
+            + " addresses of the other family to a pool."),
     ALLOW_SERVICE("Allow this service in the pool's serviceAllocation, or use another pool."),
     REQUEST_OTHER_POOL(
             "Request another pool, or allow this service in the pool's serviceAllocation and add addresses for it."),

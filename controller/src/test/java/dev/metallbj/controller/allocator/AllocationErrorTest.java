@@ -107,7 +107,8 @@ class AllocationErrorTest {
                         .message());
         assertEquals(
                 "[\"192.0.2.1\" \"2001:db8::1\"] is not allowed in config: 192.0.2.1 is in the pool \"p\", "
-                        + "2001:db8::1 is in the pool \"q\"; all addresses of a service must be from one pool",
+                        + "2001:db8::1 is in the pool \"q\"; all addresses of a service must be from one pool. "
+                        + SuggestedFix.REQUEST_FROM_ONE_POOL.sentence(),
                 new AllocationError.NotInAnyPool(List.of(
                                 new AddressLocation(ADDRESS, Optional.of("p"), false),
                                 new AddressLocation(IpAddress.parse("2001:db8::1"), Optional.of("q"), false)))

@@ -74,8 +74,10 @@ class AddressFaultsTest {
 
         setExternalIp(other.addresses.getFirst());
         cluster.run("/doctor").assertHas(1, "It is assigned to shop/other, which uses the same port");
+        assertFalse(cluster.run("/doctor").text().contains("share this one"));
         other.ports = List.of("53/UDP");
-        cluster.run("/doctor").assertHas(0, "No problems found.\nNOTE", "is announced only for that Service");
+        cluster.run("/doctor")
+                .assertHas(0, "No problems found.\nNOTE", "is announced only for that Service", "share this one");
 
         for (String harmless : List.of(web.addresses.getFirst(), "192.0.2.1")) {
             setExternalIp(harmless);

@@ -12,6 +12,7 @@ import dev.metallbj.config.LabelSelector;
 import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.controller.allocator.Allocator;
+import dev.metallbj.controller.diagnosis.problem.Problem;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.PoolUsage;
 import dev.metallbj.controller.service.plan.PlanFixtures;
 import dev.metallbj.controller.service.plan.ServicePlanner;
@@ -86,6 +87,96 @@ class AdviceTest {
         assertNoProblem();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void sharingIsNotOfferedWhileAnAdvertisementSelectsServices(boolean removesSelectors) throws InvalidTextException {
+        selectOnlyTheFrontTier();
+        var holder = svc("shop", "holder").requests(IP);
+        var web = svc("shop", "web").port(53).requests(IP);
+        allocate(holder, web);
+        addFrontTierService("holder", IP, false);
+        cluster.run(WHY)
+                .assertHas(
+                        1,
+                        "Fix: request another IP. Alternatively,",
+                        "Do not share the IP unless you first remove the serviceSelectors of L2Advertisement \"lan\"");
+
+        if (removesSelectors) {
+            allowOnly("eth0");
+            allocate(holder.annotated(SHARED), web.annotated(SHARED));
+        } else {
+            allocate(holder, web.requests("198.18.0.2"));
+        }
+        assertNoProblem();
+        // Without a status, the diagnosis runs the election, and reports a Service that no node may announce.
+        addFrontTierService("holder", IP, removesSelectors).announcements = List.of();
+        addFrontTierService("web", removesSelectors ? IP : "198.18.0.2", removesSelectors).announcements = List.of();
+        assertNoProblem();
+    }
+
+    private void selectOnlyTheFrontTier() throws InvalidTextException {
+        var selectors = List.of(new LabelSelector(List.of(LabelSelector.Requirement.ofLabel("tier", "front"))));
+        cluster.advertisements = List.of(
+                new Layer2Advertisement("lan", List.of(), List.of(), List.of(), List.of(), selectors, List.of()));
+    }
+
+    private TestCluster.TestService addFrontTierService(String name, String ip, boolean sharesIp) {
+        var service = cluster.service(name).on("a");
+        service.addresses = List.of(ip);
+        service.labels = Map.of("tier", "front");
+        service.sharesIp = sharesIp;
+        return service;
+    }
+
+    @Test
+    void mixedBackendsAreOfferedWithTheirCondition() {
+        var holder = svc("shop", "holder").annotated(SHARED).local("app=holder").requests(IP);
+        var web =
+                svc("shop", "web").annotated(SHARED).local("app=web").port(443).requests(IP);
+        allocate(holder, web);
+        cluster.run(WHY).assertHas(1, "if one node has Pods of all Local ones, annotate each");
+
+        var mixed = Map.of("metallb.io/allow-shared-ip", "key", "metallb.io/allow-mixed-backends", "true");
+        allocate(holder.annotated(mixed), web.annotated(mixed));
+        assertNoProblem();
+        cluster.reports.values().forEach(report -> report.ruleSet = 6);
+        addFrontTierService("holder", IP, true).local("a");
+        var second = addFrontTierService("web", IP, true);
+        second.announcements = List.of();
+        second.local("b");
+        cluster.waitForGracePeriod();
+        assertEquals(List.of("error shared-ip-elsewhere/" + IP), cluster.problems(), "the condition is needed");
+
+        second.on("a").local("a", "b");
+        assertNoProblem();
+    }
+
+    @Test
+    void ipsFromTwoPoolsHaveTheirOwnFix() {
+        cluster.pools = List.of(pool("home", IP + "/32"), pool("six", "2001:db8::/120"));
+        var web = svc("shop", "web").requireDual().annotated(Map.of("metallb.io/loadBalancerIPs", IP + ",2001:db8::1"));
+        allocate(web);
+        cluster.run(WHY).assertHas(1, "Fix: Request both IPs from a pool that has both IP families.");
+
+        setPool(IP + "/32", "2001:db8::/120");
+        allocate(web);
+        assertNoProblem();
+    }
+
+    @Test
+    void aProblemWithOneExamplePointsToTheCauseOfEachService() {
+        String hint = "Each Service's details, which kubectl metallb why also prints, show its own cause and fix.";
+        var mail = svc("shop", "mail").requests("198.18.0.300");
+        var web = svc("shop", "web").requests(IP + "/32");
+        allocate(mail, web);
+        cluster.run("/doctor").assertHas(1, "For example: invalid spec.loadBalancerIP \"198.18.0.300\"", hint);
+        cluster.run(WHY).assertHas(1, "has a prefix length; specify a single address");
+        assertFalse(cluster.run(WHY).text().contains(hint));
+
+        allocate(mail, web.requests(IP));
+        assertFalse(cluster.run("/doctor").text().contains(hint));
+    }
+
     @Test
     void aMissingFamilyIsNotMergedIntoTheProblemOfAFullPool() {
         setPool(IP + "/32");
@@ -96,6 +187,9 @@ class AdviceTest {
         allocate(services);
         assertEquals(List.of("error pool-exhausted/add_family", "error pool-exhausted/home"), cluster.problems());
         cluster.run("/doctor").assertHas(1, "no IPv6 addresses.\n Fix: Add addresses of that family to the pool");
+        assertEquals(
+                List.of("Pool lacks an IP family", "Pool exhausted"),
+                cluster.diagnose().problems().stream().map(Problem::title).toList());
         cluster.run("/pools").assertHas(0, "Pool exhausted; 1 Service is pending");
 
         setPool(IP + "/32", "2001:db8::/120");
@@ -169,9 +263,7 @@ class AdviceTest {
 
     @Test
     void aServiceThatSharesItsIpIsNotAdvisedToMatchASelector() throws InvalidTextException {
-        var selectors = List.of(new LabelSelector(List.of(LabelSelector.Requirement.ofLabel("tier", "front"))));
-        cluster.advertisements = List.of(
-                new Layer2Advertisement("lan", List.of(), List.of(), List.of(), List.of(), selectors, List.of()));
+        selectOnlyTheFrontTier();
         cluster.valuesObjects = List.of("L2Advertisement lan");
         var web = cluster.service("web");
         web.sharesIp = true;

@@ -299,7 +299,7 @@ class ServiceFaultsTest {
         assertEquals(
                 List.of("error request-not-allowed", "error request-not-allowed/request_pool"), cluster.problems());
         cluster.run("/doctor")
-                .assertHas(1, "had 192.0.2.1.\n Fix: request an IP", "IPs. And more.\n Fix: To use a pool");
+                .assertHas(1, "had 192.0.2.1.\n Fix: request another IP", "IPs. And more.\n Fix: To use a pool");
     }
 
     @Test

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.controller.service.plan.PlanFixtures.TestService;
 import dev.metallbj.crd.IPAddressPool;
+import dev.metallbj.text.AddressAdvice;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -156,6 +157,48 @@ class AllocationAdviceTest {
 
         cluster.applyPool(pool("lan", ONE_IP, IPV6));
         assertFixed();
+    }
+
+    @Test
+    void ipsFromTwoPoolsNeedOnePoolWithBothFamilies() {
+        cluster.setPools(pool("four", TWO_IPS), pool("six", IPV6));
+        web.requireDual().annotated(Map.of(Step.REQUESTED_IPS, IP + ",2001:db8::1"));
+        assertAdvice("Request both IPs from a pool that has both IP families. If there is none, first add unused");
+
+        cluster.applyPool(pool("four", TWO_IPS, "2001:db8:1::/120"));
+        web.annotated(Map.of(Step.REQUESTED_IPS, IP + ",2001:db8:1::1"));
+        assertFixed();
+    }
+
+    /** Checks each statement of {@link AddressAdvice#REASSIGNMENT}. */
+    @Test
+    void aServiceWhoseIpIsRemovedGetsAnotherOnlyIfItDoesNotRequestIt() {
+        cluster.setPools(pool("lan", "192.0.2.1-192.0.2.9"));
+        TestService changed = svc("changed");
+        cluster.apply(web.requests(IP));
+        cluster.apply(changed.requests("192.0.2.2"));
+        assertEquals(List.of("192.0.2.3"), cluster.apply(holder));
+
+        cluster.apply(changed.requests("192.0.2.9"));
+        cluster.setPools(pool("lan", "192.0.2.4-192.0.2.9"));
+        assertEquals(List.of("192.0.2.4"), cluster.ips(holder));
+        assertEquals(List.of("192.0.2.9"), cluster.ips(changed));
+        assertEquals(List.of(), cluster.ips(web));
+    }
+
+    @Test
+    void anIgnoredAnnotationIsReportedOnceAlthoughTheIpStays() {
+        cluster.setPools(pool("lan", TWO_IPS));
+        cluster.apply(web.annotated(Map.of(Step.REQUESTED_IPS, IP)));
+        cluster.takeEvents();
+
+        web.annotated(Map.of(Step.REQUESTED_IPS, IP, "metallb.universe.tf/loadBalancerIPs", "192.0.2.2"));
+        assertEquals(List.of(IP), cluster.apply(web));
+        cluster.apply(web.port(443));
+        cluster.restart();
+        List<String> events = cluster.takeEvents();
+        assertEquals(1, events.size(), events::toString);
+        assertTrue(events.getFirst().contains("which is ignored because of " + Step.REQUESTED_IPS), events::toString);
     }
 
     @Test

@@ -63,7 +63,8 @@ class MixedBackendsTest {
                 "can't change sharing key for \"d/dns\", address also in use by d/web: 198.51.100.21 is shared with the"
                         + " sharing key \"dns\" by services with externalTrafficPolicy Local and the selector"
                         + " \"app=web\", but this service has externalTrafficPolicy Cluster. Give all Services of the IP"
-                        + " the same externalTrafficPolicy and, with Local, the same selector, or annotate each with"
+                        + " the same externalTrafficPolicy and, with Local, the same selector, or, if one node has Pods"
+                        + " of all Local ones, annotate each with"
                         + " metallb.io/allow-mixed-backends=true.",
                 message(dns));
 

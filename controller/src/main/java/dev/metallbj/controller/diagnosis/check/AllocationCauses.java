@@ -1,5 +1,6 @@
 package dev.metallbj.controller.diagnosis.check;
 
+import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.controller.allocator.FailureMessages;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.allocator.SuggestedFix;
@@ -29,7 +30,7 @@ final class AllocationCauses {
         if (isProcessed(service)) {
             return service.allocationFailure()
                     .map(shortfall -> explain(service, shortfall))
-                    .map(cause -> withDeletedHolder(context.snapshot, service, cause));
+                    .map(cause -> adaptToHolders(context.snapshot, service, cause));
         }
         // While the number changes, the controller is working through a backlog.
         boolean isStalled = context.hasPersisted(List.of(ProblemCode.NOT_ASSIGNED, processed));
@@ -80,19 +81,20 @@ final class AllocationCauses {
     private static String remedy(ProblemCode code, String pool) {
         return switch (code) {
             case ADDRESS_IN_USE ->
-                "request another IP, or share this one by giving both Services the same metallb.io/allow-shared-ip"
-                        + " annotation, the same externalTrafficPolicy and, with Local, the same selector.";
+                "request another IP, or share this one, which needs the same metallb.io/allow-shared-ip annotation, the"
+                        + " same externalTrafficPolicy and, with Local, the same selector. Do not change a sharing key"
+                        + " that the other Service already has.";
             case REQUESTED_POOL_MISSING ->
                 "create the pool in the controller's namespace, or set the annotation metallb.io/address-pool to a pool"
-                        + " that this Service may use. A Service whose IP is not in that pool gets another one";
+                        + " that this Service may use. A Service whose IP is not in that pool loses that IP";
             case REQUEST_NOT_ALLOWED ->
-                "request an IP from "
+                "request another IP from "
                         + (pool.isEmpty() ? "a pool that this Service may use" : "the pool in metallb.io/address-pool");
             case WRITE_REJECTED ->
                 "check that the admission webhooks respond, and that admission policies and RBAC let the controller patch services/status";
             case CONFIGURATION -> "correct or delete the invalid IPAddressPool";
             case NO_POOLS -> "create an IPAddressPool";
-            case INVALID_REQUEST -> "correct the Service";
+            case INVALID_REQUEST -> "correct the Service's annotation or field that the message names";
             default -> SuggestedFix.ADD_ADDRESSES.sentence();
         };
     }
@@ -114,26 +116,46 @@ final class AllocationCauses {
                 .groupedBy("deleted/" + finalizers));
     }
 
-    /** Replaces the advice to share an IP, if all other Services that the conflict names are being deleted. */
-    private static Cause withDeletedHolder(ClusterSnapshot snapshot, ServiceInfo service, Cause cause) {
+    /** Replaces the advice to share an IP if the Services that have it are being deleted, or must not share it. */
+    private static Cause adaptToHolders(ClusterSnapshot snapshot, ServiceInfo service, Cause cause) {
         if (cause.code() != ProblemCode.ADDRESS_IN_USE) {
             return cause;
         }
-        List<Optional<Cause>> deletions = SERVICE_NAME
+        List<ServiceInfo> holders = SERVICE_NAME
                 .matcher(cause.text())
                 .results()
                 .map(name -> new ServiceKey(name.group(1), name.group(2)))
                 .filter(key -> !key.equals(service.key()))
                 .flatMap(key -> snapshot.service(key).stream())
-                .map(AllocationCauses::deletion)
                 .toList();
-        if (deletions.isEmpty() || deletions.contains(Optional.empty())) {
+        if (holders.isEmpty()) {
             return cause;
+        }
+        List<Optional<Cause>> deletions =
+                holders.stream().map(AllocationCauses::deletion).toList();
+        if (deletions.contains(Optional.empty())) {
+            String pool = holders.getFirst().pool();
+            return warnAgainstSharing(snapshot, pool)
+                    .map(warning -> cause.fix("request another IP." + MOVE_HOLDER + ". " + warning)
+                            .groupedBy(pool + "/service-selectors"))
+                    .orElse(cause);
         }
         Cause holder = deletions.getFirst().orElseThrow();
         return Cause.error(cause.code(), cause.about(), "the requested IP is in use. " + holder.text())
                 .fix(holder.remedy())
                 .groupedBy("waiting/" + holder.value());
+    }
+
+    /** Returns a sentence if a sharing key could end the announcement of a Service in this pool. */
+    static Optional<String> warnAgainstSharing(ClusterSnapshot snapshot, String pool) {
+        List<Layer2Advertisement> selective = snapshot.config().advertisementsOf(pool).stream()
+                .filter(advertisement -> !advertisement.serviceSelectors().isEmpty())
+                .toList();
+        return selective.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Do not share the IP unless you first remove the serviceSelectors of "
+                        + Phrases.l2Advertisements(selective)
+                        + ": a Service that they select is not announced if it has a sharing key");
     }
 
     static Cause unknownAnnotation(ServiceInfo service, String key) {

@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 final class CheckContext {
     static final String CONTROLLER_LOGS = "logs -l app.kubernetes.io/component=controller --tail=50";
     private static final int MAX_NAMED_SERVICES = 100;
+    private static final String OWN_CAUSES_HINT =
+            " Each Service's details, which kubectl metallb why also prints, show its own cause and fix.";
 
     final ClusterSnapshot snapshot;
     final NodeHealth nodes;
@@ -207,20 +209,21 @@ final class CheckContext {
         }
 
         Problem build() {
+            boolean isExample = textsDiffer && affected > 1;
             String impact = blocked > 0
                     ? Phrases.count(blocked, "Service is", "Services are") + outcome
-                    : textsDiffer && affected > 1 ? Phrases.count(affected, "Service") + " are affected" : "";
+                    : isExample ? Phrases.count(affected, "Service") + " are affected" : "";
             String text = impact.isEmpty()
                     ? example.text()
-                    : impact + (textsDiffer && affected > 1 ? ". For example: " : ": ") + example.text();
+                    : impact + (isExample ? ". For example: " : ": ") + example.text();
             ProblemCode code = example.code();
             return new Problem(
                     example.id(),
                     level,
                     example.about(),
-                    code.title(),
+                    example.title(),
                     text,
-                    example.remedy(),
+                    isExample ? (example.remedy() + OWN_CAUSES_HINT).strip() : example.remedy(),
                     code,
                     example.value(),
                     affected,

@@ -77,7 +77,7 @@ final class IgnoredRequestChecks {
         String fix = "recreate the Service with " + own
                 + (conflict.isEmpty() ? ", and keep its IP with the annotation metallb.io/loadBalancerIPs" : "")
                 + ". If another load balancer serves the IP and should keep it, remove the IP from the pool instead"
-                + (conflict.isEmpty() ? "" : ". Either way, one of the two Services gets another IP");
+                + (conflict.isEmpty() ? "" : ". Either way, one of the two Services needs another IP");
         return Cause.warning(
                         ProblemCode.UNMANAGED_IP,
                         ObjectName.service(entries.getFirst().service().key()),
@@ -134,8 +134,11 @@ final class IgnoredRequestChecks {
                                         ? ", which uses the same port"
                                         : ", and is announced only for that Service"));
         List<String> current = service.map(ServiceInfo::addresses).orElse(List.of());
+        boolean canShare = !sharesPort
+                && AllocationCauses.warnAgainstSharing(snapshot, entry.pool()).isEmpty();
+        String wanted = holders.isEmpty() ? "the IP" : canShare ? "a free IP, or share this one," : "a free IP";
         String fix = (service.isPresent() ? "" : "make it a LoadBalancer Service of this installation, and ")
-                + (holders.isEmpty() ? "request the IP" : "request a free IP, or share this one,")
+                + "request " + wanted
                 + " with the annotation metallb.io/loadBalancerIPs instead"
                 + (current.isEmpty() ? "" : ". The Service then loses " + Phrases.and(current))
                 + (holders.isEmpty() ? ". If another tool provides the IP, remove it from the pool" : "");

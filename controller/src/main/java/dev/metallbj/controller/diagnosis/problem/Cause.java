@@ -42,6 +42,12 @@ public record Cause(
         return warning(code, about, text).withValue(String.join(",", new TreeSet<>(names)));
     }
 
+    /** Returns the code's title, except that a pool which only lacks an IP family is not called exhausted. */
+    public String title() {
+        boolean namesFullPool = about.equals(ObjectName.pool(value));
+        return code == ProblemCode.POOL_EXHAUSTED && !namesFullPool ? "Pool lacks an IP family" : code.title();
+    }
+
     public Cause fix(String other) {
         return new Cause(id, code, level, about, value, text, other);
     }
