@@ -1,6 +1,8 @@
 package dev.metallbj.lab.apiserver;
 
+import dev.metallbj.lab.network.Host;
 import dev.metallbj.lab.network.NetworkSegment;
+import dev.metallbj.lab.network.Relay;
 import dev.metallbj.lab.process.Child;
 import dev.metallbj.lab.process.Command;
 import dev.metallbj.lab.process.Processes;
@@ -13,6 +15,7 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -164,10 +167,27 @@ public final class LocalApiServer implements AutoCloseable {
     public void start() {
         Child store = processes.start(command("etcd", etcdArguments()));
         etcd = Optional.of(store);
-        Child server =
-                processes.start(command("kube-apiserver", apiServerArguments()).withEnvironment(GC_ENVIRONMENT));
+        Child server = processes.start(
+                command("kube-apiserver", apiServerArguments("127.0.0.1")).withEnvironment(GC_ENVIRONMENT));
         apiServer = Optional.of(server);
         awaitReady(store, server);
+    }
+
+    /**
+     * Starts another kube-apiserver on a node, as on a control plane node. It reaches etcd through the node's network,
+     * and stops with the run of {@code owner}. Does not wait.
+     *
+     * @return the environment variables that make a component on that node use it
+     */
+    public Map<String, String> startReplicaOn(Host node, Processes owner) throws IOException {
+        var etcdAddress = new InetSocketAddress(endpoint.advertisedAddress(), endpoint.etcdPort());
+        owner.run().onClose(Relay.expose(endpoint.namespace().orElseThrow(), etcdAddress));
+        List<String> arguments = apiServerArguments(etcdAddress.getHostString());
+        arguments.add("--endpoint-reconciler-type=none");
+        owner.start(Command.of("kube-apiserver-" + node.name(), arguments)
+                .in(node.namespace())
+                .withEnvironment(GC_ENVIRONMENT));
+        return Map.of("KUBERNETES_SERVICE_HOST", "localhost");
     }
 
     /** Stops both processes, killing them after 2 s, and keeps the data. Clients lose their connections. */
@@ -377,10 +397,10 @@ public final class LocalApiServer implements AutoCloseable {
                 "--unsafe-no-fsync");
     }
 
-    private List<String> apiServerArguments() {
+    private List<String> apiServerArguments(String etcdHost) {
         List<String> arguments = new ArrayList<>(List.of(
                 binaries.apiServer().toString(),
-                "--etcd-servers=http://127.0.0.1:" + endpoint.etcdPort(),
+                "--etcd-servers=http://" + etcdHost + ":" + endpoint.etcdPort(),
                 "--bind-address=" + endpoint.bindAddress(),
                 "--advertise-address=" + endpoint.advertisedAddress(),
                 "--secure-port=" + endpoint.port(),

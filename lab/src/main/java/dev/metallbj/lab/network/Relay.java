@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A TCP relay between the machine's own network namespace and a lab namespace, in either direction. It listens on the
- * loopback address in one and connects from the other. If the server refuses a connection, the relay closes only that
- * connection, so it survives restarts of the server.
+ * A TCP relay between the machine's own network namespace and a lab namespace, in either direction, or within a lab
+ * namespace. If the server refuses a connection, the relay closes only that connection, so it survives restarts of the
+ * server.
  *
  * <p>Each connection uses two platform threads, because a virtual thread could run on a carrier thread that was started
  * inside a namespace.
@@ -52,6 +52,18 @@ public final class Relay implements AutoCloseable {
     public static Relay startInside(Namespace namespace, int port) throws IOException {
         InetSocketAddress target = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
         return start(namespace.call(Relay::listen), () -> connect(target));
+    }
+
+    /**
+     * Makes a server on the loopback address of {@code namespace} reachable at another of its addresses.
+     *
+     * @param address has the server's port
+     */
+    public static Relay expose(Namespace namespace, InetSocketAddress address) throws IOException {
+        InetSocketAddress target = new InetSocketAddress(InetAddress.getLoopbackAddress(), address.getPort());
+        return start(
+                namespace.call(() -> new ServerSocket(address.getPort(), 0, address.getAddress())),
+                () -> namespace.call(() -> connect(target)));
     }
 
     private static Relay start(ServerSocket listener, Connector connector) {

@@ -39,6 +39,9 @@ public final class BatchedWrites {
 
     private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(60));
 
+    /** Capped like the reconnection of a watch, so that the writes resume soon after a long outage. */
+    private static final Backoff UNREACHABLE_BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(8));
+
     private static final Logger LOG = LoggerFactory.getLogger(BatchedWrites.class);
 
     /** A pending change to one object. */
@@ -66,15 +69,15 @@ public final class BatchedWrites {
      */
     public record Scheduling(
             Executor owner, Timer timer, Executor requests, LongSupplier nanos, DoubleSupplier random) {
-        /** Runs everything on one thread, which exits when there is nothing to write. */
-        public static Scheduling onOneThread(String name) {
+        /** Creates an owning thread, which exits when there is nothing to write. */
+        public static Scheduling onNewThread(String name, Executor requests) {
             ScheduledThreadPoolExecutor thread = WorkThreads.scheduledOnDemand(name);
             return new Scheduling(
                     thread,
                     (delay, task) -> {
                         var _ = thread.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
                     },
-                    thread,
+                    requests,
                     System::nanoTime,
                     () -> ThreadLocalRandom.current().nextDouble());
         }
@@ -257,7 +260,8 @@ public final class BatchedWrites {
                     .addKeyValue("cause", cause)
                     .log("cannot write the " + description + " to the API server, trying again");
         }
-        scheduleBatch(BACKOFF.delay(unreachableCount, executors.random().getAsDouble()));
+        scheduleBatch(
+                UNREACHABLE_BACKOFF.delay(unreachableCount, executors.random().getAsDouble()));
     }
 
     private void logRejections(List<Result> rejected) {

@@ -197,6 +197,14 @@ class BatchedWritesTest {
     }
 
     @Test
+    void writesResumeSoonAfterALongOutage() {
+        writes.begin(term());
+        differs("a", 0, 0, 0, 0, 0, 0);
+        agenda.runUntil(120_000);
+        assertEquals(List.of("a@205", "a@1210", "a@3215", "a@7220", "a@15225", "a@23230", "a@31235"), sent);
+    }
+
+    @Test
     void aWriteThatTheTermDoesNotAllowStaysDue() {
         writes.begin(term());
         differs("a", 1);

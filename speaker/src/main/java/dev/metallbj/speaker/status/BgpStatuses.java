@@ -51,6 +51,12 @@ public final class BgpStatuses {
         sessions.start();
     }
 
+    /** See {@link StatusSynchronizer#restart}. */
+    void restart() {
+        services.restart();
+        sessions.restart();
+    }
+
     /**
      * Sets the peers to which a Service, given by namespace/name, is advertised.
      *

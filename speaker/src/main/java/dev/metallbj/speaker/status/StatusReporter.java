@@ -16,6 +16,7 @@ import dev.metallbj.runtime.report.NodeReport;
 import dev.metallbj.runtime.report.NodeReport.Problem;
 import dev.metallbj.runtime.report.NodeReport.Severity;
 import dev.metallbj.runtime.report.WritePermission;
+import dev.metallbj.runtime.thread.WorkThreads;
 import dev.metallbj.speaker.datapath.analysis.Finding;
 import dev.metallbj.speaker.datapath.analysis.Risk;
 import dev.metallbj.speaker.layer2.telemetry.AnnouncedServices;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -60,6 +62,11 @@ public final class StatusReporter implements AnnouncedServices {
     private final NodeReportAggregator nodeReports;
     private final ClientMetrics metrics;
     private volatile Optional<GossipReporter> gossip = Optional.empty();
+    private volatile Optional<BgpStatuses> bgp = Optional.empty();
+
+    /** Sends the writes, so that one which hangs does not keep the reporting thread from noticing an outage. */
+    private ExecutorService requests = newRequestThread();
+
     private Optional<ParsedConfig> layer2 = Optional.empty();
     private List<ConfigProblem> bgpProblems = List.of();
     private List<String> bgpWarnings = List.of();
@@ -91,7 +98,7 @@ public final class StatusReporter implements AnnouncedServices {
         this.metrics = metrics;
         this.cachedPodUid = cachedPodUid;
         this.nodeUid = nodeUid;
-        this.machine = BatchedWrites.Scheduling.onOneThread("speaker-reports");
+        this.machine = BatchedWrites.Scheduling.onNewThread("speaker-reports", this::send);
         this.context = new StatusSynchronizer.Context(client, namespace, node, machine);
         this.statuses = new Layer2Statuses(context, this::owners, metrics::updateFailed);
         this.configuration = new ConfigurationReport(
@@ -100,7 +107,7 @@ public final class StatusReporter implements AnnouncedServices {
                 version,
                 machine,
                 new OutdatedReportFilter(
-                        this::isApiReachable, machine.timer(), InstantSource.system(), configuration::node));
+                        this::isApiReachable, machine.timer(), this::restartWriters, configuration::node));
         machine.timer().after(STARTUP_TIMEOUT, this::startConfigurationReport);
     }
 
@@ -160,7 +167,9 @@ public final class StatusReporter implements AnnouncedServices {
 
     /** Creates the writer of this node's BGP status objects. Call it once. */
     public BgpStatuses bgpStatuses() {
-        return new BgpStatuses(context, this::owners);
+        BgpStatuses writer = new BgpStatuses(context, this::owners);
+        bgp = Optional.of(writer);
+        return writer;
     }
 
     @Override
@@ -250,13 +259,45 @@ public final class StatusReporter implements AnnouncedServices {
         }
     }
 
+    private static ExecutorService newRequestThread() {
+        return WorkThreads.onDemand("speaker-writes", 1);
+    }
+
+    private void send(Runnable batch) {
+        requests.execute(batch);
+    }
+
+    /**
+     * Replaces all watches and writes after an outage. TCP doubles its retransmission delay, so a connection with
+     * unacknowledged data can stay stalled for as long again as the outage lasted. The pending writes are also outdated.
+     */
+    private void restartWriters() {
+        requests.shutdownNow();
+        requests = newRequestThread();
+        statuses.restart();
+        bgp.ifPresent(BgpStatuses::restart);
+        if (configurationStarted) {
+            configuration.end();
+            configuration.begin(WritePermission.always(client));
+        }
+    }
+
+    /** Reads an object, because an API server on this node also responds while it cannot reach etcd. */
     private boolean isApiReachable(Duration timeout) {
         try {
-            var _ = new BoundedRequests(client, timeout).send(bounded -> bounded.raw("/version"));
+            var _ = new BoundedRequests(client, timeout).send(this::listOwnNode);
             return true;
         } catch (KubernetesClientException e) {
-            return e.getCode() > 0; // Any response will do.
+            return Failure.of(e) != Failure.SERVER;
         }
+    }
+
+    /** The speaker's role allows listing Nodes, but not getting one. */
+    private List<Node> listOwnNode(KubernetesClient reader) {
+        return reader.resources(Node.class)
+                .withField("metadata.name", node)
+                .list()
+                .getItems();
     }
 
     /** Runs on the reporting thread. */
@@ -275,7 +316,7 @@ public final class StatusReporter implements AnnouncedServices {
     /** A speaker whose startup is blocked reports before it has cached its Node, and cannot add the owner later. */
     private Optional<String> readNodeUid() {
         try {
-            return client.resources(Node.class).withField("metadata.name", node).list().getItems().stream()
+            return listOwnNode(client).stream()
                     .findFirst()
                     .map(found -> found.getMetadata().getUid());
         } catch (KubernetesClientException e) {

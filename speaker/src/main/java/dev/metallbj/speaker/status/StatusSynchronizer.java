@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -37,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each desired object has a deterministic name, so a repeated request creates no duplicate. Only the names that
  * changed, here or in the watch, are compared. {@link #start}, {@link #put} and {@link #remove} are thread-safe and
- * return immediately; the comparison and the requests run on the reporting thread.
+ * return immediately; the comparison runs on the reporting thread, and the requests on the request thread.
  *
  * @param <T> the kind of object
  */
@@ -53,7 +52,7 @@ class StatusSynchronizer<T extends StatusDigest> {
      *
      * @param namespace the operator's namespace
      * @param node this speaker's node name
-     * @param machine the reporting thread
+     * @param machine the reporting thread and the request thread
      */
     record Context(KubernetesClient client, String namespace, String node, BatchedWrites.Scheduling machine) {}
 
@@ -76,6 +75,7 @@ class StatusSynchronizer<T extends StatusDigest> {
 
     private final AtomicBoolean started = new AtomicBoolean();
     private final AtomicBoolean notified = new AtomicBoolean();
+    private Optional<Informers> watch = Optional.empty();
     private Optional<ObjectCache<T>> cache = Optional.empty();
     private String lastOwners = "";
 
@@ -95,17 +95,36 @@ class StatusSynchronizer<T extends StatusDigest> {
     /** Starts to watch and write. Call it once the desired state is complete; further calls have no effect. */
     final void start() {
         if (started.compareAndSet(false, true)) {
-            Executor thread = context.machine().owner();
-            thread.execute(() -> {
+            context.machine().owner().execute(() -> {
                 // Otherwise each watch event would be read into maps first, and then converted.
                 context.client().getKubernetesSerialization().registerKubernetesResource(type);
-                Informers informers = new Informers(context.client());
-                String selector = ServiceL2Status.NODE_LABEL + "=" + nodeLabel(context.node());
-                cache = Optional.of(
-                        informers.add(Selection.in(context.namespace(), type).with(selector), this::observe));
-                informers.start(() -> thread.execute(() -> writes.begin(WritePermission.always(context.client()))));
+                listAndWatch();
             });
         }
+    }
+
+    /** Abandons the watch and the current batch, and compares all objects with a new list. Runs on the reporting thread. */
+    final void restart() {
+        if (watch.isPresent()) {
+            writes.end();
+            watch.get().close();
+            aliases.clear();
+            dirty.addAll(desired.keySet());
+            listAndWatch();
+        }
+    }
+
+    private void listAndWatch() {
+        Informers informers = new Informers(context.client());
+        String selector = ServiceL2Status.NODE_LABEL + "=" + nodeLabel(context.node());
+        watch = Optional.of(informers);
+        cache = Optional.of(
+                informers.add(Selection.in(context.namespace(), type).with(selector), this::observe));
+        informers.start(() -> context.machine().owner().execute(() -> {
+            if (watch.equals(Optional.of(informers))) {
+                writes.begin(WritePermission.always(context.client()));
+            }
+        }));
     }
 
     /** Sets the desired content of an object. It is built on demand, because there may be thousands. */

@@ -25,18 +25,18 @@ class OutdatedReportFilterTest {
     private final Queue<Runnable> timers = new ArrayDeque<>();
     private final List<NodeReport> passed = new ArrayList<>();
     private final OutdatedReportFilter filter =
-            new OutdatedReportFilter(this::request, (_, task) -> timers.add(task), this::now, passed::add);
+            new OutdatedReportFilter(this::request, (_, task) -> timers.add(task), this::reconnected, passed::add);
     private boolean isApiReachable = true;
     private Duration latency = Duration.ZERO;
-    private Instant now = Instant.EPOCH;
+    private int reconnects;
     private int requests;
 
     OutdatedReportFilterTest() {
         filter.accept(HEALTHY);
     }
 
-    private Instant now() {
-        return now;
+    private void reconnected() {
+        reconnects++;
     }
 
     private boolean request(Duration timeout) {
@@ -65,6 +65,7 @@ class OutdatedReportFilterTest {
         filter.accept(ISOLATED);
         assertEquals(List.of(HEALTHY, ISOLATED, ISOLATED), passed);
         assertEquals(1, requests);
+        assertEquals(0, reconnects);
     }
 
     @Test
@@ -82,12 +83,32 @@ class OutdatedReportFilterTest {
     }
 
     @Test
-    void aReportThatWaitedForABlockedWriteIsWithheld() {
-        now = now.plusSeconds(16);
+    void theWritersRestartOnceTheApiServerRespondsEvenIfGossipHasRecoveredFirst() {
+        isApiReachable = false;
         filter.accept(ISOLATED);
         filter.accept(HEALTHY);
         timers.remove().run();
-        assertEquals(Set.of(HEALTHY), Set.copyOf(passed));
+        assertEquals(0, reconnects);
+        isApiReachable = true;
+        timers.remove().run();
+        assertEquals(1, reconnects);
+        timers.remove().run();
+        assertEquals(1, reconnects);
+        assertEquals(List.of(), List.copyOf(timers));
+    }
+
+    @Test
+    void aSecondOutageIsWithheldToo() {
+        isApiReachable = false;
+        filter.accept(ISOLATED);
+        isApiReachable = true;
+        timers.remove().run();
+        isApiReachable = false;
+        timers.remove().run();
+        isApiReachable = true;
+        timers.remove().run();
+        assertEquals(2, reconnects);
+        assertEquals(List.of(HEALTHY), passed);
     }
 
     @Test
