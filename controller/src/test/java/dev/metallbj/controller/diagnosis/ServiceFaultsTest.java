@@ -18,6 +18,8 @@ import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.runtime.report.ElectionReport;
 import dev.metallbj.text.ProblemFormats;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +28,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each fault of a Service is one problem, with the same cause in every view, however many Services it affects. */
@@ -345,24 +348,16 @@ class ServiceFaultsTest {
         assertEquals(List.of(), cluster.problems(), "the speaker is still writing statuses");
     }
 
-    @Test
-    void aReturningNodeMayTakeAnIpBackBeforeItWritesAStatus() {
+    @ParameterizedTest
+    @CsvSource({"a, 0", "a, 3", "b, 0", "b, 3"})
+    void anEarlierRestorationDoesNotHideAnOutage(String node, int clockErrorHours) {
+        Instant now = cluster.now;
+        cluster.now = now.plus(Duration.ofHours(clockErrorHours));
+        cluster.moved("s0", "", node, "rules", 7_000);
+        cluster.now = now;
         cluster.service("s0").home = "b";
-        cluster.moved("s0", "b", "a", "return", 0);
-        cluster.waitForGracePeriod();
         assertEquals(List.of(), cluster.problems());
-    }
-
-    @Test
-    void theMissingStatusOfAReturningNodeIsNoOutage() {
-        cluster.service("s0").home = "b";
-        cluster.moved("s0", "", "b", "rules", 2_000);
         cluster.waitForGracePeriod();
-        assertEquals(List.of("error not-announced/b"), cluster.problems());
-        cluster.moved("s0", "", "b", "rules", 35_000);
-        assertEquals(List.of(), cluster.problems());
-        assertEquals(Level.UNKNOWN, cluster.overview("").health().level());
-        cluster.now = cluster.now.plusSeconds(90);
         assertEquals(List.of("error not-announced/b"), cluster.problems());
     }
 

@@ -16,14 +16,12 @@ import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.diagnosis.snapshot.DataGap;
 import dev.metallbj.controller.diagnosis.snapshot.DataGap.Topic;
 import dev.metallbj.controller.diagnosis.snapshot.EndpointInfo;
-import dev.metallbj.controller.diagnosis.snapshot.EventInfo;
 import dev.metallbj.controller.diagnosis.snapshot.OnDemandState.Announcement;
 import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
 import dev.metallbj.controller.placement.SpeakerInfo;
 import dev.metallbj.election.Decision;
 import dev.metallbj.election.Endpoints;
 import dev.metallbj.election.SharedIp;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -43,12 +41,6 @@ import java.util.stream.Stream;
 final class ServiceChecks {
     private static final int MAX_NAMED_SHARERS = 5;
 
-    /** After a shorter outage of its node, a speaker corrects its statuses within the grace period. */
-    private static final Duration LONG_OUTAGE = Duration.ofSeconds(5);
-
-    /** After a longer one, the speaker's watches and retries can take this long to resume. */
-    private static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(90);
-
     /** Keeps an announced Service from being green. It is not a problem. */
     private static final Cause UNDECIDED = Cause.error(
                     ProblemCode.STATUS_UNKNOWN, "A possible fault is in its grace period, so a check has no result yet")
@@ -65,9 +57,6 @@ final class ServiceChecks {
     private final SplitCheck split;
     private final long processed;
     private final Map<String, Instant> lastWriteByNode = new HashMap<>();
-    /** For each Service, the newest Event in which a speaker reports that it has ended a long outage, or has taken it back. */
-    private final Map<String, EventInfo> restorations = new HashMap<>();
-
     private final Map<IpAddress, NodeInfo> nodesByOwnAddress = new HashMap<>();
     private final Map<Announcement, Set<IpFamily>> repliedFamilies = new HashMap<>();
 
@@ -86,9 +75,6 @@ final class ServiceChecks {
         snapshot.nodes()
                 .values()
                 .forEach(node -> node.view().addresses().forEach(ip -> nodesByOwnAddress.put(ip, node)));
-        snapshot.onDemand().events().stream()
-                .filter(event -> event.isRestorationAfter(LONG_OUTAGE) || event.isReturn())
-                .forEach(event -> restorations.putIfAbsent(event.object(), event));
         processed = snapshot.services().stream()
                 .filter(AllocationCauses::isProcessed)
                 .count();
@@ -409,21 +395,12 @@ final class ServiceChecks {
         boolean writesNoStatus = context.metalLbNodes.contains(node) && !lastWriteByNode.containsKey(node);
         if (speaker == null
                 || writesNoStatus
-                || mayBeReconnecting(service)
                 || !context.hasLasted(lastWriteByNode.getOrDefault(node, Instant.EPOCH), Diagnosis.GRACE_PERIOD)) {
             return Optional.empty();
         }
         String text = "node " + node + " wins the election, but its speaker reports no announcement";
         return Optional.of(Cause.error(ProblemCode.NOT_ANNOUNCED, ObjectName.node(node), text)
                 .fix("check the Service's Events and the speaker's log: " + context.kubectl("logs " + speaker.pod())));
-    }
-
-    /** A node that has returned emits its Events at once, but may correct its statuses only much later. */
-    private boolean mayBeReconnecting(ServiceInfo service) {
-        EventInfo event = restorations.get(service.name());
-        return event != null
-                && context.nodes.hasLiveSpeaker(event.move().orElseThrow().to())
-                && !context.hasLasted(event.time(), RECONNECT_TIMEOUT);
     }
 
     /** A running speaker that is not ready may be a gossip member. No other speaker then announces its share of IPs. */
