@@ -186,14 +186,16 @@ class PendingServiceIT {
                         + "annotation with the prefix metallb.io/ takes precedence: metallb.universe.tf/address-pool");
 
         expected.keySet().forEach(name -> cluster.awaitEvent(shop, name, "AllocationFailed"));
+        cluster.awaitEvent(shop, "two-prefixes", "Warning deprecatedAnnotation", "is ignored because of");
         expected.forEach((name, wanted) -> {
             Condition condition = condition(name, ASSIGNED).orElseThrow();
             assertEquals("False", condition.getStatus(), name);
             assertEquals(wanted.get(0), condition.getReason(), name + ": " + condition.getMessage());
             assertTrue(condition.getMessage().startsWith(wanted.get(1)), name + ": " + condition.getMessage());
             assertTrue(condition.getMessage().length() <= 1000, name);
-            List<String> events = cluster.events(shop, name);
-            assertEquals(1, events.size(), events.toString());
+            List<String> events = new ArrayList<>(cluster.events(shop, name));
+            assertEquals(name.equals("two-prefixes") ? 2 : 1, events.size(), events.toString());
+            events.removeIf(event -> event.startsWith("Warning deprecatedAnnotation"));
             String reported = "Warning AllocationFailed: Failed to allocate IP for \"" + shop + "/" + name + "\": ";
             assertTrue(events.getFirst().startsWith(reported + wanted.get(1)), events.getFirst());
             assertTrue(events.getFirst().endsWith(" x1"), events.getFirst());
