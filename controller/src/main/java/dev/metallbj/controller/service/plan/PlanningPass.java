@@ -85,10 +85,12 @@ final class PlanningPass {
             return builder.pending(new Waiting.ForCorrection(), "the service has no cluster IP yet");
         }
         if (dependsOnInvalidPools()) {
+            cancelUnwrittenAssignment();
             return builder.kept();
         }
         Optional<Waiting> poolGrace = gracePeriodForMissingPool();
         if (poolGrace.isPresent()) {
+            cancelUnwrittenAssignment();
             return builder.plan(Optional.empty(), poolGrace);
         }
         if (!allocator.hasPools()) {
@@ -127,6 +129,14 @@ final class PlanningPass {
         };
     }
 
+    /** The Service keeps its IPs, so the IPs of an earlier plan must neither stay reserved nor decide its home node. */
+    private void cancelUnwrittenAssignment() {
+        allocator
+                .assignment(key)
+                .filter(earlier -> !service.addresses().containsAll(earlier.addresses()))
+                .ifPresent(_ -> allocator.unassign(key));
+    }
+
     private List<IpAddress> parseCurrent(List<String> present) {
         if (present.isEmpty()) {
             return List.of();
@@ -163,7 +173,7 @@ final class PlanningPass {
                             + failure.cause()));
         }
         Optional<Assignment> kept = keptAll.filter(Assignment.class::isInstance).map(Assignment.class::cast);
-        Optional<Plan> keptForNow = kept.flatMap(assignment -> keepDespiteUnknownPool(assignment, requested));
+        Optional<Plan> keptForNow = keepDespiteUnknownPool(kept, current, families, requested);
         if (keptForNow.isPresent()) {
             return keptForNow.get();
         }
@@ -177,23 +187,31 @@ final class PlanningPass {
         };
     }
 
-    /** Starts a grace period if the requested pool is unknown, because a pool may be in the middle of a rename. */
-    private Optional<Plan> keepDespiteUnknownPool(Assignment kept, RequestedAddresses requested) {
-        if (grace.isEmpty()
-                || poolProblem.isPresent()
-                || !requestsUnknownPool()
-                || requested instanceof Invalid
-                || !requestsNothingElse(kept.addresses(), kept.pool())) {
+    /**
+     * Starts a grace period if the requested pool is unknown, because a pool may be in the middle of a rename.
+     *
+     * @param keptAll empty if the Service cannot keep all of its IPs
+     */
+    private Optional<Plan> keepDespiteUnknownPool(
+            Optional<Assignment> keptAll, List<IpAddress> current, Families families, RequestedAddresses requested) {
+        if (grace.isEmpty() || poolProblem.isPresent() || !requestsUnknownPool() || requested instanceof Invalid) {
             return Optional.empty();
         }
         ReassignmentGracePeriod period = grace.get().gracePeriod();
-        return waitUntil(List.of(), period.endForEdit(key, grace.get().now())).map(waiting -> {
-            String message = builder.withOverriddenAnnotations(
-                    PlanMessages.keptUnknownPool(kept, service.annotations().addressPool(), period.duration()));
-            builder.addEvent(warning(EventReason.ALLOCATION_FAILED, message));
-            return builder.assigned(
-                    kept, Optional.of(waiting), AssignedCondition.partial(PendingReason.UNKNOWN_POOL, message));
-        });
+        return keptAll.or(() -> new PreviousAddressAssigner(allocator, request, "", current).takeOne(families))
+                .filter(kept -> requestsNothingElse(kept.addresses(), kept.pool()))
+                .flatMap(kept -> waitUntil(
+                                List.of(),
+                                period.endForUnknownPool(key, grace.get().now()))
+                        .map(waiting -> reportUnknownPool(kept, waiting, period)));
+    }
+
+    private Plan reportUnknownPool(Assignment kept, Waiting waiting, ReassignmentGracePeriod period) {
+        String message = builder.withOverriddenAnnotations(
+                PlanMessages.keptUnknownPool(kept, service.annotations().addressPool(), period.duration()));
+        builder.addEvent(warning(EventReason.ALLOCATION_FAILED, message));
+        return builder.assigned(
+                kept, Optional.of(waiting), AssignedCondition.partial(PendingReason.UNKNOWN_POOL, message));
     }
 
     /** Handles an invalid request. The Service keeps its IPs. */
@@ -249,23 +267,26 @@ final class PlanningPass {
                 && allocator.allowedPoolOf(request, current).filter(isRequested).isEmpty();
     }
 
-    /** Starts a grace period if the Service's pool was deleted, because the pool may only be being replaced. */
+    /**
+     * Starts a grace period if the Service's pool was deleted, because the pool may only be being replaced. Two IPs can
+     * have been in different pools last, so the longer of their periods applies.
+     */
     private Optional<Waiting> gracePeriodForMissingPool() {
         List<IpAddress> current = service.addresses();
-        Optional<IpAddress> outside =
-                current.stream().filter(address -> !isInPool(address)).findFirst();
+        List<IpAddress> outside =
+                current.stream().filter(address -> !isInPool(address)).toList();
         String pool = service.annotations().allocatedFrom().orElse("");
         if (grace.isEmpty() || outside.isEmpty() || poolProblem.isPresent() || !requestsNothingElse(current, pool)) {
             return Optional.empty();
         }
         ReassignmentGracePeriod period = grace.get().gracePeriod();
+        long now = grace.get().now();
         return waitUntil(
                 List.of(),
-                period.endForMissingPool(
-                        outside.get(),
-                        pool,
-                        !allocator.hasPool(pool),
-                        grace.get().now()));
+                outside.stream()
+                        .flatMapToLong(address ->
+                                period.endForMissingPool(address, pool, !allocator.hasPool(pool), now).stream())
+                        .reduce((one, other) -> one - other > 0 ? one : other));
     }
 
     /** Starts a grace period for a Service without an IP if the pool of its last IP may be about to be restored. */
@@ -301,7 +322,8 @@ final class PlanningPass {
             return Optional.empty();
         }
         return waitUntil(
-                current, grace.get().gracePeriod().endForEdit(key, grace.get().now()));
+                current,
+                grace.get().gracePeriod().endForSharing(key, grace.get().now()));
     }
 
     private static Optional<Waiting> waitUntil(List<IpAddress> shared, OptionalLong until) {

@@ -36,7 +36,8 @@ final class ReassignmentGracePeriod {
 
     private final List<Deletion> deletions = new ArrayList<>();
     // The start times. An expired entry stays, because a failed write would otherwise restart the period.
-    private final Map<ServiceKey, Long> edits = new HashMap<>();
+    private final Map<ServiceKey, Long> conflicts = new HashMap<>();
+    private final Map<ServiceKey, Long> unknownPools = new HashMap<>();
     private final Map<ServiceKey, Long> restores = new HashMap<>();
     private final Duration limit;
     private Optional<List<Pool>> pools = Optional.empty();
@@ -71,12 +72,14 @@ final class ReassignmentGracePeriod {
         return mayBeDeleted ? until(started, now) : OptionalLong.empty();
     }
 
-    /**
-     * Returns until when a Service keeps a shared IP that it may no longer share, or an IP although it requests an
-     * unknown pool; empty if the period is over.
-     */
-    OptionalLong endForEdit(ServiceKey service, long now) {
-        return until(edits.computeIfAbsent(service, _ -> now), now);
+    /** Returns until when a Service keeps a shared IP that it may no longer share; empty if the period is over. */
+    OptionalLong endForSharing(ServiceKey service, long now) {
+        return until(conflicts.computeIfAbsent(service, _ -> now), now);
+    }
+
+    /** Returns until when a Service that requests an unknown pool keeps its IPs; empty if the period is over. */
+    OptionalLong endForUnknownPool(ServiceKey service, long now) {
+        return until(unknownPools.computeIfAbsent(service, _ -> now), now);
     }
 
     /** Returns until when a restored Service waits for its pool; empty if the period is over. */
@@ -134,7 +137,8 @@ final class ReassignmentGracePeriod {
 
     /** Ends the period of a Service that has a valid assignment or was deleted. */
     void settled(ServiceKey service) {
-        edits.remove(service);
+        conflicts.remove(service);
+        unknownPools.remove(service);
         restores.remove(service);
     }
 

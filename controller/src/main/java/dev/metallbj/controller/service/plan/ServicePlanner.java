@@ -45,10 +45,6 @@ public final class ServicePlanner {
                     (ServiceView service) -> service.ingress().isEmpty())
             .thenComparing(REQUESTS_FIRST);
 
-    /** Only a Service that had an IP when it was exported has the pool annotation. */
-    private static final Comparator<ServiceView> HELD_IN_BACKUP_FIRST = Comparator.comparing(
-            service -> service.annotations().allocatedFrom().isEmpty());
-
     /** How long the Services of a deleted pool keep their IPs. */
     public static final Duration GRACE_PERIOD = ReassignmentGracePeriod.DEFAULT_DURATION;
 
@@ -137,7 +133,7 @@ public final class ServicePlanner {
         List<ServiceView> pending = managed.stream()
                 .filter(service -> service.isLoadBalancer() && service.ingress().isEmpty())
                 .filter(service -> allocator.assignment(service.key()).isEmpty())
-                .sorted(HELD_IN_BACKUP_FIRST.thenComparing(REQUESTS_FIRST))
+                .sorted(heldInBackupFirst().thenComparing(REQUESTS_FIRST))
                 .toList();
         // An IP can be in several histories, and goes to the Service that had it last.
         for (ServiceView service : pending) {
@@ -147,6 +143,17 @@ public final class ServicePlanner {
         }
         pending.stream().sorted(OLDEST_FIRST).forEach(service -> reserve(service, requestedIps(service)));
         pending.forEach(service -> reserve(service, AddressHistory.of(service, allocator)));
+    }
+
+    /**
+     * A Service that had an IP when it was exported has the pool annotation. So has one that still waited for a missing
+     * pool after an earlier restore.
+     */
+    private Comparator<ServiceView> heldInBackupFirst() {
+        return Comparator.comparing(service -> service.annotations()
+                .allocatedFrom()
+                .map(pool -> allocator.hasPool(pool) ? 0 : 1)
+                .orElse(2));
     }
 
     /**
