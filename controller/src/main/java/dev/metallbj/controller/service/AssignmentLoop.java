@@ -345,10 +345,17 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         if (writes.postponed(key)) {
             // A younger Service could otherwise take the IP of a pending Service whose condition is being written.
             waiting.waiting(key).ifPresent(_ -> plan(request));
-        } else if (!repeatUnconfirmed(request)
-                && (allocator.hasPools() || !request.isLoadBalancer() || !legacyConfig.postponed(key))) {
+        } else if (!repeatUnconfirmed(request) && !waitsForLegacyConfig(request)) {
             reconcile(latest.get(), request, urgent);
         }
+    }
+
+    /** A Service with a queued write cannot wait, because that write may assign an IP of a pool that is gone. */
+    private boolean waitsForLegacyConfig(ServiceView service) {
+        return !allocator.hasPools()
+                && service.isLoadBalancer()
+                && !writes.isQueued(service.key())
+                && legacyConfig.postponed(service.key());
     }
 
     private boolean repeatUnconfirmed(ServiceView service) {

@@ -15,6 +15,11 @@ final class NamespaceQueues {
                 .put(change.service(), change);
     }
 
+    boolean contains(ServiceKey service) {
+        SequencedMap<ServiceKey, StatusChange> queue = queues.get(service.namespace());
+        return queue != null && queue.containsKey(service);
+    }
+
     Optional<StatusChange> remove(ServiceKey service) {
         Optional<StatusChange> removed =
                 Optional.ofNullable(queues.get(service.namespace())).map(queue -> queue.remove(service));

@@ -130,6 +130,11 @@ public record StatusChange(
         return uid.equals(latest.uid()) && ResourceVersions.number(resourceVersion) == latest.revision();
     }
 
+    /** Returns whether both changes result in the same API request. Their Events may differ. */
+    boolean isSameRequestAs(StatusChange other) {
+        return equals(other.with(other.state, events));
+    }
+
     /** Returns the conditions and annotations that change, for messages. */
     public List<String> changedFields() {
         List<String> fields = new ArrayList<>();

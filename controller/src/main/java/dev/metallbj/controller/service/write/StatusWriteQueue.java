@@ -82,6 +82,8 @@ public final class StatusWriteQueue {
     private final Map<ServiceKey, StatusChange> failed = new HashMap<>();
     // The changes that add IPs and got no response. Only a successful write or a later revision ends the doubt.
     private final Map<ServiceKey, SequencedSet<StatusChange>> unconfirmed = new HashMap<>();
+    // The failed changes whose backoff has not ended yet.
+    private final Map<ServiceKey, StatusChange> inBackoff = new HashMap<>();
     private final Map<ServiceKey, Integer> failures = new HashMap<>();
     private final Map<ServiceKey, Integer> rejections = new HashMap<>();
     private int unreachableCount;
@@ -114,6 +116,11 @@ public final class StatusWriteQueue {
         return true;
     }
 
+    /** Returns whether a change of this Service's IPs or its Assigned condition waits to be sent. */
+    public boolean isQueued(ServiceKey service) {
+        return queued.contains(service);
+    }
+
     /** Returns the IPs of the writes that may have replaced this revision of the Service. */
     public List<String> sentIps(ServiceView service) {
         return Stream.concat(Stream.ofNullable(inFlight.get(service.key())), unconfirmed(service).stream())
@@ -124,13 +131,17 @@ public final class StatusWriteQueue {
 
     /**
      * Sends the latest change again that may have added IPs to this revision of the Service. The response settles whether
-     * the Service has them, which a new plan without a write would leave open.
+     * the Service has them, which a new plan without a write would leave open. A change that also removes an IP is not
+     * repeated once it was withdrawn, because the reason for the removal has ended.
      *
      * @param isAllowed whether the Service may still get these IPs
      * @return whether there is such a change
      */
     public boolean repeatUnconfirmed(ServiceView service, Predicate<List<String>> isAllowed) {
+        StatusChange last = failed.get(service.key());
         Optional<StatusChange> change = unconfirmed(service).reversed().stream()
+                .filter(sent ->
+                        sent.write().ingress().containsAll(sent.before()) || last != null && last.isSameRequestAs(sent))
                 .filter(sent -> isAllowed.test(sent.write().ingress()))
                 .findFirst();
         change.ifPresent(this::submit);
@@ -153,8 +164,18 @@ public final class StatusWriteQueue {
         return waiting.or(() -> home).or(() -> Optional.ofNullable(unknown));
     }
 
-    /** Queues the change. No other change of this Service may be queued or in flight. */
+    /**
+     * Queues the change, unless it repeats a request whose backoff has not ended. Without that exception, Services whose
+     * failed writes wake each other would retry without a pause. No other change of this Service may be queued or in
+     * flight.
+     */
     public void submit(StatusChange change) {
+        StatusChange last = inBackoff.get(change.service());
+        if (last != null && last.isSameRequestAs(change)) {
+            failed.put(change.service(), change);
+            return;
+        }
+        inBackoff.remove(change.service());
         (change.changesOnlyState() ? queuedState : queued).add(change);
         send();
     }
@@ -165,6 +186,7 @@ public final class StatusWriteQueue {
         queuedState.remove(service);
         failed.remove(service);
         unconfirmed.remove(service);
+        inBackoff.remove(service);
         failures.remove(service);
         rejections.remove(service);
         toReconcile.remove(service);
@@ -265,7 +287,7 @@ public final class StatusWriteQueue {
         ServiceKey service = change.service();
         unreachableCount = 0;
         failed.put(service, change);
-        retryAfter(BACKOFF.delay(failures.merge(service, 1, Integer::sum), random.getAsDouble()), service);
+        retryAfter(BACKOFF.delay(failures.merge(service, 1, Integer::sum), random.getAsDouble()), change);
     }
 
     private void onRejected(StatusChange change, String cause) {
@@ -283,12 +305,14 @@ public final class StatusWriteQueue {
         if (rejections.merge(service, 1, Integer::sum) % REJECTIONS_PER_EVENT == 1) {
             owner.rejected(change, cause);
         }
-        retryAfter(delay, service);
+        retryAfter(delay, change);
     }
 
-    private void retryAfter(Duration delay, ServiceKey service) {
+    private void retryAfter(Duration delay, StatusChange change) {
+        ServiceKey service = change.service();
+        inBackoff.put(service, change);
         thread.after(delay, () -> {
-            if (failures.containsKey(service) && failed.containsKey(service)) {
+            if (inBackoff.remove(service, change) && failed.containsKey(service)) {
                 owner.reconcileAgain(service);
             }
         });
