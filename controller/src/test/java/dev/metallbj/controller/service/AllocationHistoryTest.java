@@ -12,6 +12,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -49,19 +51,8 @@ class AllocationHistoryTest {
         int awaiting = 0;
         int lastResorts = 0;
         for (long seed = FIRST_SEED; seed < FIRST_SEED + HISTORIES && failures.size() < MAX_FAILURES; seed++) {
-            boolean annotationCopies = seed % 4 != 0;
-            List<Step> steps =
-                    seed % 3 == 0 ? RandomHistory.withSlowWrites(seed, STEPS) : RandomHistory.of(seed, STEPS);
-            if (seed % 5 < 2) {
-                steps = RandomHistory.withChartValues(seed, steps);
-            }
-            if (seed % 7 < 3) {
-                steps = RandomHistory.withOtherClass(seed, steps);
-            }
-            SimulatedCluster cluster = new SimulatedCluster(annotationCopies);
-            if (run(steps, cluster).isPresent()) {
-                failures.add("seed " + seed + ":\n" + describe(reduce(steps, annotationCopies), annotationCopies));
-            }
+            SimulatedCluster cluster = new SimulatedCluster(hasAnnotationCopies(seed));
+            check(seed, cluster).ifPresent(failures::add);
             lost += cluster.invariants.lostIps;
             pending += cluster.invariants.pendingServices;
             restored += cluster.invariants.restoredFromReservedPools;
@@ -84,6 +75,50 @@ class AllocationHistoryTest {
     @Test
     void homeNodesSettleAcrossAChainOfSharedIps() {
         assertEquals(Optional.empty(), run(RandomHistory.of(2_802_529_834L, STEPS), new SimulatedCluster(true)));
+    }
+
+    /** The situations of these seeds are too rare for the default number of histories. */
+    @ParameterizedTest(name = "{1}")
+    @CsvSource({
+        "1799104341, the two IPs of a Service are in different deleted pools",
+        "1799108940, a sharing conflict waits for a pool from the chart values",
+        "1799114115, a sharing conflict waits for a range from the chart values",
+        "1799109589, a Service without a status counts as restored after a restart",
+        "2000007049, a pool becomes invalid while a new IP is unwritten",
+        "2000010815, the rejected writes of two Services wake each other",
+        "2000102597, the outdated writes of two Services wake each other",
+        "2000013582, a new leader stops waiting for its caches",
+        "2000016787, a Service that requests an unknown pool loses one of two IPs",
+        "2000020043, the last valid pool disappears while a write is queued",
+        "2000139634, a response arrives before the end of a conflict",
+        "2000147951, the IP of a lost write returns to the pools",
+        "2002005777, a backup has a Service that still waits after an earlier restore",
+        "2002014541, a backup has a sharing conflict",
+        "2002025080, the chart values drop an IP that its deleted pool no longer had",
+        "2003019748, a new leader reads an overwritten pool annotation",
+    })
+    void aRareHistoryBreaksNoPromise(long seed, String situation) {
+        assertEquals(Optional.empty(), check(seed, new SimulatedCluster(hasAnnotationCopies(seed))), situation);
+    }
+
+    private static boolean hasAnnotationCopies(long seed) {
+        return seed % 4 != 0;
+    }
+
+    /** Runs the history of this seed, and returns its reduced steps if it fails. */
+    private static Optional<String> check(long seed, SimulatedCluster cluster) {
+        List<Step> steps = history(seed);
+        boolean annotationCopies = hasAnnotationCopies(seed);
+        return run(steps, cluster)
+                .map(_ -> "seed " + seed + ":\n" + describe(reduce(steps, annotationCopies), annotationCopies));
+    }
+
+    private static List<Step> history(long seed) {
+        List<Step> steps = seed % 3 == 0 ? RandomHistory.withSlowWrites(seed, STEPS) : RandomHistory.of(seed, STEPS);
+        if (seed % 5 < 2) {
+            steps = RandomHistory.withChartValues(seed, steps);
+        }
+        return seed % 7 < 3 ? RandomHistory.withOtherClass(seed, steps) : steps;
     }
 
     /** Returns the first violation. */

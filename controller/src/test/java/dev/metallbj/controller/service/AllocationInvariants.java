@@ -43,8 +43,13 @@ final class AllocationInvariants {
     /** A pool that was deleted at this time. */
     private record Deletion(Pool pool, long time) {}
 
-    /** The Service revision and the number of pool edits that the leader had processed when it sent a write. */
-    record Progress(long revision, int poolEdits) {}
+    /**
+     * The Service revision and the number of pool edits that the leader had processed when it sent a write.
+     *
+     * @param unawaitedRevision the stored revision for which the leader's caches were still waiting when its term began
+     *     after the timeout; otherwise 0
+     */
+    record Progress(long revision, int poolEdits, long unawaitedRevision) {}
 
     /** One state of the stored pools, with those that may assign IPs, the speakers' configuration and the chart's pools. */
     private record StoredPools(List<Pool> assignable, Config announced, List<Pool> expected) {}
@@ -66,6 +71,7 @@ final class AllocationInvariants {
     private final Map<String, Long> firstConflict = new HashMap<>();
     private final Map<HeldIp, Long> earliestLoss = new HashMap<>();
     private final Map<String, ServiceView> undisturbed = new HashMap<>();
+    private boolean hasNewLeader;
 
     /** The IPs that a Service may get back from a pool that it could not use otherwise. */
     private final Map<ServiceKey, List<String>> restorable = new HashMap<>();
@@ -106,13 +112,25 @@ final class AllocationInvariants {
                     modified.add(service.uid());
                     undisturbed.computeIfPresent(
                             service.uid(), (_, before) -> before.ingress().equals(service.ingress()) ? before : null);
-                    if (service.isRestored()) {
-                        String history = service.state().historyAnnotation().orElseThrow();
-                        restorable.put(key, history.endsWith(",for=" + key) ? List.of(history.split(",")) : List.of());
-                    }
+                    recordRestorableIps(service);
                     recordCauses(service);
                     service.ingress().forEach(ip -> otherHolders(service, ip).forEach(this::recordCauses));
                 });
+    }
+
+    private void recordRestorableIps(ServiceView service) {
+        if (service.isRestored()) {
+            String history = service.state().historyAnnotation().orElseThrow();
+            restorable.put(
+                    service.key(), history.endsWith(",for=" + service.key()) ? List.of(history.split(",")) : List.of());
+        }
+    }
+
+    /** To a new process, a Service whose status another client has removed is a restored one (behaviour 3.5). */
+    void previousVersionsForgotten() {
+        services.keySet()
+                .forEach(key -> recordRestorableIps(
+                        ServiceViews.of(cluster.services.get(key).orElseThrow())));
     }
 
     /** As in {@link #sent}, but the Service was edited or deleted while its write waited for a backoff. */
@@ -161,6 +179,8 @@ final class AllocationInvariants {
 
     /** Conditions that another client has removed are lost together with the process that remembers them. */
     void termEnded() {
+        hasNewLeader = true;
+        services.values().forEach(this::recordCauses);
         for (ServiceView service : services.values()) {
             if (cluster.services.state(service.key()).home().isEmpty()
                     && !service.ingress().isEmpty()) {
@@ -201,15 +221,32 @@ final class AllocationInvariants {
             if (!change.before().contains(ip)) {
                 assertAllowed(service, ip, poolEdits.get(known.poolEdits()));
                 assertAvoidsOtherClass(service, ip);
+                allowForUnseenConflict(service, ip, known.revision());
                 for (ServiceView other : otherHolders(service, ip)) {
                     assertTrue(
-                            couldShare(service, other, known.revision()),
+                            couldShare(service, other, known.revision()) || wasMissed(other, ip, known),
                             () -> describe(service) + " got " + ip + ", which " + describe(other) + " still has");
                 }
             }
         }
         if (!service.ingress().isEmpty()) {
             restorable.remove(service.key());
+        }
+    }
+
+    /** The leader can see the result of its write before it sees that a conflicting Service has left the IP. */
+    private void allowForUnseenConflict(ServiceView service, String ip, long knownRevision) {
+        boolean mayConflict = versions.stream()
+                .filter(other ->
+                        other.revision() > knownRevision && !other.uid().equals(service.uid()))
+                .filter(other -> other.ingress().contains(ip) && !canShare(service, other))
+                .anyMatch(other -> otherHolders(service, ip).stream()
+                        .noneMatch(holder -> holder.uid().equals(other.uid())));
+        if (mayConflict) {
+            List<String> affected =
+                    service.ipFamilyPolicy().equals("RequireDualStack") ? service.ingress() : List.of(ip);
+            affected.forEach(
+                    each -> earliestLoss.merge(new HeldIp(service.uid(), each), cluster.nanoTime(), Math::min));
         }
     }
 
@@ -258,6 +295,15 @@ final class AllocationInvariants {
             }
         }
         return false;
+    }
+
+    /** A leader that has stopped waiting for its caches can assign an IP that an earlier leader has assigned. */
+    private boolean wasMissed(ServiceView holder, String ip, Progress known) {
+        return versions.stream()
+                .filter(version -> version.uid().equals(holder.uid())
+                        && version.revision() > known.revision()
+                        && version.revision() <= known.unawaitedRevision())
+                .anyMatch(version -> version.ingress().contains(ip));
     }
 
     /** No Service may get an IP that MetalLB's rules forbid it, except by a restore. */
@@ -386,7 +432,15 @@ final class AllocationInvariants {
         List<Pool> previous = configurations.stream()
                 .flatMap(configuration -> poolOf(ip, configuration.assignable()).stream())
                 .toList();
-        return previous.isEmpty() || previous.stream().anyMatch(before -> exists(before.name(), pools))
+        // The chart values may have kept an IP that was removed from its pool before that pool was deleted.
+        boolean wasRemoved = configurations.stream()
+                .filter(each -> !each.announced().hasInvalidPools()
+                        && poolOf(ip, each.assignable()).isEmpty())
+                .anyMatch(each -> previous.stream().anyMatch(before -> exists(before.name(), each.assignable())));
+        // A new leader has not seen the deletion, and knows the IP's pool only from the annotation.
+        boolean seemsRemoved =
+                hasNewLeader && exists(service.annotations().allocatedFrom().orElse(""), pools);
+        return previous.isEmpty() || wasRemoved || seemsRemoved
                 ? cluster.nanoTime()
                 : deletions.stream()
                         .filter(deletion -> containsAll(deletion.pool(), List.of(ip)))
@@ -406,6 +460,10 @@ final class AllocationInvariants {
                 && (!exists(own, stored.assignable()) || exists(own, stored.expected()));
     }
 
+    private boolean awaitsExpectedPool(ServiceView service) {
+        return ipsOutside(service, validPools).anyMatch(ip -> awaitsExpectedPool(service, ip, poolEdits.getLast()));
+    }
+
     /** Checks the state after all faults and grace periods have ended. */
     void settled() {
         boolean isValid = cluster.parsedPools() instanceof ParsedConfig.Valid;
@@ -419,7 +477,7 @@ final class AllocationInvariants {
 
         boolean isAwaitingPool = false;
         for (ServiceView service : services.values()) {
-            if (ipsOutside(service, validPools).anyMatch(ip -> awaitsExpectedPool(service, ip, poolEdits.getLast()))) {
+            if (awaitsExpectedPool(service)) {
                 awaitingExpectedPools += isValid ? 1 : 0;
                 isAwaitingPool = true;
             } else if (service.isLoadBalancer() && service.ingress().isEmpty()) {
@@ -439,7 +497,10 @@ final class AllocationInvariants {
         for (String ip : service.ingress()) {
             assertTrue(poolOf(ip, validPools).isPresent(), () -> describe(service) + " has an IP outside the pools");
             for (ServiceView other : otherHolders(service, ip)) {
-                assertTrue(canShare(service, other), () -> describe(service) + " conflicts with " + describe(other));
+                // A Service keeps both of its IPs until the chart values have created the pool of one of them.
+                assertTrue(
+                        canShare(service, other) || awaitsExpectedPool(other),
+                        () -> describe(service) + " conflicts with " + describe(other));
             }
         }
         if (withLostConditions.contains(service.uid())) {
@@ -468,6 +529,7 @@ final class AllocationInvariants {
         usedIps.clear();
         cluster.keys().forEach(key -> usedIps.addAll(cluster.services.ips(key)));
         modified.clear();
+        hasNewLeader = false;
         firstConflict.clear();
         earliestLoss.clear();
         undisturbed.clear();

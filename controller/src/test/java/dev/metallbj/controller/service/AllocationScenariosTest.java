@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AllocationScenariosTest {
     private static final Step ONE_IP = applyPool("p", "192.0.2.1/32");
     private static final Step TWO_IPS = applyPool("p", "192.0.2.1-192.0.2.2");
+    private static final Step DUAL_STACK = applyPool("p", "192.0.2.1-192.0.2.2", "2001:db8::/127");
     private static final Step OVERLAPPING_POOL = applyPool("dns", "192.0.2.2/32");
     private static final Step MALFORMED_POOL = applyPool("typo", "192.0.2.90");
     private static final Step RESERVED_POOL = applyPool("public", false, List.of("192.0.2.9/32"));
@@ -276,6 +277,45 @@ class AllocationScenariosTest {
     }
 
     @Test
+    void theLongerGracePeriodOfTwoIpsApplies() {
+        run(DUAL_STACK, sharingDualStack("a", 80), deletePool("p"), applyPool("q", "192.0.2.1/32"), deletePool("q"));
+        run(applyPool("q", "192.0.2.9/32"), pass(20), DUAL_STACK, SETTLE);
+        assertIps("a=1,2001:db8::");
+    }
+
+    @Test
+    void aSharingConflictEndsOnceThePoolFromTheValuesHasBothIps() {
+        run(expectPools(PlanFixtures.pool("p", "192.0.2.1-192.0.2.2", "2001:db8::/127")), DUAL_STACK);
+        run(sharing("a", 80), sharingDualStack("b", 443), TWO_IPS, annotate("b", SHARING_KEY, "other"), SETTLE);
+        assertIps("a=1 b=1,2001:db8::");
+        run(DUAL_STACK, SETTLE);
+        assertIps("a=1 b=2001:db8::,2");
+    }
+
+    @Test
+    void aPortConflictDuringAPoolRenameTakesOnlyTheSharedIp() {
+        run(DUAL_STACK, sharing("a", 80), sharingDualStack("b", 443));
+        run(annotate("b", REQUESTED_POOL, "q"), setPorts("b", List.of(80)), pass(20));
+        assertIps("a=1 b=2001:db8::");
+        run(SETTLE);
+        assertIps("a=1 b=");
+    }
+
+    @Test
+    void aSharingConflictDoesNotShortenTheWaitForAnUnknownPool() {
+        run(DUAL_STACK, sharing("a", 80), sharingDualStack("b", 443), setTrafficPolicy("b", "Local"), pass(20));
+        run(annotate("b", REQUESTED_POOL, "q"), pass(20));
+        assertIps("a=1 b=2001:db8::");
+    }
+
+    @Test
+    void aLostWriteDoesNotReplaceAnIpThatHasBecomeValidAgain() {
+        run(ONE_IP, createService("a"), loseResponse(false), applyPool("p", "192.0.2.2/32"), ONE_IP, SETTLE);
+        run(TWO_IPS, SETTLE);
+        assertIps("a=1");
+    }
+
+    @Test
     void aWriteThatTimesOutCausesAnEventAndIsRepeated() {
         run(TWO_IPS, Step.slowWrites(30), loseResponse(false), createService("a"), pass(30));
         assertTrue(cluster.takeEvents().getFirst().matches("a Warning StatusUpdateRejected: .*webhooks.*timeout"));
@@ -311,6 +351,13 @@ class AllocationScenariosTest {
 
     private static Step sharing(String name, int port) {
         return createService(name, Map.of(SHARING_KEY, "k1"), Spec.DEFAULT.withPorts(List.of(port)));
+    }
+
+    private static Step sharingDualStack(String name, int port) {
+        return createService(
+                name,
+                Map.of(SHARING_KEY, "k1"),
+                Spec.DEFAULT.withPorts(List.of(port)).withFamilyPolicy("PreferDualStack"));
     }
 
     private static Step requesting(String name, int lastOctet) {

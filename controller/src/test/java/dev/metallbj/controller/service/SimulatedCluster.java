@@ -81,7 +81,7 @@ final class SimulatedCluster {
     private SimulatedReplica leader;
     private SimulatedReplica standby;
     private int poolEdits;
-    private AllocationInvariants.Progress known = new AllocationInvariants.Progress(0, 0);
+    private AllocationInvariants.Progress known = new AllocationInvariants.Progress(0, 0, 0);
 
     SimulatedCluster(boolean annotationCopies) {
         this.annotationCopies = annotationCopies;
@@ -239,6 +239,7 @@ final class SimulatedCluster {
     void stop() {
         endTerm();
         services.forgetPreviousVersions();
+        invariants.previousVersionsForgotten();
         leader = new SimulatedReplica(this);
         standby = new SimulatedReplica(this);
         delays.clear();

@@ -28,6 +28,9 @@ import java.util.function.Consumer;
 final class SimulatedReplica implements LatestServiceCache.Cache, Scheduler {
     private static final int MAX_READS_PER_EVENT = 100_000;
 
+    /** How long the manual promises that a new leader waits for its caches. */
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(60);
+
     final Deque<Runnable> serviceWatch = new ArrayDeque<>();
     final Deque<Runnable> poolWatch = new ArrayDeque<>();
     final Deque<Runnable> reconciler = new ArrayDeque<>();
@@ -42,6 +45,7 @@ final class SimulatedReplica implements LatestServiceCache.Cache, Scheduler {
     private boolean relisting;
     private long cachedRevision;
     private long processedRevision;
+    private long unawaitedRevision;
     private int cachedPoolEdits;
     private int configuredPoolEdits;
     private int processedPoolEdits;
@@ -61,12 +65,16 @@ final class SimulatedReplica implements LatestServiceCache.Cache, Scheduler {
 
     /** Acquires the Lease. */
     void lead() {
+        long deadline = nanoTime() + CATCH_UP_TIMEOUT.toNanos();
         new CacheCatchUp(this, requests::add, () -> false, () -> {
                     long revision = cluster.services.revision();
                     int poolEdits = cluster.poolEdits();
                     return () -> cachedRevision >= revision && cachedPoolEdits >= poolEdits;
                 })
-                .start(this::beginTerm);
+                .start(() -> {
+                    unawaitedRevision = nanoTime() >= deadline ? cluster.services.revision() : 0;
+                    beginTerm();
+                });
     }
 
     private void beginTerm() {
@@ -112,7 +120,7 @@ final class SimulatedReplica implements LatestServiceCache.Cache, Scheduler {
     }
 
     private void send(Runnable request) {
-        var known = new AllocationInvariants.Progress(processedRevision, processedPoolEdits);
+        var known = new AllocationInvariants.Progress(processedRevision, processedPoolEdits, unawaitedRevision);
         Runnable received = () -> cluster.receive(request, known);
         if (cluster.admissionTime.isZero()) {
             requests.add(received);

@@ -165,7 +165,9 @@ final class StoredStateSteps {
         }
         pools.forEach(pool -> creations.add(() -> cluster.applyPool(pool)));
         runInRandomOrder(cluster, creations, random);
-        if (backup.stream().noneMatch(export -> export.isEdited() || isAmbiguous(export))) {
+        if (backup.stream()
+                .noneMatch(export ->
+                        export.isEdited() || isAmbiguous(export) || sharesWhileWaiting(cluster, export, backup))) {
             for (Export export : backup) {
                 List<String> ips = cluster.services.ips(Step.key(export.name()));
                 assertTrue(
@@ -184,14 +186,23 @@ final class StoredStateSteps {
                         .contains(",");
     }
 
+    /** A Service that waits for a pool keeps its other IP too, so the backup can contain a conflict on that IP. */
+    private static boolean sharesWhileWaiting(SimulatedCluster cluster, Export export, List<Export> backup) {
+        return waitsForPool(cluster, export)
+                && backup.stream()
+                        .anyMatch(other ->
+                                !waitsForPool(cluster, other) && !Collections.disjoint(other.ips(), export.ips()));
+    }
+
     /** A Service that waits for a pool from the chart values has an IP that no pool of the backup contains. */
-    private static boolean isRestorable(SimulatedCluster cluster, Export export) {
+    private static boolean waitsForPool(SimulatedCluster cluster, Export export) {
         Config stored = cluster.configuration().config();
-        return cluster.annotationCopies
-                && export.isComplete()
-                && !export.isEdited()
-                && export.ips().stream()
-                        .allMatch(ip -> stored.poolOf(IpAddress.parse(ip)).isPresent());
+        return export.ips().stream()
+                .anyMatch(ip -> stored.poolOf(IpAddress.parse(ip)).isEmpty());
+    }
+
+    private static boolean isRestorable(SimulatedCluster cluster, Export export) {
+        return cluster.annotationCopies && export.isComplete() && !export.isEdited() && !waitsForPool(cluster, export);
     }
 
     private static void runInRandomOrder(SimulatedCluster cluster, List<Runnable> actions, Random random) {
