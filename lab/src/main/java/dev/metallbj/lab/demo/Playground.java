@@ -1,14 +1,16 @@
 package dev.metallbj.lab.demo;
 
-import dev.metallbj.lab.apiserver.Binaries;
 import dev.metallbj.lab.component.ComponentProcess;
+import dev.metallbj.lab.component.KubectlWrapper;
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.network.Relay;
 import dev.metallbj.lab.node.LabNode;
+import dev.metallbj.lab.project.ProjectFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Keeps a cluster running after the demo, and prints commands for exploring it. Not thread-safe. */
@@ -35,7 +37,8 @@ final class Playground {
             runner.printUnindented("The cluster from act 1 is still running.");
             runner.printUnindented("Run these commands from top to bottom, as root in another terminal.");
             runner.printUnindented("To watch their effects, first open the status page: " + page);
-            printKubernetesCommands(service);
+            printKubernetesCommands(service, installTools(relay.port()));
+            printPluginCommands(service);
             printClientCommands(service);
             printLogCommands();
             printFaultCommands(service);
@@ -44,12 +47,19 @@ final class Playground {
             runner.printUnindented("Press Enter or Ctrl-C to stop the cluster and clean up.");
             awaitEnter();
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot forward a port to the status page", e);
+            throw new UncheckedIOException("cannot make the status page and the plugin available", e);
         }
     }
 
-    private void printKubernetesCommands(ConnectionResult.Target service) {
-        Path directory = Binaries.find().kubectl().getParent();
+    /** Returns a new directory with the plugin, and with a kubectl that leads it to this local port. */
+    private Path installTools(int statusPagePort) throws IOException {
+        Path directory = Files.createDirectories(demo.lab().run().directory().resolve("bin"));
+        KubectlWrapper.install(KubectlWrapper.script(HomeClusterAct.OPERATOR, statusPagePort), directory);
+        Files.createSymbolicLink(directory.resolve("kubectl-metallb"), ProjectFiles.get("plugin/kubectl-metallb"));
+        return directory;
+    }
+
+    private void printKubernetesCommands(ConnectionResult.Target service, Path directory) {
         heading("Inspect the cluster");
         command("export KUBECONFIG=" + demo.lab().apiServer().kubeconfig() + " PATH=" + directory + ":$PATH");
         command("kubectl get services");
@@ -59,6 +69,14 @@ final class Playground {
         command("kubectl create service loadbalancer more --tcp=8080");
         command("kubectl get endpointslice " + service.name() + "-lab -o yaml | sed '/resourceVersion:/d; /uid:/d; s/"
                 + service.name() + "/more/' | kubectl create -f -");
+    }
+
+    private void printPluginCommands(ConnectionResult.Target service) {
+        heading("Use the plugin, also after each fault below (its test command cannot reach the demo's network)");
+        command("kubectl metallb status");
+        command("kubectl metallb services");
+        command("kubectl metallb why " + service.name());
+        command("kubectl metallb history");
     }
 
     private void printClientCommands(ConnectionResult.Target service) {

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.metallbj.lab.apiserver.Binaries;
 import dev.metallbj.lab.cluster.Kubectl;
+import dev.metallbj.lab.component.KubectlWrapper;
 import dev.metallbj.lab.linux.CommandException;
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.project.ProjectFiles;
@@ -39,16 +39,6 @@ public final class Plugin implements AutoCloseable {
     private static final List<String> BASE_TOOLS = List.of(
             "awk", "cat", "date", "grep", "gzip", "head", "mkdir", "mktemp", "od", "rm", "sed", "sleep", "sort", "tail",
             "tar", "tr");
-
-    /** Handles the two requests that need a Pod and a kubelet, and passes all others to the real kubectl. */
-    private static final String KUBECTL_WRAPPER = """
-            #!/bin/sh
-            case "$*" in
-              'get pods '*component=controller*) echo 'metallb-system controller port=status-page ready=True' ;;
-              port-forward*) echo 'Forwarding from 127.0.0.1:LOCAL_PORT -> 7480' && exec sleep 600 ;;
-              *) exec 'KUBECTL' "$@" ;;
-            esac
-            """;
 
     private final Path directory;
     private final Path temporary;
@@ -102,16 +92,13 @@ public final class Plugin implements AutoCloseable {
 
     /** Like {@link #forwardingTo(int)}, with access to an API server. */
     static Plugin forwardingTo(int port, Path kubeconfig) throws IOException {
-        return withWrapper(KUBECTL_WRAPPER.replace("LOCAL_PORT", Integer.toString(port)), kubeconfig);
+        return withWrapper(KubectlWrapper.script("metallb-system", port), kubeconfig);
     }
 
     /** Returns a plugin whose kubectl is this script, in which {@code KUBECTL} stands for the real one. */
     static Plugin withWrapper(String wrapper, Path kubeconfig) throws IOException {
         Plugin plugin = new Plugin(kubeconfig);
-        Path script = Files.writeString(
-                plugin.directory.resolve("bin/kubectl"),
-                wrapper.replace("KUBECTL", Binaries.find().kubectl().toString()));
-        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+        KubectlWrapper.install(wrapper, plugin.directory.resolve("bin"));
         return plugin;
     }
 
