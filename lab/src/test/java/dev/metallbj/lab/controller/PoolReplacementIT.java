@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Renames and splits a pool as the manual describes, with kubectl and the webhook. No Service's IP may change. */
+/** Follows the manual's procedures for pools and classes, with kubectl and the webhook. No other IP may change. */
 @Tag("api")
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -167,6 +167,36 @@ class PoolReplacementIT {
         assertKeptIps("lower", "upper");
         applyValues(Map.of("lan", "198.51.100.16/29", "upper", "198.51.100.24/29"));
         assertKeptIps("lan", "upper");
+    }
+
+    @Test
+    void aServiceMovesToANewRangeThroughACopy() throws IOException {
+        run("kubectl annotate service web metallb.io/address-pool=first");
+        for (String step :
+                PoolProcedure.read(GUIDE, "Move Services to a new range").steps()) {
+            if (step.startsWith("kubectl annotate")) {
+                cluster.awaitIps(NAMESPACE, "web-new", "198.51.100.32");
+                assertEquals(List.of("198.51.100.16"), cluster.ips(NAMESPACE, "web"));
+            }
+            run(step);
+        }
+        cluster.awaitIps(NAMESPACE, "web", "198.51.100.32");
+        assertEquals(List.of("198.51.100.28"), cluster.ips(NAMESPACE, "upper"));
+    }
+
+    @Test
+    void aServiceChangesItsClassWithoutBeingDeleted() throws IOException {
+        run("kubectl patch service web -p '{\"spec\":{\"allocateLoadBalancerNodePorts\":true}}'");
+        String identity = "kubectl get service web -o jsonpath='{.spec.clusterIP} {.spec.ports[*].nodePort}'";
+        String before = runner.run(identity);
+        List<String> steps = PoolProcedure.read("docs/installation/install.md", "Change the class of a Service")
+                .steps();
+        for (String lbClass : List.of("example.com/other", "metallb")) {
+            steps.forEach(step -> run(step.replace("metallb", lbClass)));
+            assertEquals(lbClass, cluster.get(NAMESPACE, "web").getSpec().getLoadBalancerClass());
+        }
+        assertEquals(List.of(), cluster.ips(NAMESPACE, "web"));
+        assertEquals(before, runner.run(identity));
     }
 
     /** Writes the ConfigMap that the chart renders from {@code ipAddressPools}. */

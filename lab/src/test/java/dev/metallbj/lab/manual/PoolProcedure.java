@@ -8,9 +8,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A procedure of the manual that renames or splits a pool.
+ * A procedure of the manual that changes pools or Services.
  *
- * @param steps the shell commands of its code blocks; a manifest becomes a command that saves it as {@code pools.yaml}
+ * @param steps the shell commands of its code blocks; a manifest becomes a command that saves it as {@code pools.yaml},
+ *     or as {@code copy.yaml} if it is a Service
  */
 public record PoolProcedure(List<String> steps) {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^ +```\\n(.*?)\\n +```$");
@@ -23,8 +24,12 @@ public record PoolProcedure(List<String> steps) {
                 .results()
                 .map(block -> block.group(1).stripIndent())
                 .flatMap(text -> text.startsWith("apiVersion")
-                        ? Stream.of("cat > pools.yaml <<EOT\n" + text + "\nEOT")
+                        ? Stream.of("cat > " + fileName(text) + " <<EOT\n" + text + "\nEOT")
                         : text.lines())
                 .toList());
+    }
+
+    private static String fileName(String manifest) {
+        return manifest.contains("kind: Service") ? "copy.yaml" : "pools.yaml";
     }
 }
