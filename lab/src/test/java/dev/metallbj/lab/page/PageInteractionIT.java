@@ -125,6 +125,23 @@ class PageInteractionIT {
         assertEquals("none ", search("http://[/"));
     }
 
+    @Test
+    void aLineOfKubectlOpensTheServiceWithItsNameAndIp() {
+        controller.addService("apps/grafana", "198.51.100.10");
+        controller.addService("monitoring/alerts", "198.51.100.1");
+        controller.addService("monitoring/grafana", "198.51.100.1", "2001:db8::a1");
+        controller.addService("shop/grafana");
+        open(DESKTOP, "");
+        String columns = "   LoadBalancer   192.0.2.7   198.51.100.1,2001:db8::a1   80:31000/TCP   5d";
+        assertSearches(
+                "#service=monitoring/grafana",
+                "grafana" + columns,
+                "service/grafana" + columns,
+                "monitoring   grafana" + columns,
+                "monitoring   service/grafana" + columns);
+        assertEquals("shop/grafana #service=shop/grafana", search("grafana   LoadBalancer   192.0.2.8   <pending>"));
+    }
+
     private void assertSearches(String fragment, String... texts) {
         assertAll(
                 Stream.of(texts).map(text -> () -> assertEquals("monitoring/grafana " + fragment, search(text), text)));
