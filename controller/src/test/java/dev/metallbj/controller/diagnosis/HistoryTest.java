@@ -2,7 +2,9 @@ package dev.metallbj.controller.diagnosis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.metallbj.controller.diagnosis.render.Overview;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -81,6 +83,27 @@ class HistoryTest {
         assertHistory("198.18.0.1 b a - -", "198.18.0.1 - - failed -");
     }
 
+    @ParameterizedTest
+    @CsvSource({"a, a", "'a, b', a", "ab, -"})
+    void aFailureNamesTheLastNodeIfThatNodeIsUnreachable(String unreachable, String shown) {
+        cluster.moved("web", "", "a", "new", 0);
+        waitSeconds(60);
+        cluster.event(
+                "web",
+                "announceFailed",
+                "no node can announce LB IP \"198.18.0.1\": no live speaker: " + unreachable + "; label x: c");
+        assertHistory("198.18.0.1 " + shown + " - failed -", "198.18.0.1 - a new -");
+    }
+
+    @Test
+    void theDetailsOfANodeHaveAllOfItsMoves() throws IOException {
+        for (int i = 0; i < 67; i++) {
+            cluster.moved("web-" + i, "b", "a", "failover", 312);
+        }
+        String details = cluster.run("/story?node=b").text();
+        assertEquals(67, new ObjectMapper().readTree(details).path("moves").size());
+    }
+
     @Test
     void theOutageOfADrainIsNotAHandover() {
         cluster.moved("web", "", "b", "new", 0);
@@ -111,7 +134,7 @@ class HistoryTest {
         assertHistory(
                 "198.18.0.1 - a restored " + shown,
                 "198.18.0.1 a - withdrawn -",
-                "198.18.0.1 - - failed -",
+                "198.18.0.1 a - failed -",
                 "198.18.0.1 - a new -");
     }
 

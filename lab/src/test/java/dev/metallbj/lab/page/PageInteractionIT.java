@@ -262,6 +262,29 @@ class PageInteractionIT {
     }
 
     @Test
+    void aHistoryLineNamesTheFailedNodeAndOpensToListItsServices() {
+        List<ObjectNode> failures = Stream.of(1, 2, 3, 4, 5)
+                .map(i -> parse("""
+                        {"time": "2026-01-01T09:00:00Z", "from": "node-b", "to": "", "cause": "failed", "silentMillis": 0}""").put("epochMillis", i).put("service", "shop/web-" + i))
+                .toList();
+        controller.editOverview(overview -> overview.withArray("moves").addAll(failures.subList(0, 4)));
+        controller.editDetails(details -> details.withArray("moves").addAll(failures.subList(0, 4)));
+        open(PHONE, "#node=node-b");
+        List<String> views = List.of("#history", "#details");
+        for (String view : views) {
+            page.awaitText(view, "4 Services presumed down: node-b or its speaker was unreachable");
+            assertFalse(text("document.querySelector('" + view + "').innerText").contains("shop/web-1"));
+            page.click(view + " summary");
+            page.awaitText(view, "shop/web-1, shop/web-2, shop/web-3, shop/web-4");
+        }
+        assertEquals(PHONE.width(), number("document.documentElement.scrollWidth"));
+
+        controller.editDetails(details -> details.withArray("moves").add(failures.getLast()));
+        controller.editOverview(overview -> overview.withArray("moves").add(failures.getLast()));
+        views.forEach(view -> page.awaitText(view, "5 Services", "shop/web-5"));
+    }
+
+    @Test
     void theNoticeAboutOldDataIsInViewOnAScrolledPageAndInADetailsView() {
         addServices(50);
         open(PHONE, "#service=shop%2Fweb-1");

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The details view of a Service or a node, and the data of {@code why}. The public fields are the JSON fields. */
 final class Details {
-    /** The limit of each list. A cluster may have a thousand nodes. */
+    /** The limit of the Events and of the other nodes. A cluster may have a thousand nodes. */
     static final int MAX_ENTRIES = 50;
 
     /** A labeled value for display. Scripts should read {@link #service} or {@link #node} instead. */

@@ -139,7 +139,6 @@ public final class DetailsCommands {
         details.addEvents(snapshot.onDemand().events());
         details.moves = MoveRow.all(snapshot, snapshot.onDemand().events()).stream()
                 .filter(move -> name.equals(move.to()) || name.equals(move.from()))
-                .limit(Details.MAX_ENTRIES)
                 .toList();
         details.addFact("Node IPs", String.join(", ", row.ips()));
         row.speaker().ifPresent(speaker -> {

@@ -15,7 +15,8 @@ import java.util.Map;
  * @param time in whole seconds
  * @param epochMillis the same time in milliseconds, which orders the entries of one second
  * @param addresses the Service's IPs at that time; empty if they are unknown
- * @param from empty if there was no previous node, or if it is unknown
+ * @param from empty if there was no previous node, or if it is unknown. A {@code failed} entry has it only if that
+ *     node's speaker had become unreachable.
  * @param to empty unless a node started to announce the Service
  * @param cause {@code withdrawn}, {@code not-announced}, {@code no-bgp-route}, {@code failed}, {@code restored},
  *     {@code ip-changed}, or the cause from the {@code nodeAssigned} Event

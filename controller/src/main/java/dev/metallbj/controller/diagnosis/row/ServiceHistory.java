@@ -15,10 +15,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Turns the Events of one Service into history entries. It omits each cause and duration that they do not prove. */
 final class ServiceHistory {
     private static final String IP_CHANGED = "ip-changed";
+
+    private static final Pattern UNREACHABLE_NODES = Pattern.compile(Exclusion.NO_LIVE_SPEAKER + ": ([^;]*)");
 
     /** An announcement within this time after a change of IP is that of the new IP. */
     private static final Duration IP_CHANGE_WINDOW = Duration.ofSeconds(10);
@@ -155,12 +159,15 @@ final class ServiceHistory {
             return;
         }
         firstFailure = firstFailure.or(() -> Optional.of(start));
-        if (message.contains(Exclusion.NO_LIVE_SPEAKER.toString())) {
-            // During a gossip partition, the Service is still announced.
-            add(time, "", "", "failed", 0, message);
+        String from = event.move().map(NodeChange::from).orElse(node);
+        Matcher unreachable = UNREACHABLE_NODES.matcher(message);
+        if (unreachable.find()) {
+            // During a gossip partition, the Service is still announced, so this is not a withdrawal.
+            boolean namesLastNode =
+                    List.of(unreachable.group(1).split(", | and ", -1)).contains(from);
+            add(time, namesLastNode && !continues ? from : "", "", "failed", 0, message);
             return;
         }
-        String from = event.move().map(NodeChange::from).orElse(node);
         node = from;
         withdrawal = withdrawal.or(() -> Optional.of(start));
         boolean isNews = !from.isEmpty() && !continues;

@@ -58,6 +58,7 @@ function patchNode(old, node) {
     if (old.data !== node.data) old.data = node.data;
     return;
   }
+  if (old.open) node.open = true; // The user has expanded a "details" element.
   old.getAttributeNames().filter(name => !node.hasAttribute(name)).forEach(name => old.removeAttribute(name));
   for (const { name, value } of node.attributes) {
     // The Content Security Policy forbids setting "style" as an attribute.

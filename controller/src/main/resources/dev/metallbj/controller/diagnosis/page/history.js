@@ -1,6 +1,6 @@
 // The history of IP moves and BGP session changes. Related entries share one line.
-import { byId, element, renderSection, setContent } from "./dom.js";
-import { link, links, plural, timestamp } from "./format.js";
+import { byId, element, patchContent, renderSection } from "./dom.js";
+import { compare, link, links, naturalKey, plural, timestamp } from "./format.js";
 import { cluster } from "./model.js";
 
 const INITIAL_LINES = 8;
@@ -10,7 +10,7 @@ const GROUP_GAP_MILLIS = 5000;
 
 const CAUSES = { rules: "", asked: "manual", new: "" };
 const FAILURES = {
-  failed: ": a speaker reported a failure", "not-announced": " not announced", "no-bgp-route": " had no BGP route",
+  failed: ": an IP could not be announced", "not-announced": " not announced", "no-bgp-route": " had no BGP route",
 };
 const SESSION_CHANGES = {
   SessionUp: "established", SessionDown: "down", SessionRefused: "rejected", SessionExists: "already in use",
@@ -23,7 +23,7 @@ export function renderHistory() {
 }
 
 /** Returns the list items for some moves or session changes. */
-export const historyLines = entries => group(entries).map(line => renderLine(element("li"), line));
+export const historyLines = entries => group(entries).map(line => renderLine(element("li", { key: line.key }), line));
 
 const millis = entry => entry.epochMillis ?? Date.parse(entry.time);
 
@@ -40,11 +40,13 @@ function group(entries) {
     // The entries of one Service stay on separate lines, in their order.
     const keepsOrder = line?.index > (lastOfService.get(entry.service) ?? -1);
     if (!keepsOrder || !(isRepeat || millis(line.entries.at(-1)) - millis(entry) < GROUP_GAP_MILLIS)) {
-      line = { key: `${millis(entry)} ${entry.service} ${kind}`, index: lines.length, entries: [] };
+      line = { index: lines.length, entries: [] };
       lines.push(line);
       lastOfKind.set(kind, line);
     }
     line.entries.push(entry);
+    // The oldest entry identifies the line, so that it stays open while newer ones join it.
+    line.key = `${millis(entry)} ${entry.service} ${kind}`;
     if (entry.service) lastOfService.set(entry.service, line.index);
   }
   return lines;
@@ -53,8 +55,13 @@ function group(entries) {
 function renderLine(row, { entries }) {
   const [summary, ...notes] = entries[0].peer ? describeSessionChanges(entries) : describeMoves(entries);
   const note = notes.filter(Boolean).join(", ");
-  return setContent(row, timestamp(entries[0].time),
-    element("div", {}, summary, note && [" ", element("small", {}, `(${note})`)]));
+  const content = [summary, note && [" ", element("small", {}, `(${note})`)]];
+  const services = entries.map(entry => entry.service).filter(Boolean)
+    .sort((a, b) => compare(naturalKey(a), naturalKey(b)));
+  patchContent(row, timestamp(entries[0].time), services.length > NAMED_SERVICES
+    ? element("details", {}, element("summary", {}, content), element("p", {}, links("service", services)))
+    : element("div", {}, content));
+  return row;
 }
 
 function describeMoves(moves) {
@@ -62,6 +69,10 @@ function describeMoves(moves) {
   const services = moves.map(move => move.service);
   const subject = services.length > NAMED_SERVICES ? plural(services.length, "Service") : links("service", services);
   if (cause === "ip-changed") return [[subject, services.length === 1 ? `: ${text}` : " got other IPs"]];
+  if (cause === "failed" && from) {
+    // Beyond a network split, the node may still have served some clients.
+    return [[subject, ` presumed down: ${from} or its speaker was unreachable`], "no other node could take over"];
+  }
   const failure = FAILURES[cause] ?? ` withdrawn${from && ` from ${from}`}`;
   const action = !to ? failure : from && from !== to ? ` moved from ${from} to ${to}` : ` announced by ${to}`;
   const downtime = Math.max(...moves.map(move => move.silentMillis));
