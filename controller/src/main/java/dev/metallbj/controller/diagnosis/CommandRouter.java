@@ -10,7 +10,9 @@ import dev.metallbj.controller.diagnosis.render.ListCommands;
 import dev.metallbj.controller.diagnosis.render.PlanCommands;
 import dev.metallbj.controller.diagnosis.render.RequestException;
 import dev.metallbj.controller.diagnosis.render.Response;
+import dev.metallbj.controller.diagnosis.snapshot.DataGap.Topic;
 import dev.metallbj.controller.diagnosis.snapshot.UnmanagedService;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -56,7 +58,34 @@ final class CommandRouter {
                 query -> PlanCommands.spread(source.diagnose(), query.get("namespace"), query.is("format", "plan"));
             default -> null;
         };
-        return Optional.ofNullable(command);
+        return Optional.ofNullable(command).map(found -> query -> {
+            requireLoaded(inputs(path, query), !path.equals("/story"));
+            return found.run(query);
+        });
+    }
+
+    /** Returns the permanent caches without which a command would report that an object does not exist or qualify. */
+    private static List<Topic> inputs(String path, Query query) {
+        return switch (path) {
+            case "/status", "/doctor", "/version", "/history" -> List.of();
+            case "/what-if", "/move", "/spread" ->
+                List.of(Topic.SERVICES, Topic.NODES, Topic.SPEAKER_PODS, Topic.ADVERTISEMENTS);
+            default ->
+                path.equals("/nodes") || query.has("node")
+                        ? List.of(Topic.SERVICES, Topic.NODES)
+                        : List.of(Topic.SERVICES);
+        };
+    }
+
+    private void requireLoaded(List<Topic> inputs, boolean mayWait) throws RequestException, InterruptedException {
+        if (mayWait && !Collections.disjoint(inputs, source.unloaded())) {
+            var _ = source.diagnose(); // An unloaded cache has a grace period, for which this waits.
+        }
+        for (Topic topic : source.unloaded()) {
+            if (inputs.contains(topic)) {
+                throw RequestException.notLoaded(topic);
+            }
+        }
     }
 
     private Response who(Query query) throws RequestException, InterruptedException {

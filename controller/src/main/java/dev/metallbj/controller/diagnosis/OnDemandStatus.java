@@ -8,6 +8,7 @@ import dev.metallbj.controller.diagnosis.collect.SnapshotCollector;
 import dev.metallbj.controller.diagnosis.render.Overview;
 import dev.metallbj.controller.diagnosis.render.OverviewTracker;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
+import dev.metallbj.controller.diagnosis.snapshot.DataGap.Topic;
 import dev.metallbj.controller.diagnosis.snapshot.EventInfo;
 import dev.metallbj.controller.diagnosis.snapshot.OnDemandState;
 import dev.metallbj.controller.diagnosis.snapshot.UnmanagedService;
@@ -17,6 +18,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -80,6 +82,11 @@ public final class OnDemandStatus implements StatusSource, AutoCloseable {
     @Override
     public ClusterSnapshot cached() {
         return collector.collect(_ -> OnDemandState.NOT_WATCHED);
+    }
+
+    @Override
+    public Set<Topic> unloaded() {
+        return collector.unloaded();
     }
 
     @Override

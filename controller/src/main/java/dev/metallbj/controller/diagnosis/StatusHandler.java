@@ -97,9 +97,9 @@ public final class StatusHandler {
         } catch (RequestException e) {
             String message = ControlCharacters.escape(String.valueOf(e.getMessage()));
             if (query.is("exit", "true")) {
-                sendText(exchange, 200, (e.isNotFound() ? 1 : 2) + "\nerror: " + message);
+                sendText(exchange, 200, e.exitCode() + "\nerror: " + message);
             } else {
-                sendText(exchange, e.isNotFound() ? 404 : 400, message);
+                sendText(exchange, e.httpStatus(), message);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

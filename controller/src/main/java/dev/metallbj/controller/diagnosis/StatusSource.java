@@ -4,10 +4,12 @@ import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.diagnosis.check.Diagnosis;
 import dev.metallbj.controller.diagnosis.render.Overview;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
+import dev.metallbj.controller.diagnosis.snapshot.DataGap.Topic;
 import dev.metallbj.controller.diagnosis.snapshot.EventInfo;
 import dev.metallbj.controller.diagnosis.snapshot.UnmanagedService;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Provides the cluster's status to the HTTP handlers. Any thread; a call may take seconds. */
 public interface StatusSource {
@@ -24,6 +26,9 @@ public interface StatusSource {
 
     /** Returns a snapshot of the permanent caches, without starting any watch. */
     ClusterSnapshot cached();
+
+    /** Returns the permanent caches that have not been listed yet, without taking a snapshot. */
+    Set<Topic> unloaded();
 
     /** Returns the Events of a Service, newest first. */
     List<EventInfo> events(ServiceKey service);

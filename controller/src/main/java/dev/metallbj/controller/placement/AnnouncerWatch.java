@@ -121,6 +121,14 @@ final class AnnouncerWatch implements AutoCloseable {
         return notReady.contains(node);
     }
 
+    boolean hasSyncedPods() {
+        return pods.synced();
+    }
+
+    boolean hasSyncedAdvertisements() {
+        return advertisements.synced();
+    }
+
     /** Returns the names of all known nodes. Any thread. */
     Set<String> nodeNames() {
         return nodes.keySet();

@@ -70,6 +70,16 @@ public final class SpeakerWatch implements AutoCloseable {
         announcers.forEachPod(reader);
     }
 
+    /** Returns whether the speaker Pods have been listed. Any thread. */
+    public boolean hasSyncedPods() {
+        return announcers.hasSyncedPods();
+    }
+
+    /** Returns whether the L2Advertisements have been listed. Any thread. */
+    public boolean hasSyncedAdvertisements() {
+        return announcers.hasSyncedAdvertisements();
+    }
+
     /** Returns a counter that changes whenever a speaker Pod or an advertisement changes. Any thread. */
     public long changes() {
         return announcers.changes();

@@ -181,6 +181,7 @@ class InstallationFaultsTest {
                 MigrationState.COMPLETE,
                 List.of());
         cluster.gaps.add(new DataGap(DataGap.Topic.BGP, "watch bgppeers"));
+        cluster.waitForGracePeriod();
         assertEquals(
                 List.of(
                         "error another-controller/old",

@@ -24,6 +24,7 @@ import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.PoolUsage;
 import dev.metallbj.controller.diagnosis.snapshot.DataGap;
+import dev.metallbj.controller.diagnosis.snapshot.DataGap.Topic;
 import dev.metallbj.controller.diagnosis.snapshot.EndpointInfo;
 import dev.metallbj.controller.diagnosis.snapshot.EventInfo;
 import dev.metallbj.controller.diagnosis.snapshot.IgnoredRequests;
@@ -46,6 +47,7 @@ import java.net.URISyntaxException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +71,7 @@ public final class TestCluster implements StatusSource {
     final Map<ServiceKey, UnmanagedService> unmanaged = new HashMap<>();
     final List<EventInfo> events = new ArrayList<>();
     final List<DataGap> gaps = new ArrayList<>();
+    final Set<Topic> unloaded = EnumSet.noneOf(Topic.class);
     final List<String> readinessProblems = new ArrayList<>();
     final Map<String, BgpState.PeerInfo> peers = new HashMap<>();
     final List<Advertisement> bgpAdvertisements = new ArrayList<>();
@@ -367,6 +370,8 @@ public final class TestCluster implements StatusSource {
                         name,
                         node.view().labels(),
                         node.isReady() && !node.view().unschedulable())));
+        boolean hasServices = !unloaded.contains(Topic.SERVICES);
+        boolean hasAnnouncers = !unloaded.contains(Topic.SPEAKER_PODS) && !unloaded.contains(Topic.ADVERTISEMENTS);
         return new ClusterSnapshot(
                 now,
                 new ClusterSnapshot.Installation(
@@ -379,15 +384,17 @@ public final class TestCluster implements StatusSource {
                         "",
                         valuesObjects,
                         poolError,
+                        unloaded,
                         apiUnreachableSince),
-                nodes,
-                speakers,
-                built,
-                new Config(pools, advertisements),
+                unloaded.contains(Topic.NODES) ? Map.of() : nodes,
+                unloaded.contains(Topic.SPEAKER_PODS) ? Map.of() : speakers,
+                unloaded.contains(Topic.NODES) || unloaded.contains(Topic.SPEAKER_REPORTS) ? Map.of() : built,
+                new Config(hasServices ? pools : List.of(), hasAnnouncers ? advertisements : List.of()),
                 Map.of("home", usage),
-                infos,
+                hasServices ? infos : List.of(),
                 ignored,
-                Optional.of(new Announcers(facts, speakers.keySet(), advertisements)),
+                Optional.of(new Announcers(facts, speakers.keySet(), advertisements))
+                        .filter(_ -> hasAnnouncers),
                 isWatched
                         ? new OnDemandState(
                                 true,
@@ -411,6 +418,11 @@ public final class TestCluster implements StatusSource {
     public Overview overview(String revision) {
         tracker.update(diagnose());
         return tracker.since(revision, now);
+    }
+
+    @Override
+    public Set<Topic> unloaded() {
+        return unloaded;
     }
 
     @Override

@@ -9,7 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.controller.Controller;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.runtime.http.FreePorts;
+import dev.metallbj.runtime.kubernetes.Clients;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.client.Config;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -106,6 +108,53 @@ class StatusRequestsIT {
 
         cluster.awaitIps("default", "old", "192.0.2.7");
         assertFalse(get("doctor?format=json").contains("unmanaged-ip"));
+    }
+
+    /** A role that allows a watch but not its list keeps a cache from loading, as a CPU limit does for a while. */
+    @Test
+    void aCacheThatHasNotLoadedIsUnknown() {
+        cluster.applyPool("green", "192.0.2.0/24");
+        cluster.create("default", "web");
+        SpeakerNodes.createNode(cluster, "node-a");
+        allowLists("namespaces, services");
+        Config config = Config.fromKubeconfig(cluster.server().kubeconfig().toFile());
+        config.setImpersonateUsername("starting");
+        Controller controller = cluster.startControllerThrough(
+                Clients.connect(config, "metallb-controller"), "--status-page-port=" + port);
+
+        String overview = get("overview");
+        assertTrue(overview.contains("\"headline\":\"Status unknown"), overview);
+        assertFalse(overview.contains("\"level\":\"error\""), overview);
+        assertTrue(overview.contains("\"incomplete\":[\"services\",\"nodes\",\"speaker_pods\""), overview);
+        assertTrue(get("story?service=default/web").contains("has not loaded the Services and pools"));
+        CompletableFuture<String> pools = send("pools");
+
+        allowLists("namespaces, services, ipaddresspools");
+        ControllerCluster.await(
+                "ready", () -> controller.health().readinessFailures().isEmpty());
+        assertTrue(get("story?node=node-a").contains("has not loaded the Nodes"));
+
+        allowLists("'*'");
+        assertTrue(pools.join().contains("green"), pools::join);
+        await("all caches", () -> get("overview").contains("\"incomplete\":[]"));
+        assertTrue(get("story?node=node-a").contains("node-a announces 0 IPs"));
+    }
+
+    private void allowLists(String resources) {
+        cluster.server().manifests().applyText("""
+                apiVersion: rbac.authorization.k8s.io/v1
+                kind: ClusterRole
+                metadata: {name: starting}
+                rules:
+                - {apiGroups: ["*"], resources: ["*"], verbs: [get, watch, create, update, patch]}
+                - {apiGroups: ["*"], resources: [%s], verbs: [list]}
+                ---
+                apiVersion: rbac.authorization.k8s.io/v1
+                kind: ClusterRoleBinding
+                metadata: {name: starting}
+                roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: starting}
+                subjects: [{kind: User, name: starting, apiGroup: rbac.authorization.k8s.io}]
+                """.formatted(resources), ControllerCluster.SYSTEM, Map.of());
     }
 
     private String get(String path) {

@@ -13,12 +13,14 @@ import dev.metallbj.controller.diagnosis.row.NodeRow;
 import dev.metallbj.controller.diagnosis.row.ServiceRow;
 import dev.metallbj.controller.diagnosis.row.Summary;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
+import dev.metallbj.controller.diagnosis.snapshot.DataGap.Topic;
 import dev.metallbj.controller.diagnosis.snapshot.EventInfo;
 import dev.metallbj.controller.diagnosis.snapshot.UnmanagedService;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Generates the page's data for a cluster that would take minutes to create. Supports no commands. Any thread. */
@@ -129,6 +131,7 @@ final class LargeOverview implements StatusSource {
                 List.of(),
                 new Overview.Removed(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of()),
                 new Summary.InstallationRow("metallb-system", "", "1.0.0"),
+                List.of(),
                 List.of());
     }
 
@@ -139,6 +142,11 @@ final class LargeOverview implements StatusSource {
 
     @Override
     public ClusterSnapshot cached() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Set<Topic> unloaded() {
         throw new UnsupportedOperationException();
     }
 

@@ -285,6 +285,22 @@ class PageInteractionIT {
     }
 
     @Test
+    void dataThatIsNotLoadedIsNotShownAsEmpty() {
+        controller.editOverview(overview ->
+                overview.withArray("incomplete").add("services").add("nodes").add("events"));
+        open(DESKTOP, "#pool=home");
+        page.awaitText("#details", "has not been loaded");
+        assertEquals("", text("document.querySelector('main').innerText"));
+
+        controller.editOverview(overview -> overview.withArray("incomplete").remove(0));
+        page.awaitText("main", "0 Services, 0 of 0 checks passed", "Pools");
+        assertEquals(2, page.count("#nodes[hidden], #history[hidden]"));
+
+        controller.editOverview(overview -> overview.withArray("incomplete").removeAll());
+        page.awaitText("main", "0 nodes", "Nodes", "History");
+    }
+
+    @Test
     void theNoticeAboutOldDataIsInViewOnAScrolledPageAndInADetailsView() {
         addServices(50);
         open(PHONE, "#service=shop%2Fweb-1");

@@ -34,6 +34,7 @@ final class ScriptedController {
             {"time": "2026-01-01T10:00:00Z", "reopen": "kubectl port-forward deployment/metallb-controller 7480",
              "health": {"level": "ok", "headline": "6 of 6 IPs announced"}, "installation": {}, "checks": [],
              "nodes": [], "pools": [], "peers": [], "services": [], "findings": [], "notes": [], "moves": [],
+             "incomplete": [],
              "gone": {"services": [], "nodes": [], "pools": [], "peers": [], "findings": [], "notes": [],
                       "moves": []}}""");
     private final ObjectNode details = parse("""

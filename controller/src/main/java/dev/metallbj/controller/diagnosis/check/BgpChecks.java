@@ -49,6 +49,7 @@ final class BgpChecks {
             // MetalLB's speakers may have sessions without reporting them.
             if (sessions.isEmpty()
                     && isComplete
+                    && context.snapshot.knowsElectionInputs()
                     && context.metalLbNodes.isEmpty()
                     && (info == null || context.hasLasted(info.created(), CONNECT_TIMEOUT))
                     && !context.awaitsRestart()) {

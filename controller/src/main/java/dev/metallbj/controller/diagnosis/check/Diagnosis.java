@@ -51,7 +51,9 @@ public record Diagnosis(
     public static Diagnosis of(ClusterSnapshot snapshot, Map<Object, Instant> previous) {
         CheckContext context = new CheckContext(snapshot, previous);
         List<ServiceStatus> services =
-                snapshot.isOutdated() ? InstallationChecks.reportOutdated(context) : check(context);
+                snapshot.installation().apiUnreachableSince().isPresent()
+                        ? InstallationChecks.reportOutdated(context)
+                        : check(context);
         Map<Boolean, List<Problem>> byIsNote = context.findings().stream()
                 .collect(Collectors.partitioningBy(finding -> finding.level() == Level.NOTE));
         return new Diagnosis(
@@ -69,6 +71,9 @@ public record Diagnosis(
 
     private static List<ServiceStatus> check(CheckContext context) {
         context.decide(Check.INSTALLATION, () -> InstallationChecks.run(context));
+        if (!context.snapshot.hasLoaded(Topic.SERVICES)) {
+            return List.of();
+        }
         MigrationChecks.run(context);
         context.decide(Check.NODES, () -> NodeChecks.run(context));
         new ReportChecks(context).run();
@@ -87,9 +92,8 @@ public record Diagnosis(
 
     /** Returns the worst severity that a check found. Without a problem, it is unknown if the check lacked data. */
     public Level resultSoFar(Check check) {
-        Level level = !snapshot.isOutdated() && check.inputs().stream().allMatch(snapshot.onDemand()::knows)
-                ? Level.OK
-                : Level.UNKNOWN;
+        Level level =
+                !snapshot.isOutdated() && check.inputs().stream().allMatch(snapshot::knows) ? Level.OK : Level.UNKNOWN;
         for (ServiceStatus status : services) {
             // A Service that is down fails its check, even if the cause belongs to another one.
             Check own = status.state() == ServiceStatus.State.WAITING ? Check.ALLOCATION : Check.ANNOUNCEMENTS;
@@ -106,8 +110,12 @@ public record Diagnosis(
                 && services.stream().noneMatch(status -> status.state() == ServiceStatus.State.UNKNOWN);
     }
 
+    /** Returns whether the statuses are known, and also the speakers, without which no status counts. */
     public boolean knowsAnnouncements() {
-        return !snapshot.isOutdated() && snapshot.onDemand().knows(Topic.ANNOUNCEMENTS);
+        return !snapshot.isOutdated()
+                && snapshot.knows(Topic.ANNOUNCEMENTS)
+                && snapshot.hasLoaded(Topic.NODES)
+                && snapshot.hasLoaded(Topic.SPEAKER_PODS);
     }
 
     public List<Problem> problems(Predicate<Problem> filter) {

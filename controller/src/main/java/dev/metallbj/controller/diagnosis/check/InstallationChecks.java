@@ -33,6 +33,7 @@ final class InstallationChecks {
         checkController(context, context.snapshot.onDemand().polled());
         checkValues(context, context.snapshot.installation().valuesError());
         checkGaps(context, context.snapshot.onDemand().gaps());
+        checkCaches(context, context.snapshot.onDemand());
         checkPodSecurity(context, context.snapshot.installation());
         checkVersions(context, context.snapshot);
     }
@@ -63,7 +64,9 @@ final class InstallationChecks {
 
     private static void checkController(CheckContext context, OnDemandState.Polled polled) {
         String reasons = String.join("; ", context.snapshot.installation().readinessProblems());
-        if (!reasons.isEmpty()) {
+        // Every controller is unready while it starts. Its other conditions can be met only after its caches load.
+        Object phase = List.of(ProblemCode.CONTROLLER_NOT_READY, context.snapshot.hasLoaded(DataGap.Topic.SERVICES));
+        if (!reasons.isEmpty() && context.hasPersisted(phase)) {
             context.add(Cause.error(ProblemCode.CONTROLLER_NOT_READY, "The controller is not ready: " + reasons)
                     .fix("check its log: " + context.kubectl(CheckContext.CONTROLLER_LOGS)));
         }
@@ -122,6 +125,22 @@ final class InstallationChecks {
                             ObjectName.CLUSTER,
                             "The state of BGP is unknown because the controller cannot list all BGP resources")
                     .fix("check that their CRDs are installed: " + command));
+        }
+    }
+
+    /** Reports the permanent caches that do not load, unless another problem explains that. */
+    private static void checkCaches(CheckContext context, OnDemandState onDemand) {
+        List<String> unloaded = context.snapshot.installation().unloaded().stream()
+                .filter(topic -> topic != DataGap.Topic.SERVICES && onDemand.knows(topic))
+                .map(DataGap.Topic::phrase)
+                .toList();
+        if (!unloaded.isEmpty() && context.hasPersisted(unloaded)) {
+            String text = "Some checks lack data because the controller has not loaded " + Phrases.and(unloaded);
+            context.add(Cause.warning(ProblemCode.STATUS_UNKNOWN, ObjectName.CLUSTER, text)
+                    .groupedBy("caches")
+                    .fix(
+                            "try again. If the problem persists, check the controller's log for a missing CRD or RBAC permission: "
+                                    + context.kubectl(CheckContext.CONTROLLER_LOGS)));
         }
     }
 

@@ -7,6 +7,7 @@ import dev.metallbj.controller.diagnosis.problem.Phrases;
 import dev.metallbj.controller.diagnosis.problem.ProblemCode;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.NodeInfo;
+import dev.metallbj.controller.diagnosis.snapshot.DataGap.Topic;
 import dev.metallbj.controller.diagnosis.snapshot.EventInfo;
 import dev.metallbj.controller.diagnosis.snapshot.OnDemandState.Announcement;
 import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
@@ -105,6 +106,7 @@ final class NodeChecks {
             checkUnavailableNetwork(context, node.name());
         } else if (state == State.RUNNING
                 && !hasReported
+                && context.snapshot.hasLoaded(Topic.SPEAKER_REPORTS)
                 && !context.metalLbNodes.contains(node.name())
                 && context.hasLasted(speaker.since(), REPORT_TIMEOUT)) {
             String text = pod + " is ready but has not reported its node's status";

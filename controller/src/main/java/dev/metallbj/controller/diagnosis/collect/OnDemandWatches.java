@@ -84,7 +84,7 @@ public final class OnDemandWatches implements AutoCloseable {
         this.endpoints = endpoints;
         poller.start(changes::incrementAndGet);
         review(permissions, "watch", Selection.everywhere(Node.class), Topic.NODES);
-        review(permissions, "watch", Selection.in(namespace, Pod.class), Topic.NODES);
+        review(permissions, "watch", Selection.in(namespace, Pod.class), Topic.SPEAKER_PODS);
         review(permissions, "watch", Selection.in(namespace, L2Advertisement.class), Topic.ADVERTISEMENTS);
         review(permissions, "watch", Selection.in(namespace, ConfigurationState.class), Topic.SPEAKER_REPORTS);
         review(permissions, "list", EndpointWatch.SLICES, Topic.ENDPOINTS);

@@ -8,6 +8,7 @@ import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.Installation;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.PoolUsage;
+import dev.metallbj.controller.diagnosis.snapshot.DataGap.Topic;
 import dev.metallbj.controller.diagnosis.snapshot.IgnoredRequests;
 import dev.metallbj.controller.diagnosis.snapshot.IgnoredRequests.ExternalIp;
 import dev.metallbj.controller.diagnosis.snapshot.IgnoredRequests.UnmanagedIp;
@@ -34,6 +35,7 @@ import dev.metallbj.runtime.report.NodeReport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +64,7 @@ public final class SnapshotCollector {
     /** Returns a number that stays the same until a cache changes. */
     public long version() {
         return serviceChanges.get()
+                + unloaded().hashCode()
                 + caches.services().rejectedWrites().size()
                 + caches.pools().changes()
                 + caches.valuesError().get().hashCode()
@@ -78,12 +81,34 @@ public final class SnapshotCollector {
         return caches.apiUnreachableSince().get().isPresent();
     }
 
+    /** Returns the caches that have not been listed yet. */
+    public Set<Topic> unloaded() {
+        Set<Topic> topics = EnumSet.noneOf(Topic.class);
+        Map.of(
+                        // The pools take effect once they, the Services and the Namespaces are synced.
+                        Topic.SERVICES, caches.pools().effectiveConfig().isPresent(),
+                        Topic.NODES, caches.nodes().isSynced(),
+                        Topic.SPEAKER_PODS, caches.speakers().hasSyncedPods(),
+                        Topic.ADVERTISEMENTS, caches.speakers().hasSyncedAdvertisements(),
+                        Topic.SPEAKER_REPORTS, caches.speakers().states().synced())
+                .forEach((topic, isLoaded) -> {
+                    if (!isLoaded) {
+                        topics.add(topic);
+                    }
+                });
+        return topics;
+    }
+
     /** Takes a snapshot. {@code onDemand} returns the watched state, given the pools in effect. */
     public ClusterSnapshot collect(Function<List<Pool>, OnDemandState> onDemand) {
-        Optional<Announcers> announcers = caches.speakers().announcers();
-        Config config = announcedPools()
+        // Read this first: a list that completes in between must not make partial data look complete.
+        Set<Topic> unloaded = unloaded();
+        boolean hasServices = !unloaded.contains(Topic.SERVICES);
+        boolean hasSpeakers = !unloaded.contains(Topic.SPEAKER_PODS);
+        Optional<Announcers> announcers = hasSpeakers ? caches.speakers().announcers() : Optional.empty();
+        Config config = (hasServices ? announcedPools() : Config.EMPTY)
                 .withAdvertisements(announcers.map(Announcers::advertisements).orElse(List.of()));
-        Map<String, NodeInfo> nodes = nodes();
+        Map<String, NodeInfo> nodes = unloaded.contains(Topic.NODES) ? Map.of() : nodes();
         Installation installation = new Installation(
                 caches.version(),
                 caches.namespace(),
@@ -94,17 +119,18 @@ public final class SnapshotCollector {
                 caches.valuesError().get(),
                 caches.valuesObjects().get(),
                 caches.pools().error(),
+                unloaded,
                 caches.apiUnreachableSince().get());
         return new ClusterSnapshot(
                 Instant.now(),
                 installation,
                 nodes,
-                speakers(),
-                reports(nodes.keySet()),
+                hasSpeakers ? speakers() : Map.of(),
+                unloaded.contains(Topic.SPEAKER_REPORTS) ? Map.of() : reports(nodes.keySet()),
                 config,
                 usage(),
-                services(config),
-                ignoredRequests(config),
+                hasServices ? services(config) : List.of(),
+                hasServices ? ignoredRequests(config) : IgnoredRequests.NONE,
                 announcers,
                 onDemand.apply(config.pools()));
     }

@@ -28,8 +28,8 @@ public enum Check {
     public List<Topic> inputs() {
         return switch (this) {
             case INSTALLATION -> List.of(Topic.INSTALLATION);
-            case NODES, GOSSIP, NODE_NETWORKING -> List.of(Topic.NODES, Topic.SPEAKER_REPORTS);
-            case CONFIGURATION -> List.of(Topic.NODES, Topic.ADVERTISEMENTS);
+            case NODES, GOSSIP, NODE_NETWORKING -> List.of(Topic.NODES, Topic.SPEAKER_PODS, Topic.SPEAKER_REPORTS);
+            case CONFIGURATION -> List.of(Topic.NODES, Topic.SPEAKER_PODS, Topic.ADVERTISEMENTS);
             case ALLOCATION -> List.of();
             case ANNOUNCEMENTS -> List.of(Topic.ANNOUNCEMENTS);
             case BGP -> List.of(Topic.BGP);

@@ -124,8 +124,8 @@ public final class DetailsCommands {
         RequestException.require("node", name, names);
         NodeRow row = rows.get(names.indexOf(name));
         boolean isCordoned = requireNonNull(snapshot.nodes().get(name)).view().unschedulable();
-        String title = name + (isCordoned ? " is cordoned and" : "") + " announces "
-                + Phrases.count(row.addresses(), "IP") + ".";
+        String ips = diagnosis.knowsAnnouncements() ? Phrases.count(row.addresses(), "IP") : "an unknown number of IPs";
+        String title = name + (isCordoned ? " is cordoned and" : "") + " announces " + ips + ".";
         Details details = new Details(ObjectName.node(name), row.level(), title);
         details.node = row;
         details.problems = diagnosis.problems(problem -> row.problems().contains(problem.id())).stream()

@@ -15,6 +15,7 @@ import dev.metallbj.controller.diagnosis.row.Summary.CheckRow;
 import dev.metallbj.controller.diagnosis.row.Summary.InstallationRow;
 import dev.metallbj.controller.diagnosis.snapshot.BgpState.Session;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
+import dev.metallbj.controller.diagnosis.snapshot.DataGap.Topic;
 import dev.metallbj.controller.placement.SpeakerInfo;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -110,7 +111,8 @@ public final class HealthCommands {
             nodes.computeIfAbsent(version, _ -> new ArrayList<>()).add(speaker.node());
         }
         Versions versions = new Versions(plugin, snapshot.installation().version(), new ArrayList<>());
-        StringJoiner counts = new StringJoiner(", ").setEmptyValue("none found");
+        StringJoiner counts =
+                new StringJoiner(", ").setEmptyValue(snapshot.hasLoaded(Topic.SPEAKER_PODS) ? "none found" : "unknown");
         nodes.forEach((version, names) -> {
             versions.speakers.add(new SpeakerVersion(version, names));
             counts.add(version + " (" + Phrases.count(names.size(), "node") + ")");

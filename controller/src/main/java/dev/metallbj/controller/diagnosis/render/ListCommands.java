@@ -88,7 +88,9 @@ public final class ListCommands {
         List<PeerRow> rows = PeerRow.all(diagnosis);
         return list(
                 rows,
-                "No BGP peers found.",
+                diagnosis.snapshot().knows(DataGap.Topic.BGP)
+                        ? "No BGP peers found."
+                        : "The BGP peers are unknown because the controller has not read all BGP resources.",
                 out -> out.table(rows)
                         .column("PEER", PeerRow::name)
                         .column("ROUTER", PeerRow::router)

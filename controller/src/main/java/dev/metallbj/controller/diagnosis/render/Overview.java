@@ -9,6 +9,7 @@ import dev.metallbj.controller.diagnosis.row.ServiceRow;
 import dev.metallbj.controller.diagnosis.row.Summary;
 import dev.metallbj.controller.diagnosis.row.Summary.CheckRow;
 import dev.metallbj.controller.diagnosis.row.Summary.InstallationRow;
+import dev.metallbj.controller.diagnosis.snapshot.DataGap;
 import java.time.Instant;
 import java.util.List;
 
@@ -19,6 +20,7 @@ import java.util.List;
  * @param whole whether this replaces everything that the page has
  * @param reopen the command that forwards the page's port
  * @param findings all problems
+ * @param incomplete the names of the {@link DataGap.Topic}s that have not been read completely, in lower case
  */
 public record Overview(
         String revision,
@@ -36,7 +38,8 @@ public record Overview(
         List<MoveRow> moves,
         Removed gone,
         InstallationRow installation,
-        List<CheckRow> checks) {
+        List<CheckRow> checks,
+        List<String> incomplete) {
 
     /** The names, IDs or keys of the rows that no longer exist. */
     public record Removed(

@@ -12,8 +12,10 @@ import dev.metallbj.controller.diagnosis.row.Summary;
 import dev.metallbj.controller.diagnosis.row.Summary.CheckRow;
 import dev.metallbj.controller.diagnosis.row.Summary.InstallationRow;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
+import dev.metallbj.controller.diagnosis.snapshot.DataGap.Topic;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -36,6 +38,7 @@ public final class OverviewTracker {
     private final RevisionedRows<MoveRow> moves = new RevisionedRows<>(MoveRow::key);
     private Summary summary = new Summary(Level.UNKNOWN, "Loading");
     private List<CheckRow> checks = List.of();
+    private List<String> incomplete = List.of();
     private InstallationRow installation = new InstallationRow("", "", "");
 
     /** Increases with every changed row, so that a response can end after any row. */
@@ -59,7 +62,12 @@ public final class OverviewTracker {
         revision = services.replace(Response.mapLazily(diagnosis.services(), ServiceRow::of), revision);
         Summary newSummary = Summary.of(diagnosis);
         List<CheckRow> newChecks = CheckRow.all(diagnosis);
-        revision += newSummary.equals(summary) && newChecks.equals(checks) ? 0 : 1;
+        List<String> newIncomplete = Stream.of(Topic.values())
+                .filter(topic -> !snapshot.knows(topic))
+                .map(topic -> topic.name().toLowerCase(Locale.ROOT))
+                .toList();
+        revision += newSummary.equals(summary) && newChecks.equals(checks) && newIncomplete.equals(incomplete) ? 0 : 1;
+        incomplete = newIncomplete;
         summary = newSummary;
         checks = newChecks;
         installation = InstallationRow.of(snapshot);
@@ -99,7 +107,8 @@ public final class OverviewTracker {
                 moves.changed(seen, revision),
                 removed,
                 installation,
-                checks);
+                checks,
+                incomplete);
     }
 
     private boolean isKnown(long position) {

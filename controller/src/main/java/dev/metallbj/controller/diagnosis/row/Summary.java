@@ -9,6 +9,7 @@ import dev.metallbj.controller.diagnosis.problem.Phrases;
 import dev.metallbj.controller.diagnosis.problem.Problem;
 import dev.metallbj.controller.diagnosis.problem.ProblemCode;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
+import dev.metallbj.controller.diagnosis.snapshot.DataGap.Topic;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -56,7 +57,10 @@ public record Summary(Level level, String headline) {
                 diagnosis.problems(problem -> problem.level() == Level.ERROR).size();
         int warnings = diagnosis.problems().size() - errors;
         List<Level> checks = Stream.of(Check.values()).map(diagnosis::result).toList();
-        String headline = (assigned == 0 ? "No IPs assigned" : announced)
+        String withoutIps = diagnosis.snapshot().hasLoaded(Topic.SERVICES)
+                ? "No IPs assigned"
+                : "Status unknown until the controller has loaded " + Topic.SERVICES.phrase();
+        String headline = (assigned == 0 ? withoutIps : announced)
                 + (errors == 0 ? "" : ", " + Phrases.count(errors, "error"))
                 + (warnings == 0 ? "" : ", " + Phrases.count(warnings, "warning"))
                 + services(pending, "is", "are", "pending")

@@ -5,6 +5,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.LabelSelector;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.diagnosis.snapshot.DataGap.Topic;
 import dev.metallbj.controller.placement.ImageArchitectures;
 import dev.metallbj.controller.placement.SpeakerInfo;
 import dev.metallbj.controller.placement.choice.Announcers;
@@ -16,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +51,7 @@ public record ClusterSnapshot(
      * @param valuesError the objects in the chart values that were rejected, and why; empty if there are none
      * @param valuesObjects the objects that are kept in sync with the chart values, such as {@code IPAddressPool lan}
      * @param poolError why the latest pools were rejected; empty if they are valid
+     * @param unloaded the permanent caches that have not been listed yet; the snapshot has none of their objects
      * @param apiUnreachableSince present while the controller cannot reach the API server
      */
     public record Installation(
@@ -61,6 +64,7 @@ public record ClusterSnapshot(
             String valuesError,
             List<String> valuesObjects,
             String poolError,
+            Set<Topic> unloaded,
             Optional<Instant> apiUnreachableSince) {}
 
     /**
@@ -88,9 +92,22 @@ public record ClusterSnapshot(
     /** The counters in a pool's status. {@link Long#MAX_VALUE} means that many or more. */
     public record PoolUsage(long usedIpv4, long freeIpv4, long usedIpv6, long freeIpv6) {}
 
-    /** Returns whether the controller cannot reach the API server, so that nothing in this snapshot is evidence. */
+    /**
+     * Returns whether nothing in this snapshot is evidence, because the controller cannot reach the API server or has
+     * not loaded the Services and pools yet.
+     */
     public boolean isOutdated() {
-        return installation.apiUnreachableSince.isPresent();
+        return installation.apiUnreachableSince.isPresent() || !hasLoaded(Topic.SERVICES);
+    }
+
+    /** Returns false if the topic has a permanent cache that has not been listed yet. */
+    public boolean hasLoaded(Topic topic) {
+        return !installation.unloaded.contains(topic);
+    }
+
+    /** Returns whether this data was read completely, from a permanent cache or on demand. */
+    public boolean knows(Topic topic) {
+        return hasLoaded(topic) && onDemand.knows(topic);
     }
 
     /** Returns a copy with another source of endpoints, and no other on-demand data. */

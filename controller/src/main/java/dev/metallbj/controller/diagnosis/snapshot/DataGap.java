@@ -11,13 +11,27 @@ public record DataGap(Topic topic, String permission) {
 
     /** The kind of data. */
     public enum Topic {
-        NODES,
-        ADVERTISEMENTS,
-        SPEAKER_REPORTS,
-        ENDPOINTS,
-        ANNOUNCEMENTS,
-        BGP,
-        EVENTS,
-        INSTALLATION
+        /** Includes the Namespaces. These caches are loaded together, and the controller is not ready without them. */
+        SERVICES("the Services and pools"),
+        NODES("the Nodes"),
+        SPEAKER_PODS("the speaker Pods"),
+        ADVERTISEMENTS("the L2Advertisements"),
+        SPEAKER_REPORTS("the speakers' ConfigurationStates"),
+        ENDPOINTS("the EndpointSlices"),
+        ANNOUNCEMENTS("the Service statuses"),
+        BGP("the BGP resources"),
+        EVENTS("the Events"),
+        INSTALLATION("the installation's objects");
+
+        private final String phrase;
+
+        Topic(String phrase) {
+            this.phrase = phrase;
+        }
+
+        /** Returns the name of the data for use in a sentence. */
+        public String phrase() {
+            return phrase;
+        }
     }
 }

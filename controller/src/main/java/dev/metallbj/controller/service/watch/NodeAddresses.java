@@ -62,6 +62,11 @@ public final class NodeAddresses implements AutoCloseable {
         return all;
     }
 
+    /** Returns whether the Nodes have been listed. Any thread. */
+    public boolean isSynced() {
+        return cache.synced();
+    }
+
     /** Visits every cached Node. Any thread. */
     public void forEach(Consumer<Node> reader) {
         cache.forEach(reader);

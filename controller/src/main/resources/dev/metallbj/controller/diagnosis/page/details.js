@@ -148,13 +148,14 @@ function factValue({ name, value }) {
   return cluster.nodes.has(value) ? link("node", value) : value;
 }
 
-function findRow(rows, kind, name) {
-  if (!rows.has(name)) throw new RequestError(`${kind} "${name}" not found`);
-  return rows.get(name);
+function findRow(rows, kind, name, topic) {
+  if (rows.has(name)) return rows.get(name);
+  throw new RequestError(`${kind} "${name}" ${cluster.incomplete.includes(topic) ? "has not been loaded" : "not found"}`);
 }
 
 function poolView(name) {
-  const pool = findRow(cluster.pools, "IPAddressPool", name);
+  const pool = findRow(cluster.pools, "IPAddressPool", name, "services");
+  const mayHaveOthers = ["advertisements", "speaker_pods", "bgp"].some(topic => cluster.incomplete.includes(topic));
   return {
     title: [icon(pool.level), `Pool ${name}`],
     body: [
@@ -162,7 +163,7 @@ function poolView(name) {
       element("dl", {}, definitions([
         ["Addresses", element("span", { className: "ip" }, pool.ranges.join("\n"))],
         ["Auto-assign", pool.autoAssign ? "Yes" : "No"],
-        ["Advertisements", pool.advertisements.join(", ") || "None"],
+        ["Advertisements", pool.advertisements.join(", ") || (mayHaveOthers ? "Unknown" : "None")],
       ])),
       poolUsage(pool),
       servicesButton({ pool: name }, service => service.pool === name),
@@ -171,7 +172,7 @@ function poolView(name) {
 }
 
 function peerView(name) {
-  const peer = findRow(cluster.peers, "BGPPeer", name);
+  const peer = findRow(cluster.peers, "BGPPeer", name, "bgp");
   const sessions = [...cluster.nodes.values()].flatMap(node => node.sessions).filter(session => session.peer === name)
     .sort((a, b) => a.node.localeCompare(b.node, "en", { numeric: true }));
   const advertised = [...cluster.services.values()].filter(service => service.peers.includes(name)).length;

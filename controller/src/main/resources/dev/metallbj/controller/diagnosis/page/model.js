@@ -23,6 +23,8 @@ export const cluster = {
   health: null,
   installation: null,
   checks: [],
+  /** The kinds of data that the controller has not read completely, such as "nodes". */
+  incomplete: [],
   /** The controller's clock minus the browser's, in milliseconds. */
   clockOffset: 0,
 };
@@ -102,8 +104,9 @@ function apply(update) {
     update.gone[kind].forEach(key => cluster[kind].delete(key));
     update[kind].forEach(row => cluster[kind].set(keyOf(row), row));
   }
-  const { health, installation, checks } = update;
-  Object.assign(cluster, { health, installation, checks, clockOffset: Date.parse(update.time) - Date.now() });
+  const { health, installation, checks, incomplete } = update;
+  const clockOffset = Date.parse(update.time) - Date.now();
+  Object.assign(cluster, { health, installation, checks, incomplete, clockOffset });
   connection.command = update.reopen;
 }
 

@@ -19,13 +19,22 @@ function update(target, value, render) {
   target.signature = signature;
 }
 
+const knows = topic => !cluster.incomplete.includes(topic);
+
+/** Hides the sections that would present unloaded data as an empty cluster. */
+function hideUnknownSections() {
+  for (const id of ["summary", "services", "columns"]) byId(id).hidden = !knows("services");
+  byId("nodes").hidden = !knows("services") || (!knows("nodes") && cluster.nodes.size === 0);
+  byId("history").hidden = !knows("events") && !byId("history").querySelector("li");
+}
+
 function renderHeader() {
   const { installation, services, nodes, checks } = cluster;
   update(byId("installation"), installation, () => definitions([
     ["Context", CONTEXT], ["Namespace", installation.namespace], ["Class", installation.loadBalancerClass],
     ["Version", installation.version],
   ]));
-  const summary = `${plural(services.size, "Service")}, ${plural(nodes.size, "node")}, `;
+  const summary = `${plural(services.size, "Service")}, ${knows("nodes") ? `${plural(nodes.size, "node")}, ` : ""}`;
   const passedCount = checks.filter(({ level }) => level === "ok" || level === "note").length;
   const passed = `${passedCount} of ${plural(checks.length, "check")} passed`;
   update(byId("summary"), summary + passed, () => [summary, link("checks", "all", passed)]);
@@ -40,6 +49,7 @@ function render() {
   renderHistory();
   renderPools();
   renderPeers();
+  hideUnknownSections();
   renderDetails();
 }
 
