@@ -1,6 +1,5 @@
 package dev.metallbj.controller.diagnosis.snapshot;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -47,19 +46,6 @@ public record EventInfo(
     public boolean isFirstAnnouncement() {
         return move.filter(change -> !change.to.isEmpty() && FIRST_CAUSES.contains(change.cause))
                 .isPresent();
-    }
-
-    /** Returns whether a node announces a Service after an outage of this length or more, other than by a failover. */
-    public boolean isRestorationAfter(Duration outage) {
-        return move.filter(change -> !change.to.isEmpty()
-                        && change.silentMillis >= outage.toMillis()
-                        && !change.cause.equals("failover"))
-                .isPresent();
-    }
-
-    /** Returns whether a Service has returned to its home node. */
-    public boolean isReturn() {
-        return move.filter(change -> change.cause.equals("return")).isPresent();
     }
 
     public boolean isFailoverFrom(String node) {
