@@ -96,6 +96,7 @@ class AllocationHistoryTest {
         "2002014541, a backup has a sharing conflict",
         "2002025080, the chart values drop an IP that its deleted pool no longer had",
         "2003019748, a new leader reads an overwritten pool annotation",
+        "2005068232, a pool is deleted and returns during a write",
     })
     void aRareHistoryBreaksNoPromise(long seed, String situation) {
         assertEquals(Optional.empty(), check(seed, new SimulatedCluster(hasAnnotationCopies(seed))), situation);

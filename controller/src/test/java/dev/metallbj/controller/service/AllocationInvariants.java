@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -71,6 +72,7 @@ final class AllocationInvariants {
     private final Map<String, Long> firstConflict = new HashMap<>();
     private final Map<HeldIp, Long> earliestLoss = new HashMap<>();
     private final Map<String, ServiceView> undisturbed = new HashMap<>();
+    private final NavigableMap<Integer, List<Deletion>> deletionsBeforeEdit = new TreeMap<>();
     private boolean hasNewLeader;
 
     /** The IPs that a Service may get back from a pool that it could not use otherwise. */
@@ -165,6 +167,7 @@ final class AllocationInvariants {
                 .filter(pool -> exists(pool.name(), validPools) && !exists(pool.name(), assignable))
                 .forEach(pool -> deletions.add(new Deletion(pool, cluster.nanoTime())));
         validPools = assignable;
+        deletionsBeforeEdit.put(poolEdits.size(), List.copyOf(deletions));
         deletions.removeIf(deletion -> exists(deletion.pool().name(), assignable));
         poolEdits.add(new StoredPools(assignable, announced, cluster.expectedPools()));
         configurations.add(poolEdits.getLast());
@@ -222,6 +225,7 @@ final class AllocationInvariants {
                 assertAllowed(service, ip, poolEdits.get(known.poolEdits()));
                 assertAvoidsOtherClass(service, ip);
                 allowForUnseenConflict(service, ip, known.revision());
+                allowForUnseenReturn(service, ip, known.poolEdits());
                 for (ServiceView other : otherHolders(service, ip)) {
                     assertTrue(
                             couldShare(service, other, known.revision()) || wasMissed(other, ip, known),
@@ -248,6 +252,15 @@ final class AllocationInvariants {
             affected.forEach(
                     each -> earliestLoss.merge(new HeldIp(service.uid(), each), cluster.nanoTime(), Math::min));
         }
+    }
+
+    /** A pool can be deleted and return during a write, and the leader may see the return only after the grace period. */
+    private void allowForUnseenReturn(ServiceView service, String ip, int knownPoolEdits) {
+        deletionsBeforeEdit.tailMap(knownPoolEdits, false).values().stream()
+                .flatMap(List::stream)
+                .filter(deletion -> containsAll(deletion.pool(), List.of(ip)))
+                .forEach(deletion ->
+                        earliestLoss.merge(new HeldIp(service.uid(), ip), deletion.time() + GRACE_PERIOD, Math::min));
     }
 
     /** An IP of another class needs a request, a Service to share it with, or a pool without an unused IP. */
@@ -522,6 +535,7 @@ final class AllocationInvariants {
         configurations.clear();
         configurations.add(poolEdits.getLast());
         deletions.clear();
+        deletionsBeforeEdit.clear();
         versions.clear();
         versions.addAll(services.values());
         unmanagedIps.clear();
