@@ -97,6 +97,7 @@ class AllocationHistoryTest {
         "2002025080, the chart values drop an IP that its deleted pool no longer had",
         "2003019748, a new leader reads an overwritten pool annotation",
         "2005068232, a pool is deleted and returns during a write",
+        "2006013803, a response arrives before a sharing key returns",
     })
     void aRareHistoryBreaksNoPromise(long seed, String situation) {
         assertEquals(Optional.empty(), check(seed, new SimulatedCluster(hasAnnotationCopies(seed))), situation);

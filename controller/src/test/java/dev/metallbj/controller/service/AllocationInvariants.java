@@ -238,14 +238,12 @@ final class AllocationInvariants {
         }
     }
 
-    /** The leader can see the result of its write before it sees that a conflicting Service has left the IP. */
+    /** The leader can see the result of its write before it sees that a conflict on the IP has ended. */
     private void allowForUnseenConflict(ServiceView service, String ip, long knownRevision) {
         boolean mayConflict = versions.stream()
                 .filter(other ->
                         other.revision() > knownRevision && !other.uid().equals(service.uid()))
-                .filter(other -> other.ingress().contains(ip) && !canShare(service, other))
-                .anyMatch(other -> otherHolders(service, ip).stream()
-                        .noneMatch(holder -> holder.uid().equals(other.uid())));
+                .anyMatch(other -> other.ingress().contains(ip) && !canShare(service, other));
         if (mayConflict) {
             List<String> affected =
                     service.ipFamilyPolicy().equals("RequireDualStack") ? service.ingress() : List.of(ip);
