@@ -66,11 +66,7 @@ final class PlanBuilder {
 
     /** The corrected pools may satisfy the request, so the Service keeps its IPs unless another Service holds them. */
     private Plan waitForValidPools(Waiting waiting, String message) {
-        AllocationRequest request = service.allocationRequest();
-        // As in kept(), conflicts on IPs outside the valid pools are left for later.
-        boolean keeps = !service.ingress().isEmpty()
-                && (allocator.mayShare(request, service.addresses())
-                        || allocator.allowedPoolOf(request, service.addresses()).isEmpty());
+        boolean keeps = !service.ingress().isEmpty() && !hasConflictInValidPools();
         if (keeps) {
             allocator.unassign(key);
             events.clear();
@@ -82,6 +78,13 @@ final class PlanBuilder {
                 ? waiting
                 : new Waiting.ForConfiguration(PendingReason.INVALID_CONFIGURATION);
         return keeps ? onlyCondition(condition, Optional.of(awaited)) : pending(awaited, condition);
+    }
+
+    /** As in {@link #kept}, conflicts on IPs outside the valid pools are left for later. */
+    boolean hasConflictInValidPools() {
+        AllocationRequest request = service.allocationRequest();
+        return !allocator.mayShare(request, service.addresses())
+                && allocator.allowedPoolOf(request, service.addresses()).isPresent();
     }
 
     private ServiceEvent allocationFailed(String message) {

@@ -194,16 +194,25 @@ final class PlanningPass {
      */
     private Optional<Plan> keepDespiteUnknownPool(
             Optional<Assignment> keptAll, List<IpAddress> current, Families families, RequestedAddresses requested) {
-        if (grace.isEmpty() || poolProblem.isPresent() || !requestsUnknownPool() || requested instanceof Invalid) {
+        if (grace.isEmpty() || !requestsUnknownPool() || requested instanceof Invalid) {
             return Optional.empty();
         }
+        if (poolProblem.isPresent() && !builder.hasConflictInValidPools()) {
+            return Optional.empty(); // It keeps all of its IPs until the pools are valid.
+        }
+        Optional<Assignment> kept = keptAll.or(
+                        () -> new PreviousAddressAssigner(allocator, request, "", current).takeOne(families))
+                .filter(assignment -> requestsNothingElse(assignment.addresses(), assignment.pool()));
+        if (poolProblem.isPresent()) {
+            PendingReason reason = PendingReason.INVALID_CONFIGURATION;
+            AssignedCondition condition =
+                    AssignedCondition.partial(reason, PlanMessages.invalidPools(poolProblem.get(), ""));
+            return kept.map(one -> builder.assigned(one, Optional.of(new Waiting.ForConfiguration(reason)), condition));
+        }
         ReassignmentGracePeriod period = grace.get().gracePeriod();
-        return keptAll.or(() -> new PreviousAddressAssigner(allocator, request, "", current).takeOne(families))
-                .filter(kept -> requestsNothingElse(kept.addresses(), kept.pool()))
-                .flatMap(kept -> waitUntil(
-                                List.of(),
-                                period.endForUnknownPool(key, grace.get().now()))
-                        .map(waiting -> reportUnknownPool(kept, waiting, period)));
+        long now = grace.get().now();
+        return kept.flatMap(assignment -> waitUntil(List.of(), period.endForUnknownPool(key, now))
+                .map(waiting -> reportUnknownPool(assignment, waiting, period)));
     }
 
     private Plan reportUnknownPool(Assignment kept, Waiting waiting, ReassignmentGracePeriod period) {

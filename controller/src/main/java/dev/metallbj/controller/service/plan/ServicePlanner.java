@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Plans one Service at a time (behaviour 2 to 4). Pure, except that it changes the allocator at once; used on the
@@ -109,11 +110,15 @@ public final class ServicePlanner {
 
     /** Returns whether the current pools and sharing rules allow the IPs of an earlier plan for this revision. */
     public boolean mayStillGet(ServiceView service, List<IpAddress> ips) {
-        return allocator.mayShare(service.allocationRequest(), ips)
-                && allocator.allowedPoolOf(service.allocationRequest(), ips).isPresent()
-                && ips.stream()
-                        .anyMatch(ip -> service.addresses().contains(ip)
-                                || AddressHistory.isAvailableAnyway(service, ip, allocator));
+        Predicate<IpAddress> isAvailable =
+                ip -> service.addresses().contains(ip) || AddressHistory.isAvailableAnyway(service, ip, allocator);
+        // A Service that only prefers two families gets its second IP from the pool of the first.
+        boolean areAvailable = service.ipFamilyPolicy().equals("RequireDualStack")
+                ? ips.stream().allMatch(isAvailable)
+                : ips.stream().anyMatch(isAvailable);
+        return areAvailable
+                && allocator.mayShare(service.allocationRequest(), ips)
+                && allocator.allowedPoolOf(service.allocationRequest(), ips).isPresent();
     }
 
     /** Like {@link #adopt(Collection, Consumer)}, when no write has been sent. */
