@@ -98,9 +98,13 @@ public final class Allocator {
      * Sets the IPs in the status of a Service that this installation does not manage. They are treated like node IPs.
      *
      * @param addresses empty if the Service has none, is managed, or no longer exists
+     * @return the IPs that the Service has released
      */
-    public void setUnmanaged(ServiceKey service, List<IpAddress> addresses) {
-        unmanaged.set(service, addresses).forEach(this::updateLastResort);
+    public List<IpAddress> setUnmanaged(ServiceKey service, List<IpAddress> addresses) {
+        List<IpAddress> released = unmanaged.set(service, addresses);
+        released.forEach(this::updateLastResort);
+        addresses.forEach(this::updateLastResort);
+        return released;
     }
 
     /** Returns the unmanaged Services that have IPs. */

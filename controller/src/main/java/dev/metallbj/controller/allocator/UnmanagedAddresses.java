@@ -15,18 +15,18 @@ final class UnmanagedAddresses {
     private final Map<ServiceKey, List<IpAddress>> byService = new HashMap<>();
     private final Map<IpAddress, NavigableSet<ServiceKey>> byAddress = new HashMap<>();
 
-    /** Replaces the IPs of a Service, and returns its previous and its new ones. */
+    /** Replaces the IPs of a Service, and returns those that it no longer has. */
     List<IpAddress> set(ServiceKey service, List<IpAddress> addresses) {
-        List<IpAddress> affected = new ArrayList<>(byService.getOrDefault(service, List.of()));
-        for (IpAddress address : affected) {
+        List<IpAddress> released = new ArrayList<>(byService.getOrDefault(service, List.of()));
+        for (IpAddress address : released) {
             byAddress.computeIfPresent(address, (_, users) -> users.remove(service) && users.isEmpty() ? null : users);
         }
         for (IpAddress address : addresses) {
             byAddress.computeIfAbsent(address, _ -> new TreeSet<>()).add(service);
         }
         byService.compute(service, (_, _) -> addresses.isEmpty() ? null : addresses);
-        affected.addAll(addresses);
-        return affected;
+        released.removeAll(addresses);
+        return released;
     }
 
     Set<ServiceKey> services() {

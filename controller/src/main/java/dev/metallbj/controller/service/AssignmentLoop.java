@@ -371,7 +371,9 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     private Optional<ServiceView> classify(ServiceKey key, Optional<Service> service) {
         Optional<ServiceView> view = service.map(ServiceViews::of);
         Optional<ServiceView> unmanaged = view.filter(one -> one.isLoadBalancer() && !planner.isManaged(one));
-        allocator.setUnmanaged(key, unmanaged.map(ServiceView::addresses).orElse(List.of()));
+        allocator
+                .setUnmanaged(key, unmanaged.map(ServiceView::addresses).orElse(List.of()))
+                .forEach(released -> workQueue.addAll(waiting.waitingFor(released)));
         return view.filter(planner::isManaged);
     }
 

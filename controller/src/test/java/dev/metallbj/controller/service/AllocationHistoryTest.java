@@ -98,6 +98,8 @@ class AllocationHistoryTest {
         "2003019748, a new leader reads an overwritten pool annotation",
         "2005068232, a pool is deleted and returns during a write",
         "2006013803, a response arrives before a sharing key returns",
+        "2006040423, another Service releases the reserved IP of a restored Service",
+        "2006053730, another class releases the reserved IP of a restored Service",
         "2006050913, one of two IPs has a conflict while the requested pool may be invalid",
         "2006172171, a pool is reserved while a write with a second IP is lost",
         "3100030162, a conflict is outside the valid pools while the requested pool may be invalid",

@@ -44,6 +44,11 @@ public final class AddressHistory {
         return allowed;
     }
 
+    /** Returns the previous IPs that a restored Service may get back from any pool; empty for other Services. */
+    static List<IpAddress> restorable(ServiceView service) {
+        return service.isRestored() && namesOwner(service) ? merge(service, _ -> true) : List.of();
+    }
+
     /** Returns the IPs that the Service had last: the newest, and the next if the two can have been a dual-stack pair. */
     static List<IpAddress> latest(ServiceView service, Allocator allocator) {
         List<IpAddress> all = merge(service, _ -> true);

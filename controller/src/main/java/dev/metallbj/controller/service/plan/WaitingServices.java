@@ -41,7 +41,8 @@ public final class WaitingServices {
             .thenComparing(waiter -> !(waiter.waiting() instanceof Waiting.ForAddresses))
             .thenComparing(OLDEST_FIRST);
 
-    private record Waiter(ServiceKey service, Instant created, Waiting waiting) {}
+    /** @param restorable the IPs from a backup, which can be in pools that the Service does not wait for */
+    private record Waiter(ServiceKey service, Instant created, Waiting waiting, List<IpAddress> restorable) {}
 
     /** The Services that wait for the same pools and families. */
     private static final class PoolQueue {
@@ -65,7 +66,7 @@ public final class WaitingServices {
      */
     public List<ServiceKey> after(ServiceView service, Plan plan) {
         Waiter before = remove(service.key());
-        plan.waiting().ifPresent(waiting -> add(service.key(), service.created(), waiting));
+        plan.waiting().ifPresent(waiting -> add(service, waiting));
         Map<IpAddress, String> released = new HashMap<>();
         plan.before()
                 .filter(_ -> plan.released())
@@ -97,6 +98,11 @@ public final class WaitingServices {
         NavigableSet<Waiter> all = new TreeSet<>(OLDEST_FIRST);
         all.addAll(waiters.values());
         return keys(all);
+    }
+
+    /** Returns the Services that wait for this particular IP, oldest first. */
+    public List<ServiceKey> waitingFor(IpAddress address) {
+        return keys(byAddress.getOrDefault(address, Collections.emptyNavigableSet()));
     }
 
     /** Returns the Services whose grace period has ended, oldest first. */
@@ -166,17 +172,20 @@ public final class WaitingServices {
                 && now.families() == before.families();
     }
 
-    private void add(ServiceKey service, Instant created, Waiting waiting) {
-        if (waiting instanceof Waiting.ForPools awaited) {
-            PoolQueue queue = queues.computeIfAbsent(awaited, this::createQueue);
-            Waiter waiter =
-                    new Waiter(service, created, queue.awaited); // Share the queue's set of pool names to save memory.
-            waiters.put(service, waiter);
+    private void add(ServiceView service, Waiting waiting) {
+        PoolQueue queue =
+                waiting instanceof Waiting.ForPools awaited ? queues.computeIfAbsent(awaited, this::createQueue) : null;
+        // Share the queue's set of pool names to save memory.
+        Waiter waiter = new Waiter(
+                service.key(),
+                service.created(),
+                queue == null ? waiting : queue.awaited,
+                AddressHistory.restorable(service));
+        waiters.put(service.key(), waiter);
+        waiter.restorable().forEach(address -> addToIndex(byAddress, address, waiter));
+        if (queue != null) {
             queue.waiters.add(waiter);
-            return;
         }
-        Waiter waiter = new Waiter(service, created, waiting);
-        waiters.put(service, waiter);
         if (waiting instanceof Waiting.ForAddresses awaited) {
             awaited.addresses().forEach(address -> addToIndex(byAddress, address, waiter));
         }
@@ -207,6 +216,7 @@ public final class WaitingServices {
     private @Nullable Waiter remove(ServiceKey service) {
         Waiter waiter = waiters.remove(service);
         if (waiter != null) {
+            waiter.restorable().forEach(address -> removeWaiter(byAddress, address, waiter));
             switch (waiter.waiting()) {
                 case Waiting.ForPools awaited -> removeWaiter(awaited, waiter);
                 case Waiting.ForAddresses awaited ->
