@@ -114,6 +114,27 @@ class AdviceTest {
         assertNoProblem();
     }
 
+    @Test
+    void sharingIsOfferedIfNoSelectorMatchesEitherService() throws InvalidTextException {
+        selectOnlyTheFrontTier();
+        cluster.advertisements =
+                List.of(cluster.advertisements.getFirst(), advertisement("all", List.of(), List.of(), List.of()));
+        var holder = svc("shop", "holder").requests(IP);
+        var web = svc("shop", "web").port(53).requests(IP);
+        allocate(holder, web);
+        cluster.service("holder").on("a").addresses = List.of(IP);
+        cluster.run(WHY).assertHas(1, "metallb.io/allow-shared-ip");
+        assertFalse(cluster.run(WHY).text().contains("serviceSelectors"));
+
+        allocate(holder.annotated(SHARED), web.annotated(SHARED));
+        for (String name : List.of("holder", "web")) {
+            var service = addFrontTierService(name, IP, true);
+            service.labels = Map.of();
+            service.announcements = List.of();
+        }
+        assertNoProblem();
+    }
+
     private void selectOnlyTheFrontTier() throws InvalidTextException {
         var selectors = List.of(new LabelSelector(List.of(LabelSelector.Requirement.ofLabel("tier", "front"))));
         cluster.advertisements = List.of(

@@ -14,6 +14,7 @@ import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo.AllocationFailure;
 import dev.metallbj.controller.service.request.UnknownAnnotation;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -135,7 +136,7 @@ final class AllocationCauses {
                 holders.stream().map(AllocationCauses::deletion).toList();
         if (deletions.contains(Optional.empty())) {
             String pool = holders.getFirst().pool();
-            return warnAgainstSharing(snapshot, pool)
+            return warnAgainstSharing(snapshot, pool, service.labels(), holders)
                     .map(warning -> cause.fix("request another IP." + MOVE_HOLDER + ". " + warning)
                             .groupedBy(pool + "/service-selectors"))
                     .orElse(cause);
@@ -146,10 +147,13 @@ final class AllocationCauses {
                 .groupedBy("waiting/" + holder.value());
     }
 
-    /** Returns a sentence if a sharing key could end the announcement of a Service in this pool. */
-    static Optional<String> warnAgainstSharing(ClusterSnapshot snapshot, String pool) {
+    /** Returns a sentence if a sharing key could end the announcement of the new Service or of a holder. */
+    static Optional<String> warnAgainstSharing(
+            ClusterSnapshot snapshot, String pool, Map<String, String> labels, List<ServiceInfo> holders) {
         List<Layer2Advertisement> selective = snapshot.config().advertisementsOf(pool).stream()
                 .filter(advertisement -> !advertisement.serviceSelectors().isEmpty())
+                .filter(advertisement -> advertisement.selectsService(labels)
+                        || holders.stream().anyMatch(holder -> advertisement.selectsService(holder.labels())))
                 .toList();
         return selective.isEmpty()
                 ? Optional.empty()

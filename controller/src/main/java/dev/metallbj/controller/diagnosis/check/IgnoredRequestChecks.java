@@ -134,8 +134,10 @@ final class IgnoredRequestChecks {
                                         ? ", which uses the same port"
                                         : ", and is announced only for that Service"));
         List<String> current = service.map(ServiceInfo::addresses).orElse(List.of());
+        Map<String, String> labels = service.map(ServiceInfo::labels).orElse(Map.of());
         boolean canShare = !sharesPort
-                && AllocationCauses.warnAgainstSharing(snapshot, entry.pool()).isEmpty();
+                && AllocationCauses.warnAgainstSharing(snapshot, entry.pool(), labels, holders)
+                        .isEmpty();
         String wanted = holders.isEmpty() ? "the IP" : canShare ? "a free IP, or share this one," : "a free IP";
         String fix = (service.isPresent() ? "" : "make it a LoadBalancer Service of this installation, and ")
                 + "request " + wanted
