@@ -137,8 +137,7 @@ public record NodeRow(
             case RESTARTING -> new Condition("SpeakerNotReady", false, Level.UNKNOWN, "Its speaker is restarting.");
             case SPEAKER_FAILED ->
                 new Condition("SpeakerNotReady", false, Level.UNKNOWN, "Its speaker is not working.");
-            case UNKNOWN ->
-                new Condition("Unknown", true, Level.UNKNOWN, "The controller cannot read its speaker Pod.");
+            case UNKNOWN -> new Condition("Unknown", true, Level.UNKNOWN, "The state of its speaker is unknown.");
             case RUNNING -> node.isReady() ? runningCondition(diagnosis, node, addresses) : NOT_READY;
         };
     }
