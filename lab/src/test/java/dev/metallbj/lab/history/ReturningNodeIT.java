@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.metallbj.crd.ConfigurationState;
 import dev.metallbj.lab.Alone;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
@@ -11,12 +12,14 @@ import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.page.PageCluster;
 import dev.metallbj.lab.product.ProductFixture;
 import dev.metallbj.lab.run.Await;
+import dev.metallbj.runtime.report.NodeReport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,12 +73,36 @@ class ReturningNodeIT {
         Map<String, String> environment = lab.apiServer().startReplicaOn(node.host(), lab.processes());
         node.terminateSpeakerPod(lab.namespace());
         cluster.speaker(node).stop();
+        awaitReportedStandIns(Set.of(node.name()));
         cluster.startSpeaker(node, environment);
         cluster.awaitReady();
         cluster.awaitAllMembers();
+        awaitReportedStandIns(Set.of());
         cluster.moveIpTo(cluster.awaitAddress("shop/web"), node);
         dropFrames(node, SHORT_OUTAGE);
         dropFrames(node, LONG_OUTAGE);
+    }
+
+    /** Reports are rate limited, so that of a speaker's replacement could otherwise overlap with the outage. */
+    private void awaitReportedStandIns(Set<String> nodes) {
+        Await.require(
+                Duration.ofMillis(250),
+                ProductFixture.TIMEOUT,
+                () -> reportedStandIns().equals(nodes),
+                () -> "the speakers stand in for " + reportedStandIns() + ", not " + nodes);
+    }
+
+    private Set<String> reportedStandIns() {
+        return lab
+                .kubernetes()
+                .resources(ConfigurationState.class)
+                .inNamespace(lab.namespace())
+                .list()
+                .getItems()
+                .stream()
+                .flatMap(state -> NodeReport.of(state.getStatus()).election().stream())
+                .flatMap(election -> election.standInFor().orElseThrow().stream())
+                .collect(Collectors.toSet());
     }
 
     private void dropFrames(LabNode node, Duration outage) {
