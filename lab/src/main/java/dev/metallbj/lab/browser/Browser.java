@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -65,6 +66,7 @@ public final class Browser implements AutoCloseable {
      * @throws IllegalStateException if it does not start within a minute
      */
     public static Browser start(Processes processes, Namespace namespace) {
+        awaitStableAddresses(namespace);
         CompletableFuture<Matcher> listening = new CompletableFuture<>();
         Path profile = processes.run().directory().resolve("browser");
         List<String> argv = List.of(
@@ -102,6 +104,16 @@ public final class Browser implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start the relay to the browser", e);
         }
+    }
+
+    /** Chromium aborts all requests, even on loopback, when an IPv6 address completes duplicate address detection. */
+    private static void awaitStableAddresses(Namespace namespace) {
+        Supplier<String> tentative = () -> namespace.ip("address", "show", "tentative");
+        Await.require(
+                Duration.ofMillis(100),
+                START_TIMEOUT,
+                () -> tentative.get().isBlank(),
+                () -> "these addresses are still tentative: " + tentative.get());
     }
 
     /** The viewport size in pixels, and the color scheme. */
