@@ -8,6 +8,7 @@ import dev.metallbj.controller.diagnosis.problem.Cause;
 import dev.metallbj.controller.diagnosis.problem.ObjectName;
 import dev.metallbj.controller.diagnosis.problem.Phrases;
 import dev.metallbj.controller.diagnosis.problem.ProblemCode;
+import dev.metallbj.controller.diagnosis.problem.SuggestedCommand;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
 import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo.AllocationFailure;
@@ -38,7 +39,7 @@ final class AllocationCauses {
         if (!context.hasPersisted(service.key()) || !isStalled) {
             return Optional.empty();
         }
-        String logs = context.kubectl(CheckContext.CONTROLLER_LOGS);
+        String logs = context.kubectl(SuggestedCommand.CONTROLLER_LOGS);
         return Optional.of(Cause.error(ProblemCode.NOT_ASSIGNED, "no controller has updated the Service's status")
                 .fix("check the Service's Events and the leader's log: " + logs));
     }
@@ -111,8 +112,8 @@ final class AllocationCauses {
         String finalizers = String.join(",", service.awaitedFinalizers());
         return Optional.of(Cause.note(ProblemCode.ADDRESS_IN_USE, ObjectName.service(key), text)
                 .fix(
-                        "if the controller that added a finalizer no longer runs, remove it from metadata.finalizers, which releases the IP: `kubectl -n "
-                                + key.namespace() + " edit service " + key.name() + "`")
+                        "if the controller that added a finalizer no longer runs, remove it from metadata.finalizers, which releases the IP: "
+                                + SuggestedCommand.EDIT_SERVICE.format(key.namespace(), key.name()))
                 .withValue(finalizers)
                 .groupedBy("deleted/" + finalizers));
     }

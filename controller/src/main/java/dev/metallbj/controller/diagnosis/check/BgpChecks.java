@@ -9,6 +9,7 @@ import dev.metallbj.controller.diagnosis.problem.Level;
 import dev.metallbj.controller.diagnosis.problem.ObjectName;
 import dev.metallbj.controller.diagnosis.problem.Phrases;
 import dev.metallbj.controller.diagnosis.problem.ProblemCode;
+import dev.metallbj.controller.diagnosis.problem.SuggestedCommand;
 import dev.metallbj.controller.diagnosis.snapshot.BgpState;
 import dev.metallbj.controller.diagnosis.snapshot.BgpState.Route;
 import dev.metallbj.controller.diagnosis.snapshot.BgpState.Session;
@@ -87,8 +88,8 @@ final class BgpChecks {
         boolean isAnyUp = sessions.stream().anyMatch(Session::isUp);
         boolean isUnused = context.snapshot.onDemand().knows(DataGap.Topic.BGP)
                 && context.snapshot.bgp().advertisements().stream().noneMatch(one -> one.isFor(peer));
-        String repair = "correct the BGPPeer or the router, and watch " + context.kubectl("get bgpsessionstates")
-                + (isAnyUp ? ". " + RESTART_WARNING : "");
+        String repair = "correct the BGPPeer or the router, and watch "
+                + context.kubectl(SuggestedCommand.LIST_BGP_SESSIONS) + (isAnyUp ? ". " + RESTART_WARNING : "");
         String delete =
                 "no BGPAdvertisement uses this peer, so delete the BGPPeer if you no longer need it. Otherwise, ";
         return Optional.of(Cause.error(ProblemCode.SESSION_DOWN, ObjectName.peer(peer), text)

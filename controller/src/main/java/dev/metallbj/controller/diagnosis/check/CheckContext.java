@@ -11,6 +11,7 @@ import dev.metallbj.controller.diagnosis.problem.Level;
 import dev.metallbj.controller.diagnosis.problem.Phrases;
 import dev.metallbj.controller.diagnosis.problem.Problem;
 import dev.metallbj.controller.diagnosis.problem.ProblemCode;
+import dev.metallbj.controller.diagnosis.problem.SuggestedCommand;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
 import dev.metallbj.text.ProblemFormats;
@@ -31,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The inputs of one diagnosis, and the problems found so far. Groups causes by their ID. Not thread-safe. */
 final class CheckContext {
-    static final String CONTROLLER_LOGS = "logs -l app.kubernetes.io/component=controller --tail=50";
     private static final int MAX_NAMED_SERVICES = 100;
     private static final String OWN_CAUSES_HINT =
             " Each Service's details, which kubectl metallb why also prints, show its own cause and fix.";
@@ -166,8 +166,9 @@ final class CheckContext {
     }
 
     /** Formats a kubectl command in the controller's namespace, between backticks. */
-    String kubectl(String arguments) {
-        return "`kubectl -n " + snapshot.installation().namespace() + " " + arguments + "`";
+    String kubectl(SuggestedCommand command, String... arguments) {
+        return command.format(Stream.concat(Stream.of(snapshot.installation().namespace()), Stream.of(arguments))
+                .toArray(String[]::new));
     }
 
     private static final class ProblemBuilder {

@@ -11,6 +11,7 @@ import dev.metallbj.controller.diagnosis.problem.ObjectName;
 import dev.metallbj.controller.diagnosis.problem.Phrases;
 import dev.metallbj.controller.diagnosis.problem.ProblemCode;
 import dev.metallbj.controller.diagnosis.problem.ShellCommand;
+import dev.metallbj.controller.diagnosis.problem.SuggestedCommand;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.diagnosis.snapshot.DataGap;
@@ -61,7 +62,7 @@ final class ConfigurationChecks {
         if (!poolError.isEmpty()) {
             String text = "Invalid or overlapping pools assign no IPs: " + poolError;
             context.add(Cause.error(ProblemCode.CONFIGURATION, text)
-                    .fix("correct the named object: " + context.kubectl("get ipaddresspools")));
+                    .fix("correct the named object: " + context.kubectl(SuggestedCommand.LIST_POOLS)));
         }
         context.nodes.groupRunningBy(SpeakerReport::configError, poolError).forEach((error, nodes) -> {
             String text = "The configuration is rejected on " + Phrases.and(nodes) + ": " + error;
@@ -134,13 +135,10 @@ final class ConfigurationChecks {
                         .anyMatch(report -> !report.configError().isEmpty());
         String name =
                 mayExist ? "\"generateName\":" + ShellCommand.json(pool + "-") : "\"name\":" + ShellCommand.json(pool);
-        String manifest = """
-                {"apiVersion":"metallb.io/v1beta1","kind":"L2Advertisement","metadata":{%s},\
-                "spec":{"ipAddressPools":[%s]}}""".formatted(name, ShellCommand.json(pool));
-        String create = "kubectl -n " + snapshot.installation().namespace() + " create -f -";
+        String namespace = snapshot.installation().namespace();
         return snapshot.bgp().isUsed() || pool.isEmpty()
                 ? ""
-                : ": `echo " + ShellCommand.quote(manifest) + " | " + create + "`";
+                : ": " + SuggestedCommand.CREATE_ADVERTISEMENT.format(namespace, name, ShellCommand.json(pool));
     }
 
     private static void checkNodeAddresses(CheckContext context, Config config) {

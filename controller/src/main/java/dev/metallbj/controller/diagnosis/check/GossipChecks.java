@@ -5,6 +5,7 @@ import dev.metallbj.controller.diagnosis.problem.Cause;
 import dev.metallbj.controller.diagnosis.problem.ObjectName;
 import dev.metallbj.controller.diagnosis.problem.Phrases;
 import dev.metallbj.controller.diagnosis.problem.ProblemCode;
+import dev.metallbj.controller.diagnosis.problem.SuggestedCommand;
 import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport.NodeProblem;
 import dev.metallbj.text.ProblemFormats;
 import java.util.ArrayList;
@@ -115,12 +116,13 @@ final class GossipChecks {
                 ? "The speakers on " + Phrases.and(outliers) + " do not " + difference
                 : (outliers.size() == 1 ? "The speaker on " : "The speakers on ") + Phrases.and(outliers, "does", "do")
                         + " not " + difference + " as " + Phrases.and(others);
-        String restart = context.kubectl("delete pod -l app.kubernetes.io/component=speaker");
+        String restart = context.kubectl(SuggestedCommand.RESTART_SPEAKERS);
         boolean involvesMetalLb = reports.stream().anyMatch(report -> context.metalLbNodes.contains(report.peer()));
         String fix = involvesMetalLb
                 ? "MetalLB 0.13 uses a shorter key from the same Secret, and as Kubespray installs it, it does not encrypt"
                         + " gossip. In both cases, replace all remaining MetalLB speakers at once, which can move IPs,"
-                        + " and then run `kubectl metallb spread`. Otherwise, check that all speakers mount the same"
+                        + " and then run " + SuggestedCommand.PLUGIN_SPREAD.format()
+                        + ". Otherwise, check that all speakers mount the same"
                         + " memberlist Secret"
                 : "a speaker reads the memberlist Secret only when it starts. Check that all speakers mount the same"
                         + " one, and restart them all at once, which stops announcements for a few seconds and can move IPs: "

@@ -5,6 +5,7 @@ import dev.metallbj.controller.diagnosis.problem.Level;
 import dev.metallbj.controller.diagnosis.problem.ObjectName;
 import dev.metallbj.controller.diagnosis.problem.Phrases;
 import dev.metallbj.controller.diagnosis.problem.ProblemCode;
+import dev.metallbj.controller.diagnosis.problem.SuggestedCommand;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.Installation;
 import dev.metallbj.controller.diagnosis.snapshot.DataGap;
@@ -45,7 +46,7 @@ final class InstallationChecks {
                 + ", so it assigns no IPs and cannot check the Services. The speakers do not depend on it";
         Cause cause = Cause.error(ProblemCode.API_UNREACHABLE, text)
                 .fix("check the network plugin on the controller's node, NetworkPolicies, and its log: "
-                        + context.kubectl(CheckContext.CONTROLLER_LOGS));
+                        + context.kubectl(SuggestedCommand.CONTROLLER_LOGS));
         context.add(cause);
         List<Cause> causes = List.of(cause.withLevel(Level.UNKNOWN));
         List<ServiceStatus> services = context.snapshot.services().stream()
@@ -68,14 +69,14 @@ final class InstallationChecks {
         Object phase = List.of(ProblemCode.CONTROLLER_NOT_READY, context.snapshot.hasLoaded(DataGap.Topic.SERVICES));
         if (!reasons.isEmpty() && context.hasPersisted(phase)) {
             context.add(Cause.error(ProblemCode.CONTROLLER_NOT_READY, "The controller is not ready: " + reasons)
-                    .fix("check its log: " + context.kubectl(CheckContext.CONTROLLER_LOGS)));
+                    .fix("check its log: " + context.kubectl(SuggestedCommand.CONTROLLER_LOGS)));
         }
         polled.otherControllers().forEach((name, description) -> {
             String text = "Conflicting controller: " + description;
             context.add(Cause.error(ProblemCode.ANOTHER_CONTROLLER, new ObjectName("Deployment", name), text)
                     .fix(
                             "scale one of the controllers to zero replicas. Uninstalling its release can also delete the speakers and the pools. To find it, run "
-                                    + context.kubectl("get deployments")));
+                                    + context.kubectl(SuggestedCommand.LIST_DEPLOYMENTS)));
         });
         polled.webhookError().ifPresent(error -> {
             String text =
@@ -108,18 +109,18 @@ final class InstallationChecks {
             context.add(
                     Cause.warning(ProblemCode.RIGHTS, ObjectName.CLUSTER, text)
                             .fix(
-                                    "install the RBAC roles of this version: repeat your `helm upgrade` or `kubectl apply` with your own values or overlay, because the defaults would replace your image and settings"));
+                                    "install the RBAC roles of this version: repeat your helm upgrade or kubectl apply with your own values or overlay, because the defaults would replace your image and settings"));
         }
         DataGap loading = new DataGap(DataGap.Topic.ANNOUNCEMENTS, "");
         if (gaps.contains(loading) && context.hasPersisted(loading)) {
             String text = "Announcements are unknown because the controller has not finished listing Service statuses";
-            String command = context.kubectl("get servicel2statuses,servicebgpstatuses");
+            String command = context.kubectl(SuggestedCommand.LIST_SERVICE_STATUSES);
             context.add(Cause.warning(ProblemCode.STATUS_UNKNOWN, ObjectName.CLUSTER, text)
                     .fix("try again. If the problem persists, check the API server and the CRDs: " + command));
         }
         DataGap bgp = new DataGap(DataGap.Topic.BGP, "");
         if (gaps.contains(bgp) && !gaps.contains(loading) && context.hasPersisted(bgp)) {
-            String command = context.kubectl("get bgppeers.metallb.io,bgpadvertisements,bgpsessionstates");
+            String command = context.kubectl(SuggestedCommand.LIST_BGP_OBJECTS);
             context.add(Cause.warning(
                             ProblemCode.STATUS_UNKNOWN,
                             ObjectName.CLUSTER,
@@ -140,7 +141,7 @@ final class InstallationChecks {
                     .groupedBy("caches")
                     .fix(
                             "try again. If the problem persists, check the controller's log for a missing CRD or RBAC permission: "
-                                    + context.kubectl(CheckContext.CONTROLLER_LOGS)));
+                                    + context.kubectl(SuggestedCommand.CONTROLLER_LOGS)));
         }
     }
 
@@ -151,8 +152,7 @@ final class InstallationChecks {
             String text = "New speaker Pods cannot start: namespace " + namespace + " has the label "
                     + POD_SECURITY_LABEL + "=" + level + ", but speakers need the host network and NET_RAW";
             context.add(Cause.error(ProblemCode.POD_SECURITY, new ObjectName("Namespace", namespace), text)
-                    .fix("`kubectl label namespace " + namespace + " --overwrite " + POD_SECURITY_LABEL
-                            + "=privileged`")
+                    .fix(context.kubectl(SuggestedCommand.ALLOW_PRIVILEGED_PODS))
                     .withValue(level));
         }
     }
@@ -167,7 +167,7 @@ final class InstallationChecks {
                 && snapshot.speakers().values().stream()
                         .allMatch(speaker -> context.hasLasted(speaker.since(), ROLLOUT_WINDOW))) {
             String text = "The controller has version " + own + ", but speakers have " + others;
-            String command = context.kubectl("get pods -l app.kubernetes.io/component=speaker -o wide");
+            String command = context.kubectl(SuggestedCommand.LIST_SPEAKER_PODS);
             context.add(Cause.warning(ProblemCode.VERSIONS, ObjectName.CLUSTER, text)
                     .fix("finish the upgrade. With updateStrategy OnDelete, delete the old Pods one at a time: "
                             + command));

@@ -60,7 +60,7 @@ final class InterfaceChecks {
                 nodes,
                 Cause.warning(ProblemCode.INTERFACE_UNREACHABLE, ObjectName.nodes(nodes), text)
                         .fix(
-                                "check the VLAN, the switch port and the cable of that interface. If the switch isolates its ports on purpose, run `kubectl metallb test` on a client, whose request ends this warning")
+                                "check the VLAN, the switch port and the cable of that interface. If the switch isolates its ports on purpose, run kubectl metallb test for a Service on a client in that network, whose request ends this warning")
                         .withValue(name)
                         .groupedBy(name + "/silent"));
     }

@@ -9,6 +9,7 @@ import dev.metallbj.controller.diagnosis.problem.ObjectName;
 import dev.metallbj.controller.diagnosis.problem.Phrases;
 import dev.metallbj.controller.diagnosis.problem.ProblemCode;
 import dev.metallbj.controller.diagnosis.problem.ShellCommand;
+import dev.metallbj.controller.diagnosis.problem.SuggestedCommand;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
@@ -122,9 +123,8 @@ final class Layer2Causes {
         String text =
                 "the Service's status has node addresses that are in no pool, which is what k3s's ServiceLB assigns";
         return Cause.error(ProblemCode.ANOTHER_CONTROLLER, text)
-                .fix(
-                        "start every k3s server with `--disable servicelb`, or remove the other load balancer. Its Services"
-                                + " then get IPs from the pools, and are no longer reachable on the nodes' addresses");
+                .fix("start every k3s server with --disable servicelb, or remove the other load balancer. Its Services"
+                        + " then get IPs from the pools, and are no longer reachable on the nodes' addresses");
     }
 
     private Optional<Cause> noCandidate(Inputs inputs, List<Decision.Excluded> excluded) {
@@ -273,8 +273,9 @@ final class Layer2Causes {
         if (names.size() != 1 || inputs.advertisements.size() != 1 || isFromValues) {
             return "";
         }
-        String value = "[" + ShellCommand.json(names.getFirst()) + "]";
-        return ": " + context.kubectl(ShellCommand.patch(inputs.about(), "interfaces", value));
+        String advertisement = ShellCommand.quote(inputs.about().name());
+        return ": "
+                + context.kubectl(SuggestedCommand.SET_INTERFACE, advertisement, ShellCommand.json(names.getFirst()));
     }
 
     static Cause noNode(ObjectName about, String advertisements, List<List<LabelSelector>> selectors) {
@@ -284,7 +285,7 @@ final class Layer2Causes {
                 .collect(Collectors.joining(" or "));
         String text = "no node matches the nodeSelectors of " + advertisements + " (" + value + ")";
         return Cause.error(ProblemCode.NO_NODE, about, text)
-                .fix("change spec.nodeSelectors, or label a node: `kubectl get nodes --show-labels`")
+                .fix("change spec.nodeSelectors, or label a node: " + SuggestedCommand.LIST_NODE_LABELS.format())
                 .withValue(value);
     }
 
@@ -340,11 +341,9 @@ final class Layer2Causes {
                         : "add a toleration to the chart value speaker.tolerations";
             }
             case EXCLUDED_BY_LABEL -> {
-                String label = NodeView.EXCLUDE_LABEL;
-                String target =
-                        nodes.size() == 1 ? "node " + ShellCommand.quote(nodes.getFirst()) : "nodes -l " + label;
-                yield "set the chart value speaker.ignoreExcludeLB=true, or remove the label: `kubectl label " + target
-                        + " " + label + "-`";
+                String names = nodes.stream().sorted().map(ShellCommand::quote).collect(Collectors.joining(" "));
+                yield "set the chart value speaker.ignoreExcludeLB=true, or remove the label: "
+                        + SuggestedCommand.REMOVE_NODE_LABEL.format(names, NodeView.EXCLUDE_LABEL);
             }
             case NETWORK_UNAVAILABLE -> "repair the node's network plugin";
             default ->

@@ -8,6 +8,7 @@ import dev.metallbj.controller.diagnosis.problem.Level;
 import dev.metallbj.controller.diagnosis.problem.ObjectName;
 import dev.metallbj.controller.diagnosis.problem.Phrases;
 import dev.metallbj.controller.diagnosis.problem.ProblemCode;
+import dev.metallbj.controller.diagnosis.problem.SuggestedCommand;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.diagnosis.snapshot.OnDemandState.Polled;
 import dev.metallbj.controller.placement.SpeakerInfo;
@@ -24,7 +25,7 @@ final class MigrationChecks {
         checkPermissions(context, polled);
         for (LeftoverPool leftover : polled.migration().pools()) {
             ObjectName pool = new ObjectName("AddressPool", leftover.name());
-            String delete = "delete it: " + context.kubectl("delete addresspool " + pool.name());
+            String delete = "delete it: " + context.kubectl(SuggestedCommand.DELETE_ADDRESS_POOL, pool.name());
             context.add(Cause.error(ProblemCode.ADDRESS_POOL, pool, leftover.message())
                     .withLevel(leftover.isInUse() ? Level.ERROR : Level.WARNING)
                     .fix(leftover.isInUse() ? LeftoverPool.FIX : "no Service depends on it, so " + delete));
@@ -71,7 +72,8 @@ final class MigrationChecks {
                     + "A MetalLB speaker that restarts will not announce its IPs";
             context.add(Cause.warning(ProblemCode.METALLB_PERMISSIONS, ObjectName.CLUSTER, text)
                     .fix("finish the rollout, set the chart value migration.enabled to true, or run "
-                            + "`kubectl apply -k deploy/migration` if you use deploy/native"));
+                            + SuggestedCommand.APPLY_MIGRATION_ROLES.format()
+                            + " in a clone of the repository if you use deploy/native"));
         }
     }
 }

@@ -5,6 +5,7 @@ import dev.metallbj.controller.diagnosis.problem.Cause;
 import dev.metallbj.controller.diagnosis.problem.ObjectName;
 import dev.metallbj.controller.diagnosis.problem.Phrases;
 import dev.metallbj.controller.diagnosis.problem.ProblemCode;
+import dev.metallbj.controller.diagnosis.problem.SuggestedCommand;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.diagnosis.snapshot.DataGap.Topic;
@@ -62,13 +63,13 @@ final class NodeChecks {
                 String text = "DaemonSet " + set.name() + " has " + set.current() + " of " + set.desired()
                         + " speaker Pods; " + Phrases.and(withoutPod, "has", "have") + " none";
                 context.add(Cause.error(ProblemCode.SPEAKER_MISSING, new ObjectName("DaemonSet", set.name()), text)
-                        .fix("check its Events: " + context.kubectl("describe daemonset " + set.name())));
+                        .fix("check its Events: " + context.kubectl(SuggestedCommand.DESCRIBE_DAEMON_SET, set.name())));
             }
         });
     }
 
     static Cause noSpeakers(CheckContext context) {
-        String command = context.kubectl("describe daemonset -l app.kubernetes.io/component=speaker");
+        String command = context.kubectl(SuggestedCommand.DESCRIBE_SPEAKER_DAEMON_SETS);
         return Cause.error(ProblemCode.NO_SPEAKERS, "no node has a speaker Pod")
                 .fix("check the DaemonSet's Events: " + command);
     }
@@ -90,7 +91,7 @@ final class NodeChecks {
         State state = context.nodes.state(node.name());
         boolean hasReported = !context.snapshot.report(node.name()).version().isEmpty();
         String pod = "Speaker Pod " + speaker.pod() + " on node " + node.name();
-        String logs = context.kubectl("logs " + speaker.pod());
+        String logs = context.kubectl(SuggestedCommand.POD_LOGS, speaker.pod());
         if (state == State.RUNNING && !node.isReady()) {
             checkUnreadyAnnouncer(context, node);
         } else if (state == State.DOWN || !node.isReady()) {
@@ -128,12 +129,11 @@ final class NodeChecks {
                         ? "can still announce the IPs that no Ready node can serve"
                         : "still announces " + Phrases.count(ips, "IP"))
                 + ". If its kube-proxy has stopped or lost the API server, requests fail once a Service's Pods are replaced";
-        String fix =
-                "repair the node, or cordon it, which moves its layer 2 IPs and breaks their connections: `kubectl cordon "
-                        + name + "`"
-                        + (routed.isEmpty()
-                                ? ""
-                                : ". A speaker without the API server keeps its BGP routes, so shut down its sessions on the router");
+        String fix = "repair the node, or cordon it, which moves its layer 2 IPs and breaks their connections: "
+                + SuggestedCommand.CORDON.format(name)
+                + (routed.isEmpty()
+                        ? ""
+                        : ". A speaker without the API server keeps its BGP routes, so shut down its sessions on the router");
         context.add(Cause.warning(ProblemCode.NODE_DOWN, ObjectName.node(name), text)
                 .fix(fix));
     }
@@ -145,7 +145,7 @@ final class NodeChecks {
             String text = "Node " + node + " has the condition NetworkUnavailable, but still announces "
                     + Phrases.count(ips, "IP") + ". Requests may fail, unless its network plugin is only restarting";
             context.add(Cause.warning(ProblemCode.NODE_DOWN, ObjectName.node(node), text)
-                    .fix("repair the node's network plugin: `kubectl describe node " + node + "`"));
+                    .fix("repair the node's network plugin: " + SuggestedCommand.DESCRIBE_NODE.format(node)));
         }
     }
 
@@ -185,10 +185,12 @@ final class NodeChecks {
             String memory = first.crashReason().equals("OOMKilled")
                     ? "raise the chart value speaker.resources.limits.memory, and "
                     : "";
-            String log =
-                    context.kubectl("logs " + first.pod() + (first.crashReason().isEmpty() ? "" : " --previous"));
+            String log = context.kubectl(
+                    first.crashReason().isEmpty() ? SuggestedCommand.POD_LOGS : SuggestedCommand.PREVIOUS_POD_LOGS,
+                    first.pod());
             Cause cause = Cause.error(ProblemCode.SPEAKER_NOT_READY, ObjectName.nodes(nodes), text)
-                    .fix(memory + "check " + context.kubectl("describe pod " + first.pod()) + " and " + log)
+                    .fix(memory + "check " + context.kubectl(SuggestedCommand.DESCRIBE_POD, first.pod()) + " and "
+                            + log)
                     .withValue(first.waitingReason().isEmpty() ? first.crashReason() : first.waitingReason())
                     .groupedBy(first.node());
             context.addOn(nodes, cause);
@@ -245,7 +247,8 @@ final class NodeChecks {
                     + ", so the connections that kube-proxy sends there fail until Kubernetes marks it NotReady";
         }
         Cause cause = Cause.warning(ProblemCode.NODE_DOWN, ObjectName.node(node), text)
-                .fix("check the node, its cable or VPN, and its speaker: `kubectl describe node " + node + "`");
+                .fix("check the node, its cable or VPN, and its speaker: "
+                        + SuggestedCommand.DESCRIBE_NODE.format(node));
         context.add(cause);
         withEndpoints.forEach(service -> context.addFor(service, cause));
     }

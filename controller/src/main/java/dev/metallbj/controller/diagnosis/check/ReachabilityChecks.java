@@ -7,6 +7,7 @@ import dev.metallbj.controller.diagnosis.problem.Cause;
 import dev.metallbj.controller.diagnosis.problem.ObjectName;
 import dev.metallbj.controller.diagnosis.problem.Phrases;
 import dev.metallbj.controller.diagnosis.problem.ProblemCode;
+import dev.metallbj.controller.diagnosis.problem.SuggestedCommand;
 import dev.metallbj.controller.diagnosis.snapshot.BgpState.Route;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.diagnosis.snapshot.EndpointInfo;
@@ -140,7 +141,7 @@ final class ReachabilityChecks {
                         ? note.fix(
                                         "run Pods on at least two eligible nodes, or set externalTrafficPolicy: Cluster, which hides the clients' addresses from the Pods")
                                 .groupedBy("local")
-                        : note.fix(
-                                "make a second node eligible. `kubectl metallb why` lists the reason for each node"));
+                        : note.fix("make a second node eligible. " + SuggestedCommand.PLUGIN_WHY.format(service.name())
+                                + " lists the reason for each node"));
     }
 }

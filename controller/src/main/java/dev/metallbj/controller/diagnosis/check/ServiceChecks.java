@@ -10,6 +10,7 @@ import dev.metallbj.controller.diagnosis.problem.Check;
 import dev.metallbj.controller.diagnosis.problem.Level;
 import dev.metallbj.controller.diagnosis.problem.ObjectName;
 import dev.metallbj.controller.diagnosis.problem.ProblemCode;
+import dev.metallbj.controller.diagnosis.problem.SuggestedCommand;
 import dev.metallbj.controller.diagnosis.snapshot.BgpState.Route;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.NodeInfo;
@@ -338,10 +339,11 @@ final class ServiceChecks {
     private static Cause noEndpoints(EndpointInfo endpoints) {
         return endpoints.hasPods()
                 ? Cause.warning(ProblemCode.NO_ENDPOINTS, ObjectName.CLUSTER, "no ready endpoints")
-                        .fix("check why the Pods that match the selector are not ready: `kubectl get pods -A`")
+                        .fix("check why the Pods that match the selector are not ready: "
+                                + SuggestedCommand.LIST_ALL_PODS.format())
                 : Cause.note(ProblemCode.SCALED_TO_ZERO, ObjectName.CLUSTER, "no running Pod matches the selector")
-                        .fix(
-                                "unless the workload is scaled to zero, check the selector and the Pods: `kubectl get endpointslices -A`");
+                        .fix("unless the workload is scaled to zero, check the selector and the Pods: "
+                                + SuggestedCommand.LIST_ENDPOINT_SLICES.format());
     }
 
     private Optional<Cause> whyNoBgp(ServiceInfo service, List<String> noBgp) {
@@ -400,7 +402,8 @@ final class ServiceChecks {
         }
         String text = "node " + node + " wins the election, but its speaker reports no announcement";
         return Optional.of(Cause.error(ProblemCode.NOT_ANNOUNCED, ObjectName.node(node), text)
-                .fix("check the Service's Events and the speaker's log: " + context.kubectl("logs " + speaker.pod())));
+                .fix("check the Service's Events and the speaker's log: "
+                        + context.kubectl(SuggestedCommand.POD_LOGS, speaker.pod())));
     }
 
     /** A running speaker that is not ready may be a gossip member. No other speaker then announces its share of IPs. */

@@ -1,10 +1,9 @@
 package dev.metallbj.controller.diagnosis.problem;
 
-import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Formats the commands in a suggested fix, so that they are safe to paste into a POSIX shell. Pure. */
+/** Formats the arguments of a {@link SuggestedCommand}, so that they are safe to paste into a POSIX shell. Pure. */
 public final class ShellCommand {
     private static final Pattern PLAIN_WORD = Pattern.compile("[\\w=:,./-]+");
     private static final Pattern SPECIAL_CHARACTER = Pattern.compile("[^\\w.-]");
@@ -25,11 +24,5 @@ public final class ShellCommand {
                         .mapToObj(unit -> "\\\\u%04x".formatted(unit))
                         .collect(Collectors.joining()));
         return '"' + escaped + '"';
-    }
-
-    /** Returns the arguments with which kubectl sets one field of an object's spec to a JSON value. */
-    public static String patch(ObjectName object, String field, String value) {
-        return "patch " + object.kind().toLowerCase(Locale.ROOT) + ".metallb.io " + quote(object.name())
-                + " --type merge -p " + quote("{\"spec\":{" + json(field) + ":" + value + "}}");
     }
 }

@@ -12,6 +12,7 @@ import dev.metallbj.controller.diagnosis.problem.ObjectName;
 import dev.metallbj.controller.diagnosis.problem.Phrases;
 import dev.metallbj.controller.diagnosis.problem.Problem;
 import dev.metallbj.controller.diagnosis.problem.ProblemCode;
+import dev.metallbj.controller.diagnosis.problem.SuggestedCommand;
 import dev.metallbj.controller.diagnosis.row.MoveRow;
 import dev.metallbj.controller.diagnosis.row.NodeRow;
 import dev.metallbj.controller.diagnosis.row.ServiceRow;
@@ -289,7 +290,7 @@ public final class DetailsCommands {
         if (isFailure(status) || service.ports().isEmpty()) {
             return "";
         }
-        return "ping does not work for Service IPs. To test the path from a client, run `kubectl metallb test "
-                + service.name() + "`.";
+        return "ping does not work for Service IPs. To test the path from a client, run "
+                + SuggestedCommand.PLUGIN_TEST.format(service.name()) + ".";
     }
 }
