@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the plugin on hosts of a lab's segment. Each test that causes a fault has a client of its own. */
@@ -269,6 +270,24 @@ class PluginNetworkIT {
                         "eth0");
         run(client, "test " + V4)
                 .expect(1, "timed out.\n" + SUBNET_NOTE, "no static route to the IP through a node", "firewalls");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"admin-prohibited, no route to host", "port-unreachable, connection refused"})
+    void suspectsAFirewallThatRejectsTheConnection(String type, String outcome) throws IOException {
+        Host client = newClient();
+        Namespace firewall = node.host().namespace();
+        firewall.nft("""
+                table ip firewall {
+                  chain filter { type filter hook prerouting priority raw; ip saddr %s reject with icmp %s; }
+                }
+                """.formatted(client.addresses().v4(), type));
+        try {
+            run(client, "test " + V4).expect(1, "breaks at 80/TCP: " + outcome, "firewall");
+        } finally {
+            firewall.nft("delete table ip firewall");
+        }
+        run(client, "test " + V4).expect(0);
     }
 
     @Test
