@@ -31,9 +31,12 @@ public final class ConfigParser {
 
     private ConfigParser() {}
 
-    /** Parses a configuration. Takes O(n log n) time in the number of address entries. */
+    /**
+     * Parses a configuration. An overlap is attributed to the newer pool, which is less likely to be in use. Takes
+     * O(n log n) time in the number of address entries.
+     */
     public static ParsedConfig parse(Collection<IPAddressPool> pools, Collection<L2Advertisement> advertisements) {
-        return new ConfigParser().parseAll(sortByName(pools), sortByName(advertisements));
+        return new ConfigParser().parseAll(sortOldestFirst(pools), sortByName(advertisements));
     }
 
     /**
@@ -62,11 +65,8 @@ public final class ConfigParser {
             Collection<IPAddressPool> pools,
             Collection<L2Advertisement> advertisements,
             List<Layer2Advertisement> previous) {
-        List<IPAddressPool> oldestFirst = sortByName(pools);
-        oldestFirst.sort(Comparator.comparing(
-                (IPAddressPool pool) -> requireNonNullElse(pool.getMetadata().getCreationTimestamp(), "")));
         ConfigParser parser = new ConfigParser();
-        List<Pool> readPools = parser.readPools(oldestFirst);
+        List<Pool> readPools = parser.readPools(sortOldestFirst(pools));
         List<Layer2Advertisement> usable = new ArrayList<>(advertisements.size());
         for (L2Advertisement resource : sortByName(advertisements)) {
             List<ConfigProblem> found = new ArrayList<>();
@@ -130,6 +130,13 @@ public final class ConfigParser {
         List<T> sorted = new ArrayList<>(resources);
         sorted.sort(Comparator.comparing(
                 (T resource) -> requireNonNullElse(resource.getMetadata().getName(), "")));
+        return sorted;
+    }
+
+    private static List<IPAddressPool> sortOldestFirst(Collection<IPAddressPool> pools) {
+        List<IPAddressPool> sorted = sortByName(pools);
+        sorted.sort(Comparator.comparing(
+                (IPAddressPool pool) -> requireNonNullElse(pool.getMetadata().getCreationTimestamp(), "")));
         return sorted;
     }
 

@@ -13,14 +13,17 @@ import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.controller.allocator.Allocator;
 import dev.metallbj.controller.diagnosis.problem.Problem;
+import dev.metallbj.controller.diagnosis.row.PoolRow;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.PoolUsage;
 import dev.metallbj.controller.service.plan.PlanFixtures;
 import dev.metallbj.controller.service.plan.ServicePlanner;
+import dev.metallbj.election.NodeView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows the fix that {@code doctor} and {@code why} show, and checks that the problem is gone. */
@@ -222,9 +225,79 @@ class AdviceTest {
     void anInvalidPoolIsNotFixedByAddingAddressesToAValidOne() {
         setPool(IP + "/32");
         cluster.poolError = "pool \"typo\" is invalid";
+        cluster.invalidPools = List.of("typo");
         allocate(Optional.of(cluster.poolError), svc("shop", "holder"), svc("shop", "web"));
         assertEquals(List.of("error configuration"), cluster.problems());
-        cluster.run("/doctor").assertHas(1, "Fix: correct or delete the invalid IPAddressPool");
+        cluster.run("/doctor").assertHas(1, "Fix: correct pool \"typo\", from which no Service has an IP.");
+    }
+
+    private void overlapHomeWithApps() {
+        cluster.pools =
+                List.of(pool("home", "198.18.0.0/28"), pool("apps", "198.18.0.0/24"), pool("lab", "203.0.113.0/24"));
+        cluster.poolError = "home overlaps apps";
+        cluster.invalidPools = List.of("apps", "home");
+        cluster.service("web").on("a");
+    }
+
+    @Test
+    void theFixForAnOverlapProtectsThePoolInUse() {
+        overlapHomeWithApps();
+        String[] fix = {"Fix: correct pool \"apps\", from which no Service has an IP", "Do not delete pool \"home\""};
+        cluster.run("/doctor").assertHas(1, fix);
+        cluster.pending("new", "InvalidConfiguration", cluster.poolError);
+        cluster.run("/doctor").assertHas(1, fix);
+        cluster.run("/why?service=shop/new").assertHas(1, fix);
+        assertEquals(
+                List.of("apps error Invalid pools", "home error Invalid pools", "lab ok "),
+                PoolRow.all(cluster.diagnose()).stream()
+                        .map(row -> row.name() + " " + row.level() + " " + row.text())
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"apps, 198.18.0.200, 'pools \"apps\" and \"home\"'", "deleted, 198.19.0.1, 'pool \"home\"'"})
+    void noPoolIsOfferedForDeletionIfAServiceMayNeedIt(String pool, String ip, String kept) {
+        overlapHomeWithApps();
+        var other = cluster.service("other").on("a");
+        other.pool = pool;
+        other.addresses = List.of(ip);
+        cluster.run("/doctor")
+                .assertHas(
+                        1,
+                        "Fix: correct the pools so that each assigned IP is in exactly one of them. Do not delete "
+                                + kept);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "loadBalancerIP, loadBalancerIPs, 198.18.0.2, 198.18.0.3, no other Service has them",
+        "loadBalancerIP, loadBalancerIPs, 203.0.113.9, 198.18.0.3, the Service may use the requested IPs",
+        "adress-pool, address-pool, full, home, has its IP or a free one"
+    })
+    void aCorrectedAnnotationNeedsTheConditionInTheFix(
+            String typo, String name, String unsafe, String safe, String condition) {
+        cluster.pools = List.of(pool("home", "198.18.0.0/28"), pool("full", "198.18.1.1/32"));
+        cluster.service("web").on("a").unknownAnnotations = List.of("metallb.io/" + typo);
+        cluster.run(WHY).assertHas(0, "Fix: remove the annotation, which leaves the Service as it is.", condition);
+
+        var holder = svc("shop", "holder").has("198.18.0.2");
+        var filler = svc("shop", "filler").has("198.18.1.1");
+        allocate(holder, filler, svc("shop", "web").has(IP).annotated(Map.of("metallb.io/" + name, unsafe)));
+        assertEquals(1, cluster.problems().size(), "the condition is needed");
+        allocate(holder, filler, svc("shop", "web").has(IP).annotated(Map.of("metallb.io/" + name, safe)));
+        assertNoProblem();
+    }
+
+    @Test
+    void aCorrectedSharingKeyNeedsTheConditionInTheFix() throws InvalidTextException {
+        selectOnlyTheFrontTier();
+        addFrontTierService("web", IP, false).unknownAnnotations = List.of("metallb.io/allow-shared-ips");
+        cluster.run(WHY).assertHas(0, "only if no advertisement selects the Service with serviceSelectors");
+
+        addFrontTierService("web", IP, true).announcements = List.of();
+        cluster.run(WHY).assertHas(1, "a shared IP cannot be announced");
+        allowOnly("eth0");
+        assertNoProblem();
     }
 
     @ParameterizedTest
@@ -258,6 +331,27 @@ class AdviceTest {
         cluster.run(WHY).assertHas(1, "Fix: restore the link of interface eth0.20 on a.");
 
         cluster.report("a").otherLinks.put("eth0.20", true);
+        assertNoProblem();
+    }
+
+    @Test
+    void anInterfaceThatNoSpeakerReportsMayBeExcluded() {
+        allowOnly("virbr0");
+        cluster.service("web");
+        cluster.run(WHY)
+                .assertHas(1, "virbr0, which is missing or excluded on every node", "speaker.excludeInterfaces");
+
+        cluster.reports.values().forEach(report -> report.otherLinks.put("virbr0", true));
+        assertNoProblem();
+    }
+
+    @Test
+    void theCommandRemovesTheExcludeLabelOnlyFromTheNamedNodes() {
+        cluster.service("web").local("a", "b");
+        List.of("a", "b", "c").forEach(name -> cluster.node(name, true, false, Map.of(NodeView.EXCLUDE_LABEL, "")));
+        cluster.run(WHY).assertHas(1, "`kubectl label node a b " + NodeView.EXCLUDE_LABEL + "-`");
+
+        List.of("a", "b").forEach(name -> cluster.node(name, true, false, Map.of()));
         assertNoProblem();
     }
 

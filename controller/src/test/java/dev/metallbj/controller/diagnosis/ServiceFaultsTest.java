@@ -68,8 +68,8 @@ class ServiceFaultsTest {
         String text = cluster.run("/status").text();
         assertTrue(text.startsWith("""
                 0 of 294 IPs announced, 1 error
-                ERROR  294 Services are not announced: L2Advertisement "big" allows only interface ens192, which no node has (a, b and c have eth0).
-                       Fix: change spec.interfaces of L2Advertisement "big": `kubectl -n metallb-system patch l2advertisement.metallb.io big --type merge -p '{"spec":{"interfaces":["eth0"]}}'`.
+                ERROR  294 Services are not announced: L2Advertisement "big" allows only interface ens192, which is missing or excluded on every node (a, b and c have eth0).
+                       Fix: change spec.interfaces of L2Advertisement "big": `kubectl -n metallb-system patch l2advertisement.metallb.io big --type merge -p '{"spec":{"interfaces":["eth0"]}}'`. If the interface exists, the speakers exclude its name: see the chart value speaker.excludeInterfaces.
                        Services: shop/s0, shop/s1, shop/s10, shop/s100, shop/s101 and 289 more
                 """), text);
         assertEveryView("error no-interface/big", 1, "ens192");

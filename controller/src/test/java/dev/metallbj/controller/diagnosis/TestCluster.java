@@ -84,6 +84,7 @@ public final class TestCluster implements StatusSource {
     IgnoredRequests ignored = IgnoredRequests.NONE;
     List<String> valuesObjects = List.of();
     String poolError = "";
+    List<String> invalidPools = List.of();
     Optional<Instant> apiUnreachableSince = Optional.empty();
     boolean isWatched = true;
 
@@ -142,6 +143,7 @@ public final class TestCluster implements StatusSource {
     /** A Service with ready endpoints on every node, and the speakers' statuses for it. */
     static final class TestService {
         List<String> addresses = List.of();
+        String pool = "home";
         String home = "";
         Map<String, String> labels = Map.of();
         List<String> ports = List.of("80/TCP");
@@ -181,7 +183,7 @@ public final class TestCluster implements StatusSource {
                     START,
                     labels,
                     addresses,
-                    addresses.isEmpty() ? "" : "home",
+                    addresses.isEmpty() ? "" : pool,
                     ports,
                     home.isEmpty() ? Optional.empty() : Optional.of(new HomeNode(home, 1)),
                     isLocal,
@@ -384,6 +386,7 @@ public final class TestCluster implements StatusSource {
                         "",
                         valuesObjects,
                         poolError,
+                        invalidPools,
                         unloaded,
                         apiUnreachableSince),
                 unloaded.contains(Topic.NODES) ? Map.of() : nodes,

@@ -12,6 +12,7 @@ import dev.metallbj.controller.diagnosis.problem.SuggestedCommand;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
 import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo.AllocationFailure;
+import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.controller.service.request.UnknownAnnotation;
 import java.util.List;
 import java.util.Locale;
@@ -31,7 +32,7 @@ final class AllocationCauses {
     static Optional<Cause> find(CheckContext context, ServiceInfo service, long processed) {
         if (isProcessed(service)) {
             return service.allocationFailure()
-                    .map(shortfall -> explain(service, shortfall))
+                    .map(shortfall -> explain(context, service, shortfall))
                     .map(cause -> adaptToHolders(context.snapshot, service, cause));
         }
         // While the number changes, the controller is working through a backlog.
@@ -48,7 +49,7 @@ final class AllocationCauses {
         return service.allocationFailure().isPresent() || !service.addresses().isEmpty();
     }
 
-    private static Cause explain(ServiceInfo service, AllocationFailure shortfall) {
+    private static Cause explain(CheckContext context, ServiceInfo service, AllocationFailure shortfall) {
         ProblemCode code = switch (shortfall.reason()) {
             case "Exhausted" -> ProblemCode.POOL_EXHAUSTED;
             case "SecondFamilyMissing" -> ProblemCode.SECOND_FAMILY_MISSING;
@@ -73,14 +74,14 @@ final class AllocationCauses {
         String variant = fix.filter(known -> known != SuggestedFix.ADD_ADDRESSES && code != ProblemCode.NO_POOLS)
                 .map(known -> known.name().toLowerCase(Locale.ROOT))
                 .orElse("");
-        String remedy = fix.map(SuggestedFix::sentence).orElse(remedy(code, pool));
+        String remedy = fix.map(SuggestedFix::sentence).orElse(remedy(context, code, pool));
         return Cause.error(code, about, text)
                 .fix(code == ProblemCode.ADDRESS_IN_USE ? remedy + MOVE_HOLDER : remedy)
                 .withValue(pool)
                 .groupedBy(pool.isEmpty() || variant.isEmpty() ? pool + variant : pool + "/" + variant);
     }
 
-    private static String remedy(ProblemCode code, String pool) {
+    private static String remedy(CheckContext context, ProblemCode code, String pool) {
         return switch (code) {
             case ADDRESS_IN_USE ->
                 "request another IP, or share this one, which needs the same metallb.io/allow-shared-ip annotation, the"
@@ -94,7 +95,7 @@ final class AllocationCauses {
                         + (pool.isEmpty() ? "a pool that this Service may use" : "the pool in metallb.io/address-pool");
             case WRITE_REJECTED ->
                 "check that the admission webhooks respond, and that admission policies and RBAC let the controller patch services/status";
-            case CONFIGURATION -> "correct or delete the invalid IPAddressPool";
+            case CONFIGURATION -> context.invalidPoolFix;
             case NO_POOLS -> "create an IPAddressPool";
             case INVALID_REQUEST -> "correct the Service's annotation or field that the message names";
             default -> SuggestedFix.ADD_ADDRESSES.sentence();
@@ -166,8 +167,28 @@ final class AllocationCauses {
     static Cause unknownAnnotation(ServiceInfo service, String key) {
         ObjectName about = ObjectName.service(service.key());
         Cause cause = Cause.warning(ProblemCode.UNKNOWN_ANNOTATION, about, UnknownAnnotation.message(key));
-        return cause.fix("remove the annotation, or correct it. A corrected request can change the Service's IP")
+        return cause.fix("remove the annotation, which leaves the Service as it is. " + correction(key))
                 .withValue(key)
                 .groupedBy(key);
+    }
+
+    /** The controller has never checked the annotation's value, which takes effect once the key is correct. */
+    private static String correction(String key) {
+        return switch (UnknownAnnotation.suggestion(key)) {
+            case ServiceAnnotations.ADDRESSES ->
+                "Correct it only if the Service may use the requested IPs, and no other Service has them. The Service"
+                        + " gives up its current IP even if it then stays pending. To list the assigned IPs, run "
+                        + SuggestedCommand.PLUGIN_SERVICES.format();
+            case ServiceAnnotations.POOL ->
+                "Correct it only if the requested pool exists, allows the Service, and has its IP or a free one. The"
+                        + " Service gives up an IP of another pool even if it then stays pending. To list the pools, run "
+                        + SuggestedCommand.PLUGIN_POOLS.format();
+            case ServiceAnnotations.SHARING ->
+                "Correct it only if no advertisement selects the Service with serviceSelectors, because a sharing key"
+                        + " ends that announcement";
+            default ->
+                "If you correct it instead, check its value first: it can move the Service to another node or IP, or"
+                        + " leave it pending";
+        };
     }
 }

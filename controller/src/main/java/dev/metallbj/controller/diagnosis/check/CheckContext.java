@@ -45,6 +45,9 @@ final class CheckContext {
     /** The nodes whose speaker is MetalLB's. It reports no node status and, depending on its version, no other. */
     final Set<String> metalLbNodes;
 
+    /** The fix for invalid pools, which is the same for all pending Services. */
+    final String invalidPoolFix;
+
     final Map<String, Set<String>> problemsByNode = new HashMap<>();
     final Map<String, Cause> speakerFailures = new HashMap<>();
     final Map<Object, Instant> observedSince = new HashMap<>();
@@ -66,6 +69,8 @@ final class CheckContext {
         bgp = new BgpModel(snapshot, nodes, election);
         networks = new ClientNetworks(snapshot);
         metalLbNodes = MigrationChecks.findMetalLbNodes(snapshot);
+        invalidPoolFix =
+                InvalidPoolAdvice.fix(snapshot) + ". To list the pools, run " + kubectl(SuggestedCommand.LIST_POOLS);
     }
 
     /** Runs a part of a check. If the part defers a verdict, returns false and leaves the check undecided. */

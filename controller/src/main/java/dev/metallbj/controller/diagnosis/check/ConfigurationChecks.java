@@ -61,8 +61,7 @@ final class ConfigurationChecks {
     private static void checkValidity(CheckContext context, String poolError) {
         if (!poolError.isEmpty()) {
             String text = "Invalid or overlapping pools assign no IPs: " + poolError;
-            context.add(Cause.error(ProblemCode.CONFIGURATION, text)
-                    .fix("correct the named object: " + context.kubectl(SuggestedCommand.LIST_POOLS)));
+            context.add(Cause.error(ProblemCode.CONFIGURATION, text).fix(context.invalidPoolFix));
         }
         context.nodes.groupRunningBy(SpeakerReport::configError, poolError).forEach((error, nodes) -> {
             String text = "The configuration is rejected on " + Phrases.and(nodes) + ": " + error;

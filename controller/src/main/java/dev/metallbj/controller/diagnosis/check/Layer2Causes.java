@@ -37,6 +37,9 @@ final class Layer2Causes {
     static final Set<ProblemCode> CONFIGURATION_CODES =
             Set.of(ProblemCode.NO_NODE, ProblemCode.EXCLUDED, ProblemCode.NO_INTERFACE);
 
+    private static final String EXCLUSION_HINT =
+            ". If the interface exists, the speakers exclude its name: see the chart value speaker.excludeInterfaces";
+
     /** The inputs that decide whether any node is eligible. They are equal for thousands of Services. */
     private record Inputs(
             String pool,
@@ -222,12 +225,15 @@ final class Layer2Causes {
             return Cause.error(ProblemCode.NO_INTERFACE, ObjectName.pool(inputs.pool), text)
                     .fix("check the nodes' network links");
         }
-        String which = !exists && nodes.size() == snapshot.nodes().size() ? "no node" : "no eligible node";
+        // A speaker does not report the interfaces that it excludes, so they look like missing ones.
+        String which = exists
+                ? "no eligible node can use"
+                : (allowed.size() == 1 ? "is" : "are") + " missing or excluded on every "
+                        + (nodes.size() == snapshot.nodes().size() ? "node" : "eligible node");
         String text = inputs.names() + (inputs.advertisements.size() == 1 ? " allows" : " allow") + " only interface"
-                + (allowed.size() == 1 ? " " : "s ") + Phrases.and(allowed) + ", which " + which
-                + (exists ? " can use" : " has") + actual;
+                + (allowed.size() == 1 ? " " : "s ") + Phrases.and(allowed) + ", which " + which + actual;
         return Cause.error(ProblemCode.NO_INTERFACE, inputs.about(), text)
-                .fix(interfaceRemedy(inputs, allowed, nodes, exists))
+                .fix(interfaceRemedy(inputs, allowed, nodes, exists) + (exists ? "" : EXCLUSION_HINT))
                 .withValue(String.join(",", allowed));
     }
 

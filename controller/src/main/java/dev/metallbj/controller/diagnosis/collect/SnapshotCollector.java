@@ -119,6 +119,7 @@ public final class SnapshotCollector {
                 caches.valuesError().get(),
                 caches.valuesObjects().get(),
                 caches.pools().error(),
+                invalidPools(),
                 unloaded,
                 caches.apiUnreachableSince().get());
         return new ClusterSnapshot(
@@ -140,6 +141,16 @@ public final class SnapshotCollector {
         return caches.pools().error().isEmpty()
                 ? caches.pools().effectiveConfig().orElse(Config.EMPTY)
                 : ConfigParser.parseUsable(caches.pools().cachedPools(), List.of(), List.of());
+    }
+
+    private List<String> invalidPools() {
+        List<IPAddressPool> pools =
+                caches.pools().error().isEmpty() ? List.of() : caches.pools().cachedPools();
+        Config assignable = ConfigParser.parseAssignable(pools);
+        return pools.stream()
+                .map(pool -> pool.getMetadata().getName())
+                .filter(name -> assignable.pool(name).isEmpty())
+                .toList();
     }
 
     /** Returns the Service if it exists and this installation ignores it. */

@@ -52,8 +52,11 @@ public record PoolRow(
                                 .map(one -> new ObjectName("BGPAdvertisement", one.name())))
                 .toList();
         ObjectName about = ObjectName.pool(pool.name());
-        List<Problem> problems =
-                diagnosis.problems(one -> one.about().equals(about) || advertisements.contains(one.about()));
+        // All invalid pools are one problem, whose ID is its code.
+        boolean isInvalid = snapshot.installation().invalidPools().contains(pool.name());
+        List<Problem> problems = diagnosis.problems(one -> one.about().equals(about)
+                || advertisements.contains(one.about())
+                || (isInvalid && one.id().equals(ProblemCode.CONFIGURATION.toString())));
         int pending = problems.stream()
                 .filter(problem -> problem.code() == ProblemCode.POOL_EXHAUSTED)
                 .mapToInt(Problem::serviceCount)

@@ -51,6 +51,7 @@ public record ClusterSnapshot(
      * @param valuesError the objects in the chart values that were rejected, and why; empty if there are none
      * @param valuesObjects the objects that are kept in sync with the chart values, such as {@code IPAddressPool lan}
      * @param poolError why the latest pools were rejected; empty if they are valid
+     * @param invalidPools the names of the pools that assign no IPs, because they are malformed or overlap another
      * @param unloaded the permanent caches that have not been listed yet; the snapshot has none of their objects
      * @param apiUnreachableSince present while the controller cannot reach the API server
      */
@@ -64,6 +65,7 @@ public record ClusterSnapshot(
             String valuesError,
             List<String> valuesObjects,
             String poolError,
+            List<String> invalidPools,
             Set<Topic> unloaded,
             Optional<Instant> apiUnreachableSince) {}
 

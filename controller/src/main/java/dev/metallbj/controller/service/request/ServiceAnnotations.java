@@ -46,9 +46,10 @@ public record ServiceAnnotations(
 
     private static final String FORMERLY_FROM = OLD_PREFIX + "ip-allocated-from-pool";
 
-    private static final String ADDRESSES = "loadBalancerIPs";
-    private static final String POOL = "address-pool";
-    private static final String SHARING = "allow-shared-ip";
+    // The names of the request annotations, without a prefix.
+    public static final String ADDRESSES = "loadBalancerIPs";
+    public static final String POOL = "address-pool";
+    public static final String SHARING = "allow-shared-ip";
 
     /** MetalLB never had this annotation, so it exists only with the new prefix. */
     private static final String MIXED_BACKENDS = "allow-mixed-backends";

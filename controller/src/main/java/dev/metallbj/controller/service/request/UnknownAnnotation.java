@@ -17,6 +17,17 @@ public final class UnknownAnnotation {
 
     /** Describes the annotation with this key, and suggests the one that was probably meant. Any thread. */
     public static String message(String key) {
+        String nearest = suggestion(key);
+        return "The annotation " + key + " is unknown and has no effect; "
+                + (nearest.isEmpty()
+                        ? "the known annotations are "
+                                + ServiceAnnotations.PREFIX
+                                + String.join(", " + ServiceAnnotations.PREFIX, ServiceAnnotations.USER_KEYS)
+                        : "did you mean " + ServiceAnnotations.PREFIX + nearest + "?");
+    }
+
+    /** Returns the name that was probably meant, without a prefix, or an empty string if none is similar. Any thread. */
+    public static String suggestion(String key) {
         String name = normalize(key.substring(key.indexOf('/') + 1));
         String nearest = "";
         double best = MIN_SIMILARITY;
@@ -27,12 +38,7 @@ public final class UnknownAnnotation {
                 nearest = known;
             }
         }
-        return "The annotation " + key + " is unknown and has no effect; "
-                + (nearest.isEmpty()
-                        ? "the known annotations are "
-                                + ServiceAnnotations.PREFIX
-                                + String.join(", " + ServiceAnnotations.PREFIX, ServiceAnnotations.USER_KEYS)
-                        : "did you mean " + ServiceAnnotations.PREFIX + nearest + "?");
+        return nearest;
     }
 
     /** Drops case and separators, which are the most common mistakes. */
