@@ -416,13 +416,16 @@ public final class LocalApiServer implements AutoCloseable {
                         ? List.of(
                                 "--authorization-mode=Node,RBAC",
                                 "--enable-admission-plugins=NodeRestriction",
-                                "--enable-aggregator-routing=true",
-                                "--kubelet-preferred-address-types=InternalIP")
+                                "--enable-aggregator-routing=true")
                         : List.of(
                                 "--authorization-mode=RBAC",
                                 // This plugin requires a service account in each namespace, which only a controller
                                 // manager creates.
                                 "--disable-admission-plugins=ServiceAccount"));
+        if (kubelets || endpoint.namespace().isPresent()) {
+            // The lab has no DNS for the nodes' names.
+            arguments.add("--kubelet-preferred-address-types=InternalIP");
+        }
         if (!binaries.etcdReportsWatchProgress()) {
             // Otherwise a watch without a resourceVersion fails with status 500.
             arguments.add("--feature-gates=WatchList=false");

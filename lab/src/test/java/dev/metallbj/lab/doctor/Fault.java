@@ -34,6 +34,7 @@ final class Fault {
     boolean perNode;
     boolean isJudgedByClient;
     boolean affectsBystander;
+    boolean isFixedByCommand;
     Set<String> speakers = Set.of();
     Duration detectionTimeout = DEFAULT_TIMEOUT;
     Duration detectionPerService = Duration.ZERO;
@@ -144,6 +145,12 @@ final class Fault {
 
     Fault fix(Consumer<FaultCluster> action) {
         fix = action;
+        return this;
+    }
+
+    /** Requires the command in the problem's fix to end the fault. Only a combination then needs {@link #fix}. */
+    Fault fixedByCommand() {
+        isFixedByCommand = true;
         return this;
     }
 

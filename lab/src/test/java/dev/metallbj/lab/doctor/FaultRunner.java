@@ -62,7 +62,10 @@ final class FaultRunner implements AutoCloseable {
             Duration recoveryTimeout = Collections.max(faults.stream()
                     .map(fault -> fault.recoveryTimeout.plus(fault.recoveryPerService.multipliedBy(serviceCount - 1)))
                     .toList());
-            steps.add(() -> faults.forEach(fault -> fault.fix.accept(cluster)));
+            steps.add(views::runOfferedCommands);
+            steps.add(() -> faults.stream()
+                    .filter(fault -> !fault.isFixedByCommand)
+                    .forEach(fault -> fault.fix.accept(cluster)));
             steps.add(() -> StatusViews.await(recoveryTimeout, views::assertHealthy));
             judge.ifPresent(prometheus -> steps.add(() -> assertClientSees(cluster, prometheus, false)));
             steps.add(() -> assertScriptOnce(views, StatusViews.ExitCodes.of(List.of())));

@@ -166,6 +166,45 @@ final class Faults {
                                 .mentions("Node node-c is NotReady, but its speaker runs and still announces")
                                 .suggests("kubectl cordon node-c")
                                 .fix(c -> c.setKubeletReporting("node-c", true))
+                                .cleanup(c -> {
+                                    c.node("node-c").setUnschedulable(false);
+                                    c.restoreConfiguration();
+                                }),
+                        error("wrong-interface-in-subnet", "no-interface")
+                                .cause(c -> c.manifests.apply(
+                                        "L2Advertisement", "lan", "ipAddressPools: [lan], interfaces: [ens192]"))
+                                .affectsBystander()
+                                .mentions("L2Advertisement \"lan\"", "ens192")
+                                .fixedByCommand()
+                                .cleanup(c -> {
+                                    // Applying the manifest would keep the field that kubectl has set.
+                                    c.manifests.delete("L2Advertisement", "lan");
+                                    c.restoreConfiguration();
+                                }),
+                        error("excluded-interface", "no-interface")
+                                .cause(c -> {
+                                    c.lab.nodes()
+                                            .forEach(node -> c.network(node.name())
+                                                    .ip("link", "add", "virbr0", "up", "type", "bridge"));
+                                    c.advertise("interfaces: [virbr0]");
+                                })
+                                .impact(OUTAGE)
+                                .mentions("virbr0, which is missing or excluded")
+                                .suggests("speaker.excludeInterfaces")
+                                .fix(FaultCluster::restoreConfiguration)
+                                .cleanup(c -> c.lab.nodes()
+                                        .forEach(node -> c.network(node.name()).ip("link", "del", "virbr0"))),
+                        error("excluded-nodes", "excluded")
+                                .cause(c -> {
+                                    c.advertise(
+                                            "nodeSelectors: [{matchLabels: {kubernetes.io/hostname: node-b}}, {matchLabels: {kubernetes.io/hostname: node-c}}]");
+                                    c.node("node-b").label(NodeView.EXCLUDE_LABEL, "");
+                                    c.node("node-c").label(NodeView.EXCLUDE_LABEL, "");
+                                })
+                                .impact(OUTAGE)
+                                .mentions("node-b and node-c")
+                                .suggests("kubectl label node node-b node-c ")
+                                .fixedByCommand()
                                 .cleanup(FaultCluster::restoreConfiguration),
                         error("same-internal-ip", "gossip-blocked")
                                 .cause(c -> c.useSameNodeIp(NAT_ADDRESS))
@@ -331,6 +370,7 @@ final class Faults {
                         .impact(OUTAGE)
                         .mentions("\"main\"")
                         .notInMetric()
+                        .fixedByCommand()
                         .fix(FaultCluster::restoreConfiguration),
                 error("excluded-node", "excluded")
                         .cause(c -> {
@@ -339,13 +379,18 @@ final class Faults {
                         })
                         .impact(OUTAGE)
                         .mentions("node-b", NodeView.EXCLUDE_LABEL)
+                        .fixedByCommand()
                         .fix(c -> c.node("node-b").unlabel(NodeView.EXCLUDE_LABEL))
                         .cleanup(FaultCluster::restoreConfiguration),
                 warning("unused-pool-without-advertisement", "no-advertisement")
                         .cause(c -> c.manifests.apply("IPAddressPool", "forgotten", "addresses: [203.0.113.128/28]"))
                         .mentions("\"forgotten\"")
                         .notInMetric()
-                        .fix(c -> c.manifests.delete("IPAddressPool", "forgotten")),
+                        .fixedByCommand()
+                        .cleanup(c -> {
+                            c.manifests.delete("L2Advertisement", "forgotten");
+                            c.manifests.delete("IPAddressPool", "forgotten");
+                        }),
                 warning("unused-pool-on-excluded-node", "excluded")
                         .cause(c -> {
                             c.node("node-b").label(NodeView.EXCLUDE_LABEL, "");
@@ -356,6 +401,7 @@ final class Faults {
                                     "ipAddressPools: [rack], nodeSelectors: [{matchLabels: {kubernetes.io/hostname: node-b}}]");
                         })
                         .mentions("\"rack\"", "node-b", NodeView.EXCLUDE_LABEL)
+                        .fixedByCommand()
                         .fix(c -> c.node("node-b").unlabel(NodeView.EXCLUDE_LABEL))
                         .cleanup(c -> {
                             c.manifests.delete("L2Advertisement", "rack");
@@ -436,6 +482,7 @@ final class Faults {
                         .impact(OUTAGE)
                         .mentions("externalTrafficPolicy", "node-b", NodeView.EXCLUDE_LABEL)
                         .notInMetric()
+                        .fixedByCommand()
                         .fix(c -> c.node("node-b").unlabel(NodeView.EXCLUDE_LABEL))
                         .cleanup(Faults::runPodsEverywhere),
                 error("local-pods-on-dead-node", "no-local-endpoint")
@@ -572,6 +619,7 @@ final class Faults {
                 error("pod-security", "pod-security")
                         .cause(c -> setPodSecurity(c, "baseline"))
                         .mentions(NAMESPACE, "baseline")
+                        .fixedByCommand()
                         .fix(c -> setPodSecurity(c, "privileged")),
                 error("missing-speaker-pod", "speaker-missing")
                         .cause(Faults::addDaemonSetWithMissingPod)

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.linux.Commands;
@@ -52,6 +53,8 @@ class FaultsIT {
                 "missing-advertisement",
                 "misspelt-pool-in-advertisement",
                 "overlapping-pools",
+                "overlap-with-pool-in-use",
+                "excluded-nodes",
                 "exhausted-pool",
                 "no-endpoints",
                 "dead-node",
@@ -92,6 +95,7 @@ class FaultsIT {
                         runner.maintain("rolling-restart", (cluster, _) -> cluster.rollSpeakers()),
                         runner.maintain("drain", FaultsIT::drain),
                         runner.test("scale-to-zero", FaultsIT::scaleToZero),
+                        runner.test("overlap-with-pool-in-use", FaultsIT::overlapPoolInUse),
                         runner.test("ignored-requests", FaultsIT::requestIpsWithoutEffect),
                         runner.test("node-address-as-ip", FaultsIT::serveOnNodeAddress),
                         runner.test("stuck-deletion", FaultsIT::deleteWithFinalizer),
@@ -255,6 +259,7 @@ class FaultsIT {
             StatusViews.await(
                     Fault.DEFAULT_TIMEOUT,
                     () -> views.assertText("doctor?", 0, "no Pods", "No problems found.", "NOTE"));
+            views.runOfferedCommands();
         } finally {
             cluster.runPodsOn("node-a", "node-b", "node-c");
         }
@@ -263,6 +268,29 @@ class FaultsIT {
                 Fault.DEFAULT_TIMEOUT,
                 () -> assertEquals(
                         List.of("not-on-link/main"), views.page().path("notes").findValuesAsText("id")));
+    }
+
+    /** The new pool's name sorts first. Deleting the pool that the fix names must not change an IP. */
+    private static void overlapPoolInUse(FaultCluster cluster, StatusViews views) {
+        List<JsonNode> addresses = views.json("services?", 0).findValues("addresses");
+        Await.pause(Duration.ofSeconds(1)); // The resolution of a creationTimestamp.
+        try {
+            cluster.manifests.apply("IPAddressPool", "apps", "addresses: [192.0.2.0/28]");
+            StatusViews.await(Fault.DEFAULT_TIMEOUT, () -> {
+                views.assertText(
+                        "doctor?",
+                        1,
+                        "assign no IPs: IPAddressPool metallb-system/apps",
+                        "correct pool \"apps\", from which no Service has an IP",
+                        "Do not delete pool \"main\"");
+                assertEquals(
+                        List.of("error", "ok", "error"), views.json("pools?", 0).findValuesAsText("level"));
+            });
+        } finally {
+            cluster.manifests.delete("IPAddressPool", "apps");
+        }
+        StatusViews.await(Fault.DEFAULT_TIMEOUT, views::assertHealthy);
+        assertEquals(addresses, views.json("services?", 0).findValues("addresses"));
     }
 
     /** Neither Service has a failed condition or an Event, and no node replies for the IP that the first one lists. */
@@ -351,9 +379,15 @@ class FaultsIT {
             cluster.apply(service.formatted("new", ""));
             StatusViews.await(
                     Fault.DEFAULT_TIMEOUT, () -> views.assertText("why?service=default/new", 1, cause, finalizer));
+            views.runOfferedCommands();
+            StatusViews.await(
+                    Fault.DEFAULT_TIMEOUT,
+                    () -> views.assertText("why?service=default/new", 1, "203.0.113.60", "no running Pod"));
         } finally {
             cluster.deleteService("new");
-            old.accept(stored -> stored.getMetadata().getFinalizers().clear());
+            if (old.get() != null) {
+                old.accept(stored -> stored.getMetadata().getFinalizers().clear());
+            }
         }
     }
 

@@ -10,6 +10,7 @@ import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.doctor.Fault.Impact;
 import dev.metallbj.lab.network.Relay;
 import dev.metallbj.lab.plugin.Plugin;
+import dev.metallbj.lab.plugin.Terminal;
 import dev.metallbj.lab.probe.Http;
 import dev.metallbj.lab.run.Await;
 import java.io.IOException;
@@ -193,6 +194,16 @@ final class StatusViews {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Runs each command that the page's problems and notes offer to copy, and asserts that it works. */
+    void runOfferedCommands() {
+        JsonNode page = page();
+        Stream.of("findings", "notes")
+                .flatMap(list -> page.path(list).findValuesAsText("remedy").stream())
+                .flatMap(fix -> Terminal.commandsIn(fix).stream())
+                .distinct()
+                .forEach(new Terminal(cluster.lab)::paste);
     }
 
     private JsonNode assertProblem(Fault fault, JsonNode problems) {

@@ -182,6 +182,13 @@ public final class Plugin implements AutoCloseable {
         return start("kubectl-metallb", arguments.isEmpty() ? List.of() : List.of(arguments.split(" ")));
     }
 
+    /** Like {@link #start(String)}, for a line that a user pastes into a shell in a clone of the repository. */
+    Process startShell(String line) {
+        return start(
+                "/bin/sh",
+                List.of("-c", "cd \"$0\" && " + line, ProjectFiles.root().toString()));
+    }
+
     private Process start(String program, List<String> arguments) {
         List<String> argv = new ArrayList<>(
                 List.of(directory.resolve("bin").resolve(program).toString()));
