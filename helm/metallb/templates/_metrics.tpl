@@ -55,8 +55,9 @@ such a copy, because no older chart uses both.
 
 {{/* Renders the endpoint settings that ServiceMonitors and PodMonitors have in common. */}}
 {{- define "metallb.scrape" -}}
-{{- with .interval }}
-interval: {{ . }}
+{{- with ne .interval "0" | ternary .interval "" }}
+{{- /* MetalLB's schema requires an integer, but the Prometheus Operator accepts only a duration with a unit. */}}
+interval: {{ . }}{{ if regexMatch "^[0-9]+$" . }}s{{ end }}
 {{- end }}
 {{- with .metricRelabelings }}
 metricRelabelings:

@@ -467,6 +467,7 @@ class ChartIT {
             spec: {l2Advertisements: [{name: a}, {name: a}]}               | the name "a" is used twice
             crds: {validationFailurePolicy: Perhaps}                       | at '/crds/validationFailurePolicy': value must be one of 'Ignore', 'Fail'
             prometheus: {metricsPort: 123456}                              | at '/prometheus/metricsPort'
+            prometheus: {podMonitor: {interval: -30}}                      | at '/prometheus/podMonitor/interval'
             controller: {logLevel: loud}                                   | at '/controller/logLevel'
             configInline: {address-pools: []}                              | It has no address-pools to convert
             configInline: "a: b: c"                                        | It cannot be converted because it is not valid YAML
@@ -488,8 +489,9 @@ class ChartIT {
                   serviceAccount: prometheus
                   namespace: monitoring
                   serviceMonitor: {enabled: true, interval: 15s, speaker: {additionalLabels: {team: net}}}
-                  podMonitor: {enabled: true}
+                  podMonitor: {enabled: true, interval: 0}
                 """);
+        assertFalse(rendered.get("PodMonitor/metallb-speaker").toString().contains("interval"));
         JsonNode monitor = rendered.get("ServiceMonitor/metallb-speaker-monitor");
         assertEquals("metrics", monitor.at("/spec/endpoints/0/port").asText());
         assertEquals("15s", monitor.at("/spec/endpoints/0/interval").asText());

@@ -71,6 +71,27 @@ class StrictApplyIT {
                 .endsWith("service-account-token"));
     }
 
+    /** A number is an integer after {@code --set}, and a float in a values file. */
+    @Test
+    void anIntegerScrapeIntervalMeansSeconds() {
+        apply(rendered(
+                "prometheus: {serviceMonitor: {interval: 30}}",
+                "-f",
+                Charts.file(directory, CopiedValuesIT.ALL_ON),
+                "--set",
+                "prometheus.podMonitor.interval=45"));
+        assertEquals(
+                "30s 30s 45s 45s",
+                kubectl.run(
+                                "get",
+                                "servicemonitors,podmonitors",
+                                "-n",
+                                ChartCluster.SYSTEM,
+                                "-o",
+                                "jsonpath={.items[*].spec..interval}")
+                        .strip());
+    }
+
     @Test
     void convertsConfigInlineToCustomResources() {
         Map<String, String> specs = appliedFrom(Charts.renderError(cluster.helm(), directory, """
