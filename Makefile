@@ -55,7 +55,7 @@ test: test-tools apiserver helm $(IF_NATIVE) ## Run the unit tests and the integ
 	@$(VERIFY) -Pintegration $(TRAIN) -Dfailsafe.includesFile='$(QUICK_TESTS)' '-Dunit.groups=!long'
 
 test-remaining: toolchain apiserver helm $(IF_NATIVE) ## Run the long simulations and the integration tests that make test omits. SLOW=1 adds those tagged slow.
-	@$(PACKAGES) --optional network gossip monitoring browser routers proxy lint
+	@$(PACKAGES) --optional network gossip monitoring browser routers proxy manual lint
 	@$(VERIFY) -Pintegration $(TRAIN) -Dfailsafe.excludesFile='$(QUICK_TESTS)' \
 		-Dunit.groups=long -Djapicmp.skip=true
 

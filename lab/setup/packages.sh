@@ -23,6 +23,7 @@ training   libpcap0.8                   libpcap.so           libpcap
 gossip     serf                         serf                 HashiCorp Serf
 monitoring prometheus                   promtool             Prometheus
 proxy      tinyproxy-bin                tinyproxy            Tinyproxy
+manual     jq                           jq                   jq
 lint       shellcheck                   shellcheck           ShellCheck
 lint       busybox                      busybox              BusyBox
 browser    chromium                     chromium             Chromium

@@ -170,6 +170,33 @@ final class ControllerCluster implements AutoCloseable {
         awaitLeading(startController(flags));
     }
 
+    /** Like {@link #runController}, with a registered webhook and with the pools of {@link #applyValues}. */
+    void runControllerWithWebhookAndValues() {
+        WebhookRegistration registration = new WebhookRegistration(server);
+        applyValues(Map.of());
+        Controller started =
+                startController("--webhook-mode=enabled", "--webhook-port=0", "--objects-configmap=values");
+        registration.create(started.webhookPort());
+        awaitLeading(started);
+        registration.awaitValidation();
+        registration.awaitConversion();
+    }
+
+    /** Writes the ConfigMap that the chart renders from {@code ipAddressPools}. Commas separate a pool's ranges. */
+    void applyValues(Map<String, String> rangesByPool) {
+        String pools = rangesByPool.entrySet().stream()
+                .map(pool -> """
+                        {"apiVersion": "metallb.io/v1beta1", "kind": "IPAddressPool", "metadata": {"name": "%s"}, \
+                        "spec": {"addresses": [%s]}}""".formatted(pool.getKey(), quoted(pool.getValue().split(",", -1))))
+                .collect(Collectors.joining(","));
+        server.manifests().applyText("""
+                apiVersion: v1
+                kind: ConfigMap
+                metadata: {name: values}
+                data: {objects.json: '[%s]'}
+                """.formatted(pools), SYSTEM, Map.of());
+    }
+
     static void awaitLeading(Controller started) {
         await("ready", () -> started.health().readinessFailures().isEmpty() && started.leads());
     }

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.controller.Controller;
 import dev.metallbj.lab.apiserver.ServiceAddresses;
 import dev.metallbj.lab.manual.ExampleRunner;
 import dev.metallbj.lab.manual.PoolProcedure;
@@ -23,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Follows the manual's procedures for pools and classes, with kubectl and the webhook. No other IP may change. */
+/** Follows the manual's procedures to rename and split a pool, with kubectl and the webhook. No IP may change. */
 @Tag("api")
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -60,14 +58,7 @@ class PoolReplacementIT {
 
     @BeforeAll
     void start() {
-        WebhookRegistration registration = new WebhookRegistration(cluster.server());
-        applyValues(Map.of());
-        Controller controller =
-                cluster.startController("--webhook-mode=enabled", "--webhook-port=0", "--objects-configmap=values");
-        registration.create(controller.webhookPort());
-        ControllerCluster.awaitLeading(controller);
-        registration.awaitValidation();
-        registration.awaitConversion();
+        cluster.runControllerWithWebhookAndValues();
     }
 
     /** The Service {@code waiting} would take the IP of {@code pinned} if that became free. */
@@ -110,7 +101,7 @@ class PoolReplacementIT {
     @AfterEach
     void clear() {
         watch.close();
-        applyValues(Map.of());
+        cluster.applyValues(Map.of());
         Await.pause(BETWEEN_COMMANDS);
         runner.clear();
     }
@@ -120,6 +111,24 @@ class PoolReplacementIT {
     void withKubectl(String heading, String lower, String upper) throws IOException {
         PoolProcedure.read(GUIDE, heading).steps().forEach(this::run);
         assertKeptIps(lower, upper);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Rename a pool, lan, lan", "Split a pool, first, second"})
+    void withTheDeprecatedAnnotation(String heading, String lower, String upper) throws IOException {
+        run("kubectl annotate service pinned metallb.io/address-pool- metallb.universe.tf/address-pool=first");
+        String listRequests =
+                PoolProcedure.read(GUIDE, "Rename or split a pool").steps().getFirst();
+        assertEquals("default pinned <none> first", rowOfPinned(listRequests));
+
+        for (String step : PoolProcedure.read(GUIDE, heading).steps()) {
+            run(step);
+            if (step.startsWith("kubectl annotate")) {
+                assertTrue(rowOfPinned(listRequests).endsWith("<none>"), "the old request remains after " + step);
+            }
+        }
+        assertKeptIps(lower, upper);
+        assertEquals("default pinned " + upper + " <none>", rowOfPinned(listRequests));
     }
 
     /** Flux applies a commit on the server side, and only if a dry run of all its objects succeeds. */
@@ -157,61 +166,20 @@ class PoolReplacementIT {
     @Test
     void chartValuesCanSplitAndRenameAPoolInOneUpgrade() {
         run("kubectl annotate service pinned metallb.io/address-pool-");
-        applyValues(Map.of("first", "198.51.100.16/28"));
+        cluster.applyValues(Map.of("first", "198.51.100.16/28"));
         await(
                 "the values manage the pool",
                 () -> !runner.run("kubectl -n metallb-system get ipaddresspool first -o jsonpath={.metadata.labels}")
                         .isBlank());
 
-        applyValues(Map.of("lower", "198.51.100.16/29", "upper", "198.51.100.24/29"));
+        cluster.applyValues(Map.of("lower", "198.51.100.16/29", "upper", "198.51.100.24/29"));
         assertKeptIps("lower", "upper");
-        applyValues(Map.of("lan", "198.51.100.16/29", "upper", "198.51.100.24/29"));
+        cluster.applyValues(Map.of("lan", "198.51.100.16/29", "upper", "198.51.100.24/29"));
         assertKeptIps("lan", "upper");
     }
 
-    @Test
-    void aServiceMovesToANewRangeThroughACopy() throws IOException {
-        run("kubectl annotate service web metallb.io/address-pool=first");
-        for (String step :
-                PoolProcedure.read(GUIDE, "Move Services to a new range").steps()) {
-            if (step.startsWith("kubectl annotate")) {
-                cluster.awaitIps(NAMESPACE, "web-new", "198.51.100.32");
-                assertEquals(List.of("198.51.100.16"), cluster.ips(NAMESPACE, "web"));
-            }
-            run(step);
-        }
-        cluster.awaitIps(NAMESPACE, "web", "198.51.100.32");
-        assertEquals(List.of("198.51.100.28"), cluster.ips(NAMESPACE, "upper"));
-    }
-
-    @Test
-    void aServiceChangesItsClassWithoutBeingDeleted() throws IOException {
-        run("kubectl patch service web -p '{\"spec\":{\"allocateLoadBalancerNodePorts\":true}}'");
-        String identity = "kubectl get service web -o jsonpath='{.spec.clusterIP} {.spec.ports[*].nodePort}'";
-        String before = runner.run(identity);
-        List<String> steps = PoolProcedure.read("docs/installation/install.md", "Change the class of a Service")
-                .steps();
-        for (String lbClass : List.of("example.com/other", "metallb")) {
-            steps.forEach(step -> run(step.replace("metallb", lbClass)));
-            assertEquals(lbClass, cluster.get(NAMESPACE, "web").getSpec().getLoadBalancerClass());
-        }
-        assertEquals(List.of(), cluster.ips(NAMESPACE, "web"));
-        assertEquals(before, runner.run(identity));
-    }
-
-    /** Writes the ConfigMap that the chart renders from {@code ipAddressPools}. */
-    private void applyValues(Map<String, String> rangeByPool) {
-        String pools = rangeByPool.entrySet().stream()
-                .map(pool -> """
-                        {"apiVersion": "metallb.io/v1beta1", "kind": "IPAddressPool", "metadata": {"name": "%s"}, \
-                        "spec": {"addresses": ["%s"]}}""".formatted(pool.getKey(), pool.getValue()))
-                .collect(Collectors.joining(","));
-        cluster.server().manifests().applyText("""
-                apiVersion: v1
-                kind: ConfigMap
-                metadata: {name: values}
-                data: {objects.json: '[%s]'}
-                """.formatted(pools), SYSTEM, Map.of());
+    private String rowOfPinned(String command) {
+        return runner.run(command + " | grep pinned").strip().replaceAll(" +", " ");
     }
 
     private void assertKeptIps(String lowerPool, String upperPool) {
