@@ -6,6 +6,7 @@ import dev.metallbj.runtime.thread.WorkThreads;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -101,6 +102,7 @@ public final class BatchedWrites {
     private boolean inFlight;
     private boolean dirty;
     private int unreachableCount;
+    private int throttledCount;
     private long lastBatch;
 
     /** A write that has failed {@code count} times in a row, and waits until {@code notBefore} in nanoseconds. */
@@ -130,6 +132,7 @@ public final class BatchedWrites {
         inFlight = false;
         dirty = false;
         unreachableCount = 0;
+        throttledCount = 0;
         changed();
     }
 
@@ -220,6 +223,7 @@ public final class BatchedWrites {
             switch (result.outcome()) {
                 case WriteOutcome.Done _ -> {
                     unreachableCount = 0;
+                    throttledCount = 0;
                     failing.remove(result.write().object());
                 }
                 // A watch event usually triggers the retry. The timer is a fallback.
@@ -229,7 +233,7 @@ public final class BatchedWrites {
                         newlyRejected.add(result);
                     }
                 }
-                case WriteOutcome.Unreachable(String cause) -> pause(result.write(), cause);
+                case WriteOutcome.Unreachable failure -> pause(result.write(), failure);
                 case WriteOutcome.NotAllowed _ -> dirty = true;
             }
         }
@@ -251,17 +255,23 @@ public final class BatchedWrites {
     }
 
     /** Delays all writes, including those of later changes. */
-    private void pause(Write write, String cause) {
+    private void pause(Write write, WriteOutcome.Unreachable failure) {
         unreachableCount++;
         if (unreachableCount == 1) {
             LOG.atWarn()
                     .addKeyValue("event", LogEvent.WRITE_FAILED)
                     .addKeyValue("object", write.object())
-                    .addKeyValue("cause", cause)
+                    .addKeyValue("cause", failure.cause())
                     .log("cannot write the " + description + " to the API server, trying again");
         }
-        scheduleBatch(
-                UNREACHABLE_BACKOFF.delay(unreachableCount, executors.random().getAsDouble()));
+        double random = executors.random().getAsDouble();
+        Duration delay = UNREACHABLE_BACKOFF.delay(unreachableCount, random);
+        if (failure.isThrottled()) {
+            // Counted separately, so that one such response after a long outage does not cause the longest delay.
+            throttledCount++;
+            delay = Collections.max(List.of(delay, BACKOFF.delay(throttledCount, random)));
+        }
+        scheduleBatch(delay);
     }
 
     private void logRejections(List<Result> rejected) {

@@ -20,8 +20,12 @@ sealed interface WriteOutcome {
     /** The API server rejected this object, for example with 403 or 422. */
     record Rejected(String cause) implements WriteOutcome {}
 
-    /** A failure that would affect every write: a server error, rejected credentials, or no response. */
-    record Unreachable(String cause) implements WriteOutcome {}
+    /**
+     * A failure that would affect every write: a server error, rejected credentials, or no response.
+     *
+     * @param isThrottled whether the API server asked for fewer requests
+     */
+    record Unreachable(String cause, boolean isThrottled) implements WriteOutcome {}
 
     /**
      * Runs a request once, on the calling thread.
@@ -35,7 +39,7 @@ sealed interface WriteOutcome {
             return switch (Failure.of(e)) {
                 case GONE, CONFLICT -> new Conflict();
                 case FORBIDDEN, BAD_REQUEST -> new Rejected(Causes.line(e));
-                case SERVER -> new Unreachable(Causes.ofWrite(e));
+                case SERVER -> new Unreachable(Causes.ofWrite(e), Failure.isThrottled(e));
             };
         } catch (RuntimeException e) {
             return new Rejected(e.toString());

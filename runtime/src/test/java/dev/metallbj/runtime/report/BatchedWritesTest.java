@@ -205,6 +205,27 @@ class BatchedWritesTest {
     }
 
     @Test
+    void anOverloadedApiServerGetsFewerAndFewerWrites() {
+        writes.begin(term());
+        differs("a", 429, 429, 429, 429, 429, 429, 429);
+        agenda.runUntil(130_000);
+        assertEquals(List.of("a@205", "a@1210", "a@3215", "a@7220", "a@15225", "a@31230", "a@63235", "a@123240"), sent);
+
+        sent.clear();
+        differs("b", 429);
+        agenda.runUntil(140_000);
+        assertEquals(List.of("b@130205", "b@131210"), sent, "a successful write resets the backoff");
+    }
+
+    @Test
+    void oneThrottledWriteAfterALongOutageDoesNotDelayTheWritesFurther() {
+        writes.begin(term());
+        differs("a", 0, 0, 0, 0, 0, 0, 429);
+        agenda.runUntil(120_000);
+        assertEquals(List.of("a@31235", "a@39240"), sent.subList(6, sent.size()));
+    }
+
+    @Test
     void aWriteThatTheTermDoesNotAllowStaysDue() {
         writes.begin(term());
         differs("a", 1);
