@@ -2,12 +2,13 @@ package dev.metallbj.runtime.thread;
 
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Creates executors with named daemon threads. Their queues are unbounded, so callers must limit what they submit.
+ * Creates executors with named daemon threads. They accept any number of tasks, so callers must limit what they submit.
  * Thread-safe.
  */
 public final class WorkThreads {
@@ -31,6 +32,12 @@ public final class WorkThreads {
                 daemon(name));
         threads.allowCoreThreadTimeOut(true);
         return threads;
+    }
+
+    /** Creates a pool in which no task waits for another: it starts a thread unless one is idle. */
+    public static ThreadPoolExecutor cached(String name) {
+        return new ThreadPoolExecutor(
+                0, Integer.MAX_VALUE, KEEP_ALIVE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), daemon(name));
     }
 
     /** Creates a scheduler whose single thread exits when no task is running or scheduled. */

@@ -11,8 +11,9 @@ import java.util.function.Predicate;
 /**
  * Withholds what a speaker observes while its node is cut off from the API server. Such a report could be delivered
  * only after the node has returned, and would then describe the other nodes as dead. So a report with a new sign of
- * isolation is passed on only if the API server responds at once, or has responded again for {@link #REJOIN_TIME}.
- * Also notifies the writers when such an outage ends. Runs on the reporting thread.
+ * isolation is passed on only if the API server responds at once, or has responded again for {@link #REJOIN_TIME}. A
+ * speaker that still reaches its peers need not rejoin, so its report waits only for the response. Also notifies the writers
+ * when such an outage ends. Runs on the reporting thread.
  */
 final class OutdatedReportFilter implements Consumer<NodeReport> {
     /** How long a returning speaker needs to rejoin, and all speakers to report that. */
@@ -66,9 +67,17 @@ final class OutdatedReportFilter implements Consumer<NodeReport> {
     private void awaitApiServer() {
         if (isApiReachable.test(RETRY_TIMEOUT)) {
             onReconnect.run();
+            // The changes that occurred during the request are queued on this thread, and must be applied first.
+            timer.after(Duration.ZERO, this::passIfPeersAreReachable);
             timer.after(REJOIN_TIME, this::endWait);
         } else {
             timer.after(RETRY_INTERVAL, this::awaitApiServer);
+        }
+    }
+
+    private void passIfPeersAreReachable() {
+        if (!isUnremarkable() && signsOfLostPeers(latest).isEmpty()) {
+            pass();
         }
     }
 
@@ -92,10 +101,15 @@ final class OutdatedReportFilter implements Consumer<NodeReport> {
         return signsOfIsolation(passed).containsAll(signsOfIsolation(latest));
     }
 
-    /** A single dead peer is no such sign, so an ordinary failover costs no additional request. */
     private static Set<String> signsOfIsolation(NodeReport report) {
-        Set<String> signs = new HashSet<>();
+        Set<String> signs = signsOfLostPeers(report);
         report.links().stream().filter(link -> !link.up()).forEach(link -> signs.add("link " + link.name()));
+        return signs;
+    }
+
+    /** A single dead peer is no such sign, so an ordinary failover costs no additional request. */
+    private static Set<String> signsOfLostPeers(NodeReport report) {
+        Set<String> signs = new HashSet<>();
         report.election().ifPresent(election -> {
             election.heartbeat().ifPresent(_ -> signs.add("heartbeat"));
             if (election.deadPeers().size() > 1) {

@@ -65,7 +65,7 @@ public final class StatusReporter implements AnnouncedServices {
     private volatile Optional<BgpStatuses> bgp = Optional.empty();
 
     /** Sends the writes, so that one which hangs does not keep the reporting thread from noticing an outage. */
-    private ExecutorService requests = newRequestThread();
+    private ExecutorService requests = newRequestThreads();
 
     private Optional<ParsedConfig> layer2 = Optional.empty();
     private List<ConfigProblem> bgpProblems = List.of();
@@ -259,8 +259,12 @@ public final class StatusReporter implements AnnouncedServices {
         }
     }
 
-    private static ExecutorService newRequestThread() {
-        return WorkThreads.onDemand("speaker-writes", 1);
+    /**
+     * The node's report must not wait for a batch of the Services' statuses. Each kind of object has at most one batch in
+     * flight, which limits the number of threads.
+     */
+    private static ExecutorService newRequestThreads() {
+        return WorkThreads.cached("speaker-writes");
     }
 
     private void send(Runnable batch) {
@@ -273,31 +277,35 @@ public final class StatusReporter implements AnnouncedServices {
      */
     private void restartWriters() {
         requests.shutdownNow();
-        requests = newRequestThread();
+        requests = newRequestThreads();
         statuses.restart();
         bgp.ifPresent(BgpStatuses::restart);
         if (configurationStarted) {
             configuration.end();
             configuration.begin(WritePermission.always(client));
         }
+        // The rate limit must not hide from the filter that an interface has come up during its request.
+        machine.owner().execute(nodeReports::publish);
     }
 
-    /** Reads an object, because an API server on this node also responds while it cannot reach etcd. */
+    /**
+     * Reads an object, because an API server on this node also responds while it cannot reach etcd. A list would not do,
+     * because it can wait 3 s for the watch cache. The Pod need not exist, since a 404 also comes from etcd.
+     */
     private boolean isApiReachable(Duration timeout) {
         try {
-            var _ = new BoundedRequests(client, timeout).send(this::listOwnNode);
+            var _ = new BoundedRequests(client, timeout).send(reader -> getPod(reader, pod.isEmpty() ? node : pod));
             return true;
         } catch (KubernetesClientException e) {
-            return Failure.of(e) != Failure.SERVER;
+            return Failure.of(e) != Failure.SERVER || Failure.isThrottled(e);
         }
     }
 
-    /** The speaker's role allows listing Nodes, but not getting one. */
-    private List<Node> listOwnNode(KubernetesClient reader) {
-        return reader.resources(Node.class)
-                .withField("metadata.name", node)
-                .list()
-                .getItems();
+    private Optional<Pod> getPod(KubernetesClient reader, String name) {
+        return Optional.ofNullable(reader.resources(Pod.class)
+                .inNamespace(namespace)
+                .withName(name)
+                .get());
     }
 
     /** Runs on the reporting thread. */
@@ -316,7 +324,8 @@ public final class StatusReporter implements AnnouncedServices {
     /** A speaker whose startup is blocked reports before it has cached its Node, and cannot add the owner later. */
     private Optional<String> readNodeUid() {
         try {
-            return listOwnNode(client).stream()
+            // The speaker's role allows listing Nodes, but not getting one.
+            return client.resources(Node.class).withField("metadata.name", node).list().getItems().stream()
                     .findFirst()
                     .map(found -> found.getMetadata().getUid());
         } catch (KubernetesClientException e) {
@@ -337,11 +346,7 @@ public final class StatusReporter implements AnnouncedServices {
     /** If the Pod is missing or may not be read, the statuses have no owner but are still useful. */
     private Optional<String> readUid() {
         try {
-            Pod read = client.resources(Pod.class)
-                    .inNamespace(namespace)
-                    .withName(pod)
-                    .get();
-            return Optional.ofNullable(read).map(found -> found.getMetadata().getUid());
+            return getPod(client, pod).map(found -> found.getMetadata().getUid());
         } catch (KubernetesClientException e) {
             if (Failure.of(e) == Failure.SERVER) {
                 return Optional.empty(); // The next batch retries.

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each desired object has a deterministic name, so a repeated request creates no duplicate. Only the names that
  * changed, here or in the watch, are compared. {@link #start}, {@link #put} and {@link #remove} are thread-safe and
- * return immediately; the comparison runs on the reporting thread, and the requests on the request thread.
+ * return immediately; the comparison runs on the reporting thread, and the requests on a request thread.
  *
  * @param <T> the kind of object
  */
@@ -52,7 +52,7 @@ class StatusSynchronizer<T extends StatusDigest> {
      *
      * @param namespace the operator's namespace
      * @param node this speaker's node name
-     * @param machine the reporting thread and the request thread
+     * @param machine the reporting thread and the request threads
      */
     record Context(KubernetesClient client, String namespace, String node, BatchedWrites.Scheduling machine) {}
 

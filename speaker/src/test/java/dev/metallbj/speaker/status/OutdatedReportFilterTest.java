@@ -23,9 +23,10 @@ class OutdatedReportFilterTest {
     private static final NodeReport ISOLATED = report(true, Map.of("b", Instant.EPOCH, "c", Instant.EPOCH));
 
     private final Queue<Runnable> timers = new ArrayDeque<>();
+    private final Queue<Runnable> dueTasks = new ArrayDeque<>();
     private final List<NodeReport> passed = new ArrayList<>();
     private final OutdatedReportFilter filter =
-            new OutdatedReportFilter(this::request, (_, task) -> timers.add(task), this::reconnected, passed::add);
+            new OutdatedReportFilter(this::request, this::schedule, this::reconnected, passed::add);
     private boolean isApiReachable = true;
     private Duration latency = Duration.ZERO;
     private int reconnects;
@@ -33,6 +34,18 @@ class OutdatedReportFilterTest {
 
     OutdatedReportFilterTest() {
         filter.accept(HEALTHY);
+    }
+
+    private void schedule(Duration delay, Runnable task) {
+        (delay.isZero() ? dueTasks : timers).add(task);
+    }
+
+    /** Runs the next timer, and then the tasks that need no time to pass. */
+    private void runTimer() {
+        timers.remove().run();
+        while (!dueTasks.isEmpty()) {
+            dueTasks.remove().run();
+        }
     }
 
     private void reconnected() {
@@ -72,12 +85,14 @@ class OutdatedReportFilterTest {
     void aReturningSpeakerDoesNotReportItsOwnOutage() {
         isApiReachable = false;
         filter.accept(UNPLUGGED);
-        timers.remove().run();
+        runTimer();
         isApiReachable = true;
-        timers.remove().run();
+        // The cable's return and the lost peers are reported while the request blocks the thread.
+        dueTasks.add(() -> filter.accept(ISOLATED));
+        runTimer();
         filter.accept(ISOLATED);
         filter.accept(HEALTHY);
-        timers.remove().run();
+        runTimer();
         assertEquals(Set.of(HEALTHY), Set.copyOf(passed));
         assertEquals(List.of(), List.copyOf(timers));
     }
@@ -87,12 +102,12 @@ class OutdatedReportFilterTest {
         isApiReachable = false;
         filter.accept(ISOLATED);
         filter.accept(HEALTHY);
-        timers.remove().run();
+        runTimer();
         assertEquals(0, reconnects);
         isApiReachable = true;
-        timers.remove().run();
+        runTimer();
         assertEquals(1, reconnects);
-        timers.remove().run();
+        runTimer();
         assertEquals(1, reconnects);
         assertEquals(List.of(), List.copyOf(timers));
     }
@@ -102,11 +117,11 @@ class OutdatedReportFilterTest {
         isApiReachable = false;
         filter.accept(ISOLATED);
         isApiReachable = true;
-        timers.remove().run();
+        runTimer();
         isApiReachable = false;
-        timers.remove().run();
+        runTimer();
         isApiReachable = true;
-        timers.remove().run();
+        runTimer();
         assertEquals(2, reconnects);
         assertEquals(List.of(HEALTHY), passed);
     }
@@ -115,9 +130,28 @@ class OutdatedReportFilterTest {
     void aSlowApiServerOnlyDelaysAReport() {
         latency = Duration.ofSeconds(2);
         filter.accept(UNPLUGGED);
-        timers.remove().run();
-        timers.remove().run();
+        runTimer();
+        runTimer();
         assertEquals(List.of(HEALTHY, UNPLUGGED), passed);
+    }
+
+    @Test
+    void aFailedInterfaceIsReportedAsSoonAsAStalledApiServerResponds() {
+        isApiReachable = false;
+        filter.accept(UNPLUGGED);
+        isApiReachable = true;
+        runTimer();
+        assertEquals(List.of(HEALTHY, UNPLUGGED), passed);
+    }
+
+    @Test
+    void aFailedInterfaceIsWithheldIfItHasCutOffThePeers() {
+        isApiReachable = false;
+        filter.accept(UNPLUGGED);
+        filter.accept(report(false, Map.of("b", Instant.EPOCH, "c", Instant.EPOCH)));
+        isApiReachable = true;
+        runTimer();
+        assertEquals(List.of(HEALTHY), passed);
     }
 
     @Test
@@ -125,9 +159,9 @@ class OutdatedReportFilterTest {
         isApiReachable = false;
         filter.accept(ISOLATED);
         isApiReachable = true;
-        timers.remove().run();
+        runTimer();
         assertEquals(List.of(HEALTHY), passed);
-        timers.remove().run();
+        runTimer();
         assertEquals(List.of(HEALTHY, ISOLATED), passed);
     }
 }
