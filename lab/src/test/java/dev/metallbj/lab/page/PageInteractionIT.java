@@ -174,6 +174,35 @@ class PageInteractionIT {
     }
 
     @Test
+    void backAndForwardShowTheDetailsAndFiltersOfTheUrl() {
+        controller.addService("shop/web", "198.51.100.1");
+        open(DESKTOP, "");
+        page.filter("search", "198.51.100.1");
+        // A scripted view has the title that was set when it was loaded, so an outdated view is recognizable.
+        navigate("document.querySelector('tbody a[href^=\"#service\"]').click()", "service=shop%2Fweb");
+        assertEquals("details-title", text("document.activeElement.id"));
+        navigate("document.querySelector('tbody a[href^=\"#node\"]').click()", "node=node-a");
+        page.filter("search", "");
+
+        navigate("history.back()", "service=shop%2Fweb");
+        assertEquals("198.51.100.1", text("document.querySelector('#search').value"));
+        navigate("history.forward()", "node=node-a");
+        assertEquals("", text("document.querySelector('#search').value"));
+        assertEquals(4, controller.requests(DETAILS), "each view is loaded once");
+
+        browser.evaluate("history.go(-2)");
+        await("location.hash === '' && document.querySelector('#details').hidden");
+        navigate("history.go(2)", "node=node-a");
+    }
+
+    private void navigate(String script, String fragment) {
+        controller.editDetails(details -> details.put("title", fragment));
+        browser.evaluate(script);
+        await("location.hash === '#" + fragment + "' && document.querySelector('#details').checkVisibility()"
+                + " && document.querySelector('#details-title').innerText.includes('" + fragment + "')");
+    }
+
+    @Test
     void allTimesAreInTheZoneOfTheBrowserExceptInCommands() {
         String message = "Down since 2027-01-04T17:41:39.123Z; 2 IPs failed over at 17:41:40 UTC. 2027-13-45T00:00:00Z";
         String expected =

@@ -199,7 +199,8 @@ async function helpView(code) {
   return { title: `Troubleshooting: ${code}`, body: element("div", { className: "document" }, content) };
 }
 
-addEventListener("hashchange", renderDetails);
+// Unlike "hashchange", this also fires if Back or Forward changes the query together with the fragment.
+addEventListener("popstate", renderDetails);
 // On a narrow screen the view would cover the table that was just filtered.
 addEventListener("filter", closeDetails);
 byId("close").onclick = event => {
