@@ -65,7 +65,7 @@ class SplitRemarkTest {
         web.isLocal = isLocal;
         onlyUnreadyPodOn(web, "c");
         markNotReady("c", Map.of());
-        assertWhy(NO_ENDPOINTS, true, State.SILENT);
+        assertWhy(isLocal ? "the only node with a Pod is c" : NO_ENDPOINTS, true, State.SILENT);
     }
 
     @Test

@@ -289,7 +289,8 @@ final class ServiceChecks {
         EndpointInfo endpoints = snapshot.endpointInfo(service.key());
         if (endpoints != null && !endpoints.serving().anyServing()) {
             return isSilent
-                    ? List.of(AllocationCauses.deletion(service).orElseGet(() -> noEndpoints(endpoints)))
+                    ? List.of(AllocationCauses.deletion(service)
+                            .orElseGet(() -> EndpointCauses.explain(context, service, endpoints)))
                     : List.of();
         }
         if (snapshot.speakers().isEmpty()) {
@@ -334,16 +335,6 @@ final class ServiceChecks {
                 .fix(SharedIp.SUGGESTED_FIX)
                 .withValue(ip)
                 .groupedBy(ip);
-    }
-
-    private static Cause noEndpoints(EndpointInfo endpoints) {
-        return endpoints.hasPods()
-                ? Cause.warning(ProblemCode.NO_ENDPOINTS, ObjectName.CLUSTER, "no ready endpoints")
-                        .fix("check why the Pods that match the selector are not ready: "
-                                + SuggestedCommand.LIST_ALL_PODS.format())
-                : Cause.note(ProblemCode.SCALED_TO_ZERO, ObjectName.CLUSTER, "no running Pod matches the selector")
-                        .fix("unless the workload is scaled to zero, check the selector and the Pods: "
-                                + SuggestedCommand.LIST_ENDPOINT_SLICES.format());
     }
 
     private Optional<Cause> whyNoBgp(ServiceInfo service, List<String> noBgp) {
