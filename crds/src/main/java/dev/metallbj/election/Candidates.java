@@ -136,14 +136,13 @@ final class Candidates {
     /** Returns the interfaces allowed by the advertisements that select the node. */
     static Interfaces interfacesOf(NodeView node, List<Layer2Advertisement> advertisements) {
         Set<String> names = new HashSet<>();
+        boolean allowsAll = false;
         for (Layer2Advertisement advertisement : advertisements) {
             if (advertisement.selectsNode(node.labels())) {
-                if (advertisement.interfaces().isEmpty()) {
-                    return Interfaces.ALL;
-                }
+                allowsAll |= advertisement.interfaces().isEmpty();
                 names.addAll(advertisement.interfaces());
             }
         }
-        return Interfaces.named(names);
+        return allowsAll ? Interfaces.all(names) : Interfaces.named(names);
     }
 }

@@ -6,7 +6,7 @@ import java.util.Set;
 /** The network interfaces on which the winner announces an IP (behaviour 5.6). */
 public sealed interface Interfaces {
     /** Every interface that the speaker uses. */
-    Interfaces ALL = new All();
+    Interfaces ALL = new All(Set.of());
 
     /** No interface. */
     Interfaces NONE = named(Set.of());
@@ -16,17 +16,42 @@ public sealed interface Interfaces {
         return new Named(names);
     }
 
+    /** Returns every interface, of which advertisements also name these. */
+    static Interfaces all(Set<String> names) {
+        return names.isEmpty() ? ALL : new All(names);
+    }
+
     /** Returns whether the interface is included. Does not allocate, so the capture threads may call it. */
     boolean contains(String name);
+
+    /** Returns whether the interface is included although no advertisement names it. Does not allocate. */
+    default boolean isImplicit(String name) {
+        return this instanceof All all && !all.names.contains(name);
+    }
+
+    /** Returns the names that advertisements list. */
+    Set<String> names();
 
     /** Returns whether an interface can be in both sets. {@link #ALL} and {@link #NONE} do not intersect. */
     boolean intersects(Interfaces other);
 
     /** Returns the union, as needed for an IP that two Services share. */
-    Interfaces union(Interfaces other);
+    default Interfaces union(Interfaces other) {
+        Set<String> both = new HashSet<>(names());
+        both.addAll(other.names());
+        return this instanceof Named && other instanceof Named ? named(both) : all(both);
+    }
 
-    /** See {@link Interfaces#ALL}. */
-    record All() implements Interfaces {
+    /**
+     * See {@link Interfaces#ALL}.
+     *
+     * @param names those that other advertisements of the same IP list
+     */
+    record All(Set<String> names) implements Interfaces {
+        public All {
+            names = Set.copyOf(names);
+        }
+
         @Override
         public boolean contains(String name) {
             return true;
@@ -35,11 +60,6 @@ public sealed interface Interfaces {
         @Override
         public boolean intersects(Interfaces other) {
             return !(other instanceof Named named) || !named.names.isEmpty();
-        }
-
-        @Override
-        public Interfaces union(Interfaces other) {
-            return this;
         }
     }
 
@@ -62,18 +82,6 @@ public sealed interface Interfaces {
                 }
             }
             return false;
-        }
-
-        @Override
-        public Interfaces union(Interfaces other) {
-            return switch (other) {
-                case All all -> all;
-                case Named(Set<String> more) -> {
-                    Set<String> both = new HashSet<>(names);
-                    both.addAll(more);
-                    yield new Named(both);
-                }
-            };
         }
     }
 }

@@ -4,7 +4,7 @@ import java.util.stream.Stream;
 
 /**
  * Something that only a speaker can observe, and that the controller's checks interpret. It is not logged. Each of its
- * subjects is stored as a warning in the speaker's ConfigurationState.
+ * subjects is stored as a warning or a hint in the speaker's ConfigurationState.
  */
 public enum SpeakerFact {
     /** The subjects are the NotReady nodes that have a live speaker. */
@@ -14,7 +14,12 @@ public enum SpeakerFact {
     INTERFACE_SILENT(
             "InterfaceSilent",
             "no other host has replied on this interface since the speaker started",
-            "Check the cable, the switch port and the VLAN of that interface");
+            "Check the cable, the switch port and the VLAN of that interface"),
+    /** The subjects are the interfaces that leave an IPv4 address to a working interface in its subnet. */
+    SPARE_PORT(
+            "SparePort",
+            "this interface has no IPv4 address or route, so it does not announce the IPs in another interface's subnet",
+            "To announce them there anyway, name the interface in an L2Advertisement");
 
     private final String kind;
     private final String text;
@@ -29,6 +34,11 @@ public enum SpeakerFact {
     /** Returns whether a reported problem of this kind is a fact. */
     public static boolean isFact(String kind) {
         return Stream.of(values()).anyMatch(fact -> fact.kind.equals(kind));
+    }
+
+    /** Returns whether it is stored as a hint. A controller reports a warning of a kind that it does not know. */
+    public boolean isHint() {
+        return this == SPARE_PORT;
     }
 
     /** Returns the stored name, which must not change after a release. */

@@ -209,7 +209,9 @@ final class ElectionTest {
         assertEquals(
                 Interfaces.named(Set.of("eth0", "eth1")),
                 announce(eth0, onFirst, onSecond).interfaces());
-        assertEquals(Interfaces.ALL, announce(eth0, onFirst, EVERYWHERE).interfaces());
+        assertEquals(
+                Interfaces.all(Set.of("eth0", "eth1")),
+                announce(eth0, onFirst, EVERYWHERE).interfaces());
     }
 
     @Test
@@ -346,8 +348,8 @@ final class ElectionTest {
         Interfaces eth0 = Interfaces.named(Set.of("eth0"));
         Interfaces both = eth0.union(Interfaces.named(Set.of("eth1")));
         assertTrue(both.contains("eth0") && both.contains("eth1") && !both.contains("eth2"));
-        assertEquals(Interfaces.ALL, eth0.union(Interfaces.ALL));
-        assertEquals(Interfaces.ALL, Interfaces.ALL.union(eth0));
+        assertEquals(Interfaces.all(Set.of("eth0")), eth0.union(Interfaces.ALL));
+        assertEquals(Interfaces.all(Set.of("eth0")), Interfaces.ALL.union(eth0));
     }
 
     @Test

@@ -26,8 +26,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Repeats a rolling upgrade from the previous release and its rollback, with the components as processes. No IP may
@@ -59,7 +60,7 @@ class RollingUpgradeIT {
             apiVersion: metallb.io/v1beta1
             kind: IPAddressPool
             metadata: {name: lan}
-            spec: {addresses: [192.0.2.0/24, "2001:db8:100::/64"]}
+            spec: {addresses: [192.0.2.0/24, 198.51.100.200/29, "2001:db8:100::/64"]}
             ---
             apiVersion: metallb.io/v1beta1
             kind: L2Advertisement
@@ -68,19 +69,22 @@ class RollingUpgradeIT {
 
     private final List<IpAddress> ips = new ArrayList<>();
 
-    @Test
-    void noIpMoves(@TempDir Path directory) {
+    /** The spare ports keep {@code rp_filter=0}, because 0.8.6 replies on them. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noIpMoves(boolean hasSparePorts, @TempDir Path directory) {
         String other = System.getProperty("upgrade.from", "");
         Path release = other.isEmpty() ? unpackRelease(directory) : Path.of(other);
-        try (ProductFixture product =
-                ProductFixture.start(Lab.withSharedApiServer().dist(release))) {
+        try (ProductFixture product = ProductFixture.startIn(startLab(release, hasSparePorts))) {
             Lab lab = product.lab();
             lab.client().shortenNeighborTimeouts();
             product.awaitMembers(lab.nodes().size());
             lab.apiServer().manifests().applyText(CONFIGURATION, lab.namespace(), Map.of());
             for (int i = 1; i <= SERVICES; i++) {
+                // Every second IP is in the nodes' subnet.
+                String v4 = i % 2 == 0 ? "198.51.100." + (200 + i) : "192.0.2." + i;
                 var service = new DualStackService(
-                        "default", "web-" + i, IpAddress.parse("192.0.2." + i), IpAddress.parse("2001:db8:100::" + i));
+                        "default", "web-" + i, IpAddress.parse(v4), IpAddress.parse("2001:db8:100::" + i));
                 service.create(lab, "Cluster");
                 product.serveEverywhere(service.namespace(), service.name());
                 ips.addAll(service.ips());
@@ -90,6 +94,16 @@ class RollingUpgradeIT {
                 roll("rollback " + round, product, release);
             }
         }
+    }
+
+    private static Lab startLab(Path release, boolean hasSparePorts) {
+        Lab.Builder builder = Lab.withSharedApiServer().dist(release);
+        if (!hasSparePorts) {
+            return builder.start();
+        }
+        Lab lab = builder.interfaces("eth0", SparePort.NAME).start();
+        lab.nodes().forEach(SparePort::unconfigure);
+        return lab;
     }
 
     private static Path unpackRelease(Path directory) {

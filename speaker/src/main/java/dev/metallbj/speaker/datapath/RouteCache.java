@@ -1,6 +1,7 @@
 package dev.metallbj.speaker.datapath;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
 import dev.metallbj.speaker.datapath.analysis.KernelRoutes;
 import dev.metallbj.speaker.netlink.Gateways;
 import dev.metallbj.speaker.netlink.Link;
@@ -20,6 +21,7 @@ public final class RouteCache {
     private volatile KernelRoutes routes = KernelRoutes.NONE;
     private volatile Gateways gateways = Gateways.NONE;
     private volatile Set<IpAddress> addresses = Set.of();
+    private volatile Set<String> withIpv4 = Set.of();
 
     /** @param onChange called after the routes have changed; must not block */
     public RouteCache(Supplier<KernelRoutes> reader, ScheduledExecutorService thread, Runnable onChange) {
@@ -54,8 +56,11 @@ public final class RouteCache {
                 .filter(entry -> up.contains(entry.getValue()))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
-        if (!current.equals(addresses)) {
+        // An address that moves to another interface takes its routes along.
+        Set<String> owners = links.withIpv4().stream().filter(up::contains).collect(Collectors.toSet());
+        if (!current.equals(addresses) || !owners.equals(withIpv4)) {
             addresses = current;
+            withIpv4 = owners;
             refresh();
             // Routes can appear a moment after the addresses that they depend on.
             var _ = thread.schedule(this::read, 1, TimeUnit.SECONDS);
@@ -66,7 +71,11 @@ public final class RouteCache {
         KernelRoutes current = reader.get();
         if (!current.equals(routes)) {
             routes = current;
-            gateways = new Gateways(current.firstGateways(), current.nextHops(), current.defaultGateways());
+            gateways = new Gateways(
+                    current.firstGateways(),
+                    current.nextHops(),
+                    current.defaultGateways(),
+                    current.interfaces(IpFamily.IPV4));
             onChange.run();
         }
     }

@@ -5,6 +5,7 @@ import dev.metallbj.speaker.layer2.listen.CaptureFilter;
 import dev.metallbj.speaker.layer2.table.AddressTable.Change;
 import dev.metallbj.speaker.layer2.table.Announcements;
 import dev.metallbj.speaker.layer2.table.Announcements.Validity;
+import dev.metallbj.speaker.netlink.SparePorts;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +37,8 @@ final class AnnouncementPublisher {
     /** The same moment in monotonic nanoseconds. */
     private long resumedAt;
 
+    private SparePorts sparePorts = SparePorts.NONE;
+
     AnnouncementPublisher(
             AnnouncerDependencies around,
             AnnouncerComponents stages,
@@ -63,6 +66,8 @@ final class AnnouncementPublisher {
      * @param now the timestamp of the published snapshot, in monotonic nanoseconds
      */
     void apply(IterationResult result, ServiceQueue due, IterationInputs inputs, long now) {
+        sparePorts =
+                components.context().segments().sparePorts(components.planner().failedInterfaces());
         Announcements next = nextSnapshot(result.changes(), inputs, now);
         if (restartsBursts && due.isEmpty() && !components.context().sync().isRefreshing()) {
             // Only now is it known which IPs have returned to this node, and which stay where they have moved.
@@ -73,6 +78,11 @@ final class AnnouncementPublisher {
         claim(result.changes(), next, due, inputs);
         components.probes().send(dependencies.cluster(), now);
         components.context().collectKernelChecks(now, dependencies.gossip()::checkKernel);
+    }
+
+    /** Returns the spare ports of the last {@link #apply}. */
+    SparePorts sparePorts() {
+        return sparePorts;
     }
 
     /** Returns whether claims that clients are waiting for are still queued. */
@@ -104,11 +114,12 @@ final class AnnouncementPublisher {
         if (changes.stream().anyMatch(change -> !change.ip().isV4())) {
             dependencies.open().joinGroups(components.table().announcements());
         }
-        return components.table().snapshot(new Validity(now, notBefore, inputs.closedInterface()));
+        return components.table().snapshot(new Validity(now, notBefore, inputs.closedInterface(), sparePorts));
     }
 
     private void claim(List<Change> changes, Announcements current, ServiceQueue due, IterationInputs inputs) {
         long now = inputs.now();
+        components.sender().followSparePorts(sparePorts, now);
         // This order gives a new IP on a new interface one burst instead of two.
         for (Change change : changes) {
             components.sender().addressChanged(change, now);

@@ -403,6 +403,7 @@ public final class Announcer {
         }
 
         reportSilentInterfaces();
+        log.setFact(SpeakerFact.SPARE_PORT, publisher.sparePorts().names());
         boolean isEvaluated = due.isPassComplete();
         if (!initialSyncDone && isEvaluated && inputs.mayTakeOver() && planner.isSettled()) {
             initialSyncDone = true;

@@ -67,6 +67,11 @@ public record Link(
         };
     }
 
+    /** Returns whether one of the {@link #networks} is an IPv4 subnet. */
+    public boolean hasIpv4Subnet() {
+        return networks.stream().anyMatch(network -> network.base().isV4());
+    }
+
     private boolean has(int flag) {
         return (flags & flag) != 0;
     }

@@ -143,7 +143,11 @@ public final class LinkTable {
                 collect(row.state, ofLink, local, list);
             }
         });
-        return new NodeNetwork(new Links(all, local, primary), list);
+        Set<String> withIpv4 = list.stream()
+                .filter(address -> address.ip().isV4())
+                .map(LocalAddress::interfaceName)
+                .collect(Collectors.toSet());
+        return new NodeNetwork(new Links(all, local, primary, withIpv4), list);
     }
 
     private static void collect(

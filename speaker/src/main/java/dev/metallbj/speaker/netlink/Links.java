@@ -1,6 +1,7 @@
 package dev.metallbj.speaker.netlink;
 
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toSet;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
@@ -9,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * An immutable snapshot of the node's interfaces. Two snapshots are equal if nothing relevant changed.
@@ -17,8 +19,10 @@ import java.util.Optional;
  * @param local every local unicast address, with the name of its interface, including excluded interfaces; the kernel
  *     itself may reply for these addresses
  * @param primary the primary IPv4 addresses of each interface, oldest first; see {@link OwnAddresses}
+ * @param withIpv4 the names of the interfaces that have any IPv4 address, even a /32 that another interface also has
  */
-public record Links(List<Link> all, Map<IpAddress, String> local, Map<String, List<IpAddress>> primary) {
+public record Links(
+        List<Link> all, Map<IpAddress, String> local, Map<String, List<IpAddress>> primary, Set<String> withIpv4) {
     /** The value before the first listing. */
     public static final Links NONE = new Links(List.of(), Map.of());
 
@@ -28,6 +32,7 @@ public record Links(List<Link> all, Map<IpAddress, String> local, Map<String, Li
         all = List.copyOf(sorted);
         local = Map.copyOf(local);
         primary = Map.copyOf(primary);
+        withIpv4 = Set.copyOf(withIpv4);
     }
 
     /** Creates a snapshot in which every IPv4 address is primary. */
@@ -35,7 +40,8 @@ public record Links(List<Link> all, Map<IpAddress, String> local, Map<String, Li
         this(
                 all,
                 local,
-                local.keySet().stream().filter(IpAddress::isV4).sorted().collect(groupingBy(local::get)));
+                local.keySet().stream().filter(IpAddress::isV4).sorted().collect(groupingBy(local::get)),
+                local.keySet().stream().filter(IpAddress::isV4).map(local::get).collect(toSet()));
     }
 
     /** Returns the interfaces on which IPs of the family can be announced, sorted by index. */

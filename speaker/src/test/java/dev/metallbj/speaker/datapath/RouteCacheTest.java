@@ -34,6 +34,10 @@ class RouteCacheTest {
 
         cache.follow(new Links(withPod, Map.of(NODE, "eth0", OTHER, "eth0")));
         assertTrue(thread.getTaskCount() > 0);
+
+        thread.getQueue().clear();
+        cache.follow(new Links(withPod, Map.of(NODE, "eth0", OTHER, "3f9a1c_h")));
+        assertTrue(thread.getTaskCount() > 0, "an address has moved");
     }
 
     private static Link link(int index, String name) {

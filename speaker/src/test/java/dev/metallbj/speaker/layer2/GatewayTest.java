@@ -220,7 +220,7 @@ class GatewayTest {
 
     private static Gateways route(String nextHop, boolean isDefault) {
         Set<IpAddress> ips = Set.of(IpAddress.parse(nextHop));
-        return new Gateways(Map.of(), ips, isDefault ? ips : Set.of());
+        return new Gateways(Map.of(), ips, isDefault ? ips : Set.of(), Set.of());
     }
 
     private void gossipRoute(Status status, boolean isDefault) {

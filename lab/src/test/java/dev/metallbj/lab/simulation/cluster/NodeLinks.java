@@ -76,7 +76,7 @@ final class NodeLinks {
                 .map(port -> Map.of(port.name(), port.address(IpFamily.IPV4)))
                 .orElse(Map.of());
         Set<IpAddress> ips = Set.copyOf(byInterface.values());
-        return new Gateways(byInterface, ips, ips);
+        return new Gateways(byInterface, ips, ips, byInterface.keySet());
     }
 
     Optional<Carrier> gossipCarrier() {

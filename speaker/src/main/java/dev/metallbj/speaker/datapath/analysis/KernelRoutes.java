@@ -2,6 +2,7 @@ package dev.metallbj.speaker.datapath.analysis;
 
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
 import java.nio.ByteOrder;
 import java.util.Collections;
 import java.util.HashSet;
@@ -127,6 +128,21 @@ public record KernelRoutes(
                                 .equals(Cidr.containing(ip, route.network().prefixLength())))
                 .map(OnLink::interfaceName)
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns the names of the interfaces that have a route of the family, other than to link-local addresses. */
+    public Set<String> interfaces(IpFamily family) {
+        Set<String> names = onLink.stream()
+                .filter(route -> route.network().base().family() == family)
+                // Every IPv6 interface has routes for fe80::/64 and ff00::/8.
+                .filter(route ->
+                        family == IpFamily.IPV4 || route.network().base().high() >>> 57 != 0x7f)
+                .map(OnLink::interfaceName)
+                .collect(Collectors.toCollection(HashSet::new));
+        if (family == IpFamily.IPV4 && !defaultInterface.isEmpty()) {
+            names.add(defaultInterface);
+        }
+        return names;
     }
 
     private static String[] words(String line) {

@@ -136,7 +136,7 @@ public final class AnnouncementPlanner {
             context.isGossipInterfaceClosed = !current.closedInterface().isEmpty();
             context.reconnects.follow(context.open, current.open(), current.links(), now);
             context.open = current.open();
-            context.segments.follow(group, current.open(), current.links());
+            context.segments.follow(group, current.open(), current.links(), current.gateways());
             boolean isCutOff = context.isGossipInterfaceClosed && !context.segments.leadsToNodes();
             context.isolation.follow(before, group, predecessors, isCutOff, now);
             context.sync.follow(group);

@@ -118,6 +118,7 @@ public final class OwnershipTable {
                             Optional.of(service.order.ip()).filter(isGateway.negate()),
                             node,
                             situation.clientInterfaces(),
+                            service.allowed,
                             situation.now());
             }
         }

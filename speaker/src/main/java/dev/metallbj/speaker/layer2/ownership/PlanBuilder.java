@@ -40,7 +40,8 @@ final class PlanBuilder {
             moves.announced(service);
         }
         if (service.ownership instanceof Ownership.Covering(Ownership.Owner hung)) {
-            Optional<StandIn> standIn = Optional.of(context.standIns.identity(hung.node()));
+            Optional<StandIn> standIn =
+                    Optional.of(context.standIns.identity(hung.node(), service.placedIps, service.allowed));
             List<IpAddress> ips = service.decidedIps.stream()
                     .filter(ip -> !foreign.isGateway(ip))
                     .toList();
@@ -179,7 +180,7 @@ final class PlanBuilder {
                 ? Optional.empty()
                 : current.standIn()
                         .filter(last -> last.node().equals(owner) && !releasing.isEmpty())
-                        .or(() -> Optional.of(context.standIns.identity(owner)));
+                        .or(() -> Optional.of(context.standIns.identity(owner, service.placedIps, service.allowed)));
         return new Coverage(
                 ips.equals(service.placedIps) ? service.placedIps : ips, service.allowed, releasing, standIn);
     }

@@ -5,6 +5,7 @@ import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.ProofFrame;
 import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.membership.GroupSnapshot;
+import dev.metallbj.speaker.netlink.Gateways;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.speaker.netlink.Links;
 import java.util.List;
@@ -36,7 +37,8 @@ public final class ProofPreloader {
 
     private static ProofTracker tracker(String self, String lost) {
         Segments segments = new Segments(self, _ -> List.of());
-        segments.follow(GroupSnapshot.OFF, new OpenInterfaces(Map.of(IpFamily.IPV4, List.of(LINK))), Links.NONE);
+        segments.follow(
+                GroupSnapshot.OFF, new OpenInterfaces(Map.of(IpFamily.IPV4, List.of(LINK))), Links.NONE, Gateways.NONE);
         ProofTracker tracker =
                 new ProofTracker(self, segments, new byte[16], new ProofClock(0, 0), FailoverTime.DEFAULT);
         tracker.follow(INTERFACES, LINK.name(), Set.of(lost), Set.of(), true, 0);

@@ -2,14 +2,17 @@ package dev.metallbj.speaker.layer2.probe;
 
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
+import dev.metallbj.speaker.netlink.Gateways;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.speaker.netlink.Links;
 import dev.metallbj.speaker.netlink.OwnAddresses;
+import dev.metallbj.speaker.netlink.SparePorts;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -42,6 +45,7 @@ public final class Segments {
     private OpenInterfaces open = OpenInterfaces.NONE;
     private Links present = Links.NONE;
     private Map<String, Link> links = Map.of();
+    private Set<String> configured = Set.of();
 
     /** @param nodeAddresses returns a Node's InternalIP addresses */
     public Segments(String self, Function<String, List<IpAddress>> nodeAddresses) {
@@ -49,8 +53,10 @@ public final class Segments {
         this.nodeAddresses = nodeAddresses;
     }
 
-    /** Applies the current group, the open interfaces, and all of this node's interfaces and addresses. */
-    public void follow(GroupSnapshot current, OpenInterfaces interfaces, Links all) {
+    /** Applies the current group, the open interfaces, and all of this node's interfaces, addresses and routes. */
+    public void follow(GroupSnapshot current, OpenInterfaces interfaces, Links all, Gateways gateways) {
+        configured = new HashSet<>(all.withIpv4());
+        configured.addAll(gateways.routedInterfaces());
         located.clear();
         group = current;
         open = interfaces;
@@ -68,6 +74,11 @@ public final class Segments {
     /** Returns the interfaces that are open for any IP family, by name. */
     public Map<String, Link> links() {
         return links;
+    }
+
+    /** Returns this node's spare ports, given the interfaces that have failed. */
+    public SparePorts sparePorts(Set<String> failed) {
+        return SparePorts.find(open.of(IpFamily.IPV4), configured, failed);
     }
 
     /** Records that another node was heard on the interface, which is therefore not a local bridge. */
@@ -147,6 +158,31 @@ public final class Segments {
         return peer(node, interfaceName).map(MemberMeta.Interface::mac);
     }
 
+    /**
+     * Returns the node's MAC address to which the IP's clients on the interface should send. Instead of that of a spare
+     * port, it is that of the node's working interface in the IP's subnet.
+     */
+    public Optional<MacAddress> clientMac(String node, String interfaceName, IpAddress ip, Interfaces allowed) {
+        return peer(node, interfaceName)
+                .filter(remote -> ip.isV4() && allowed.isImplicit(remote.name()) && isSpare(remote, interfaceName))
+                .flatMap(_ -> interfacesOf(node).stream()
+                        .filter(remote -> !remote.hasFailed()
+                                && subnets(remote)
+                                        .anyMatch(subnet -> subnet.family() == IpFamily.IPV4
+                                                && subnet.equals(NetworkDigest.containing(ip, subnet.prefixLength()))))
+                        .findFirst())
+                .or(() -> peer(node, interfaceName))
+                .map(MemberMeta.Interface::mac);
+    }
+
+    /** The metadata shows no /32 addresses and no routes. If the local interface has only those, the other one may too. */
+    private boolean isSpare(MemberMeta.Interface remote, String interfaceName) {
+        return subnets(remote).noneMatch(subnet -> subnet.family() == IpFamily.IPV4)
+                && (!configured.contains(interfaceName)
+                        || networks(interfaceName)
+                                .anyMatch(network -> network.base().isV4()));
+    }
+
     /** Returns an address of the node itself that can be probed on the interface, if the two share a subnet. */
     public Optional<IpAddress> address(String node, String interfaceName) {
         return peerInSubnet(node, interfaceName).stream()
@@ -202,8 +238,7 @@ public final class Segments {
     }
 
     private Optional<MemberMeta.Interface> locate(String node, String interfaceName) {
-        List<MemberMeta.Interface> all =
-                group.meta(node).map(MemberMeta::interfaces).orElse(List.of());
+        List<MemberMeta.Interface> all = interfacesOf(node);
         boolean hasSubnet = networks(interfaceName).findAny().isPresent();
         Predicate<MemberMeta.Interface> lacksSubnet = remote -> remote.reach()
                 .filter(reach -> !hasSubnet || reach.networks().isEmpty())
@@ -221,10 +256,17 @@ public final class Segments {
     }
 
     private boolean sharesSubnet(MemberMeta.Interface remote, String interfaceName) {
-        List<NetworkDigest> theirs =
-                remote.reach().map(MemberMeta.Reach::networks).orElse(List.of());
+        List<NetworkDigest> theirs = subnets(remote).toList();
         return networks(interfaceName)
                 .anyMatch(network -> theirs.contains(NetworkDigest.containing(network.base(), network.prefixLength())));
+    }
+
+    private List<MemberMeta.Interface> interfacesOf(String node) {
+        return group.meta(node).map(MemberMeta::interfaces).orElse(List.of());
+    }
+
+    private static Stream<NetworkDigest> subnets(MemberMeta.Interface remote) {
+        return remote.reach().stream().flatMap(reach -> reach.networks().stream());
     }
 
     /** Returns whether the interface has an address in the IP's subnet. */

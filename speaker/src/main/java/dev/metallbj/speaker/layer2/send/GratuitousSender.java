@@ -3,12 +3,14 @@ package dev.metallbj.speaker.layer2.send;
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
+import dev.metallbj.election.Interfaces;
 import dev.metallbj.speaker.layer2.packet.AnnouncedAddresses.Presence;
 import dev.metallbj.speaker.layer2.table.AddressTable;
 import dev.metallbj.speaker.layer2.table.Announcement;
 import dev.metallbj.speaker.layer2.table.Announcements;
 import dev.metallbj.speaker.layer2.telemetry.AnnouncementLog;
 import dev.metallbj.speaker.netlink.Link;
+import dev.metallbj.speaker.netlink.SparePorts;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -35,6 +37,7 @@ public final class GratuitousSender {
     private Map<IpFamily, Map<Integer, Link>> known = Map.of();
 
     private Set<String> failedLinks = Set.of();
+    private SparePorts sparePorts = SparePorts.NONE;
     private long nextRefresh;
 
     /**
@@ -93,11 +96,40 @@ public final class GratuitousSender {
         }
     }
 
+    /**
+     * Claims each IP again if one of its interfaces has become a spare port, because clients may have learned that
+     * interface's MAC address. Call it before {@link #followLinks}: an interface that is new has attracted no client.
+     */
+    public void followSparePorts(SparePorts current, long now) {
+        SparePorts before = sparePorts;
+        sparePorts = current;
+        if (current.equals(before)) {
+            return;
+        }
+        List<String> changed = open(IpFamily.IPV4).stream()
+                .map(Link::name)
+                .filter(name ->
+                        !before.names().contains(name) || !before.subnets().equals(current.subnets()))
+                .filter(current.names()::contains)
+                .toList();
+        for (Announcement each : table.announcements()) {
+            if (changed.stream()
+                    .anyMatch(name -> current.excludes(name, each.ip(), each.interfaces())
+                            && !before.excludes(name, each.ip(), each.interfaces()))) {
+                claimedOn(each).forEach(link -> burst(each.ip(), link, now));
+            }
+        }
+    }
+
     /** Starts a burst on the interfaces on which the IP is newly claimed. */
     public void addressChanged(AddressTable.Change change, long now) {
+        // An advertisement no longer names a spare port, so its clients must learn another MAC address.
+        boolean leavesSparePort = sparePorts.names().stream()
+                .anyMatch(name -> change.before().names().contains(name)
+                        && sparePorts.excludes(name, change.ip(), change.after()));
         for (Link link : open(change.ip().family())) {
-            boolean was = change.before().contains(link.name());
-            boolean is = change.after().contains(link.name());
+            boolean was = isUsed(link, change.ip(), change.before()) && !leavesSparePort;
+            boolean is = isUsed(link, change.ip(), change.after());
             if (is && !was && change.isKnown()) {
                 schedule.once(change.ip(), link.index(), now);
             } else if (is && !was) {
@@ -132,8 +164,11 @@ public final class GratuitousSender {
 
     private Stream<Link> claimedOn(Announcement announcement) {
         return open(announcement.ip().family()).stream()
-                .filter(link ->
-                        announcement.owned() && announcement.interfaces().contains(link.name()));
+                .filter(link -> announcement.owned() && isUsed(link, announcement.ip(), announcement.interfaces()));
+    }
+
+    private boolean isUsed(Link link, IpAddress ip, Interfaces allowed) {
+        return allowed.contains(link.name()) && !sparePorts.excludes(link.name(), ip, allowed);
     }
 
     /** Repeats the claims for an IP, if this node announces it. */
@@ -202,7 +237,7 @@ public final class GratuitousSender {
         for (Announcement announcement : announced) {
             if (announcement.owned()
                     && announcement.ip().family() == family
-                    && announcement.interfaces().contains(link.name())) {
+                    && isUsed(link, announcement.ip(), announcement.interfaces())) {
                 burst(announcement.ip(), link, now);
             }
         }

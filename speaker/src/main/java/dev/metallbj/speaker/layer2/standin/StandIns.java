@@ -259,8 +259,10 @@ public final class StandIns {
      *
      * @param ip one of the Service's IPs, for the anti-spoofing check; empty if it must not be claimed
      * @param interfaces as in {@link #verdict}
+     * @param allowed the interfaces that the Service's advertisements allow
      */
-    public void request(String service, Optional<IpAddress> ip, String name, Set<String> interfaces, long now) {
+    public void request(
+            String service, Optional<IpAddress> ip, String name, Set<String> interfaces, Interfaces allowed, long now) {
         AbsentNode node = Objects.requireNonNull(absent.get(name));
         node.services.add(service);
         checkKernel(name, node, now);
@@ -269,15 +271,16 @@ public final class StandIns {
             return;
         }
         for (String each : interfaces) {
-            segments.mac(name, each).ifPresent(mac -> {
+            if (segments.peer(name, each).isPresent()) {
                 boolean isNew = node.clientInterfaces.add(each);
                 if (isNew) {
                     checkInterface(name, node, each, now);
                 }
                 if (isNew || spoofChecker.resultOf(each) == Result.UNKNOWN) {
-                    ip.ifPresent(sample -> spoofChecker.startCheck(each, sample, mac, witnesses(each), true, now));
+                    ip.ifPresent(sample -> segments.clientMac(name, each, sample, allowed)
+                            .ifPresent(mac -> spoofChecker.startCheck(each, sample, mac, witnesses(each), true, now)));
                 }
-            });
+            }
         }
         if (verdict == Verdict.YES && !node.active) {
             node.active = true;
@@ -315,15 +318,21 @@ public final class StandIns {
         absent.values().forEach(node -> node.services.remove(service));
     }
 
-    /** Returns the MAC addresses to reply with. It omits the interfaces that have not passed the check. */
-    public StandIn identity(String name) {
+    /** Returns the MAC addresses to reply with for a Service. It omits the interfaces that have not passed the check. */
+    public StandIn identity(String name, List<IpAddress> ips, Interfaces allowed) {
         Map<String, MacAddress> macs = new HashMap<>();
+        Map<String, MacAddress> ipv4Macs = new HashMap<>();
         for (String each : segments.links().keySet()) {
             if (spoofChecker.resultOf(each) == Result.OPEN) {
                 segments.mac(name, each).ifPresent(mac -> macs.put(each, mac));
+                ips.stream()
+                        .filter(IpAddress::isV4)
+                        .findFirst()
+                        .flatMap(ip -> segments.clientMac(name, each, ip, allowed))
+                        .ifPresent(mac -> ipv4Macs.put(each, mac));
             }
         }
-        return new StandIn(name, macs);
+        return new StandIn(name, macs, ipv4Macs);
     }
 
     /** Records that the node has accepted or refused a TCP connection, which a stand-in opens ten times a second. */
@@ -476,7 +485,9 @@ public final class StandIns {
         } else if (mac.isEmpty() || !segments.isOutsideSubnets(ip)) {
             return Optional.empty();
         }
-        return mac.map(known -> new SpoofCheckFrame(ip, known, interfaceName, known));
+        // An ARP proxy may learn from the check, so it must not name a spare port.
+        return mac.flatMap(witness -> segments.clientMac(owner, interfaceName, ip, allowed)
+                .map(claimed -> new SpoofCheckFrame(ip, claimed, interfaceName, witness)));
     }
 
     /**

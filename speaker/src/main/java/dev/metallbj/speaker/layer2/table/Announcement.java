@@ -31,6 +31,6 @@ public record Announcement(
 
     /** Returns the MAC address to reply with, given the interface's own. Does not allocate. */
     long mac(String interfaceName, long own) {
-        return standIn.isPresent() ? standIn.get().mac(interfaceName, own) : own;
+        return standIn.isPresent() ? standIn.get().mac(ip, interfaceName, own) : own;
     }
 }

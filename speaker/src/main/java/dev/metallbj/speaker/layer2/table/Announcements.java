@@ -9,6 +9,7 @@ import dev.metallbj.speaker.layer2.packet.AnnouncedAddresses.Presence;
 import dev.metallbj.speaker.layer2.packet.IpMap;
 import dev.metallbj.speaker.layer2.telemetry.AddressCounters;
 import dev.metallbj.speaker.membership.PauseDetector;
+import dev.metallbj.speaker.netlink.SparePorts;
 import java.util.Collection;
 import java.util.Optional;
 
@@ -35,11 +36,12 @@ public final class Announcements implements AnnouncedAddresses {
      * @param notBefore the end of the last pause in epoch milliseconds, or {@link Long#MIN_VALUE}. Frames captured
      *     before it get no reply
      * @param closedInterface an interface on which the speaker must not reply even if it is up; empty if there is none
+     * @param sparePorts the interfaces that leave some IPs to another one
      */
-    public record Validity(long iterationNanos, long notBefore, String closedInterface) {
+    public record Validity(long iterationNanos, long notBefore, String closedInterface, SparePorts sparePorts) {
         /** Returns an unrestricted validity that starts at the given iteration. */
         public static Validity at(long turnNanos) {
-            return new Validity(turnNanos, Long.MIN_VALUE, "");
+            return new Validity(turnNanos, Long.MIN_VALUE, "", SparePorts.NONE);
         }
     }
 
@@ -108,7 +110,8 @@ public final class Announcements implements AnnouncedAddresses {
         }
         boolean here = found.interfaces().contains(interfaceName)
                 && !found.isWithheldOn(interfaceName)
-                && !interfaceName.equals(validity.closedInterface);
+                && !interfaceName.equals(validity.closedInterface)
+                && !validity.sparePorts.excludes(interfaceName, found.ip(), found.interfaces());
         return here ? Presence.HERE : Presence.ELSEWHERE;
     }
 

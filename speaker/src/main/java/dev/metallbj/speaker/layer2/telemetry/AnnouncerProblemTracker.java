@@ -78,7 +78,8 @@ final class AnnouncerProblemTracker {
     /** Replaces the subjects of a fact. */
     void setFact(SpeakerFact fact, Set<String> subjects) {
         changed |= present.keySet().removeIf(key -> key.kind.equals(fact.kind()) && !subjects.contains(key.subject));
-        subjects.forEach(subject -> begin(Severity.WARNING, fact.kind(), subject, fact.text(), fact.remedy()));
+        Severity severity = fact.isHint() ? Severity.HINT : Severity.WARNING;
+        subjects.forEach(subject -> begin(severity, fact.kind(), subject, fact.text(), fact.remedy()));
     }
 
     private void beginConflict(Claim claim, boolean isRefused) {

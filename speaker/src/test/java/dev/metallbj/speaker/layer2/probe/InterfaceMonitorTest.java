@@ -14,6 +14,7 @@ import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
+import dev.metallbj.speaker.netlink.Gateways;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.speaker.netlink.Links;
 import java.time.Duration;
@@ -250,7 +251,8 @@ final class InterfaceMonitorTest {
         segments.follow(
                 new GroupSnapshot(GroupSnapshot.Phase.JOINED, 0, peers, 0, 0),
                 new OpenInterfaces(Map.of(IpFamily.IPV4, List.of(link))),
-                new Links(List.of(link), Map.of(ip(3), ETH0)));
+                new Links(List.of(link), Map.of(ip(3), ETH0)),
+                Gateways.NONE);
         monitor.follow(Set.of(ETH0), gossipInterface, Map.of(ETH0, GATEWAY), now);
     }
 

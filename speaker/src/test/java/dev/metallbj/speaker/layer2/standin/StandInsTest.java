@@ -3,6 +3,7 @@ package dev.metallbj.speaker.layer2.standin;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.election.Interfaces;
 import dev.metallbj.speaker.layer2.FakeCluster;
 import dev.metallbj.speaker.layer2.probe.OpenInterfaces;
 import dev.metallbj.speaker.layer2.probe.Segments;
@@ -14,6 +15,7 @@ import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
 import dev.metallbj.speaker.membership.meta.MemberMeta.Takeovers;
+import dev.metallbj.speaker.netlink.Gateways;
 import dev.metallbj.speaker.netlink.Links;
 import java.time.Duration;
 import java.util.List;
@@ -34,7 +36,7 @@ final class StandInsTest {
     @Test
     void aSpeakerThatIsReplacedRightAfterASuspicionCanGetAStandIn() {
         follow(Status.SUSPECT, false);
-        standIns.request(SERVICE, Optional.of(IpAddress.parse("192.0.2.1")), NODE, Set.of("eth0"), 0);
+        standIns.request(SERVICE, Optional.of(IpAddress.parse("192.0.2.1")), NODE, Set.of("eth0"), Interfaces.ALL, 0);
         follow(Status.ALIVE, false);
         follow(Status.ALIVE, true);
 
@@ -58,7 +60,8 @@ final class StandInsTest {
                 Takeovers.NONE,
                 MemberMeta.GatewayDigests.NONE);
         Map<String, Peer> peers = Map.of(NODE, new Peer(status, Optional.of(meta), 0, 0));
-        segments.follow(new GroupSnapshot(Phase.JOINED, 0, peers, 0, 0), OpenInterfaces.NONE, Links.NONE);
+        segments.follow(
+                new GroupSnapshot(Phase.JOINED, 0, peers, 0, 0), OpenInterfaces.NONE, Links.NONE, Gateways.NONE);
         standIns.follow(before, Set.of(NODE), 0);
     }
 }

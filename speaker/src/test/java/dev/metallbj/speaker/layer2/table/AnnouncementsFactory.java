@@ -4,6 +4,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
+import dev.metallbj.speaker.netlink.SparePorts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,6 +26,6 @@ public final class AnnouncementsFactory {
             IpAddress ip = IpAddress.parse(text);
             announced.add(new Announcement(ip, Interfaces.ALL, true, families.counters(ip)));
         }
-        return Announcements.of(announced, new Announcements.Validity(0, millis, ""));
+        return Announcements.of(announced, new Announcements.Validity(0, millis, "", SparePorts.NONE));
     }
 }
