@@ -1,11 +1,15 @@
 package dev.metallbj.text;
 
-/** Suggested fixes for an IP that a pool should not contain. The controller and the speakers give the same advice. */
+/** Suggested fixes that concern a pool's addresses. The controller and the speakers give the same advice. */
 public final class AddressAdvice {
     /** States what happens to a Service when its IP is removed from the pool. */
     public static final String REASSIGNMENT = "A Service whose IP you remove gets another one if one is free. If it"
             + " requests the IP (metallb.io/loadBalancerIPs or spec.loadBalancerIP), change the request first, or it"
             + " stays pending";
+
+    /** States the condition of a fix that lets requests arrive through a router. */
+    public static final String RETURN_PATH = "Replies to clients in the nodes' own subnet bypass the router. If it is a"
+            + " stateful firewall, those clients connect but get no data; give them IPs from their own subnet instead";
 
     private AddressAdvice() {}
 

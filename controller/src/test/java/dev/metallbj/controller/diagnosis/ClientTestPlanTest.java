@@ -1,9 +1,13 @@
 package dev.metallbj.controller.diagnosis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.NetworkDigest;
+import dev.metallbj.controller.diagnosis.problem.Level;
+import dev.metallbj.controller.diagnosis.snapshot.OnDemandState;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -45,13 +49,48 @@ class ClientTestPlanTest {
         cluster.reports.values().forEach(report -> report.networks = List.of(subnet));
 
         String note = "not-on-link 198.18.0.1 IPs of pool \"home\" are in no node's subnet, so clients need a route to"
-                + " them.";
+                + " them unless they are in the pool's subnet themselves.";
         for (String target : List.of("service=shop/web", "address=198.18.0.1")) {
             var lines = cluster.run("/test?" + target).text().lines();
             assertEquals(
                     List.of(note),
                     lines.filter(line -> line.startsWith("not-on-link")).toList());
         }
+    }
+
+    @Test
+    void aSparePortIsListedOnlyForTheIpsThatItAnnounces() {
+        web.addresses = List.of("198.18.0.1", "2001:db8::1");
+        web.announcements = List.of(new OnDemandState.Announcement("a", List.of(), TestCluster.START));
+        cluster.report("a").otherLinks.put("eth1", true);
+        cluster.report("a").subnets.put("eth0", Set.of(Cidr.containing(IpAddress.parse("198.18.0.0"), 24)));
+        String both = " 80/TCP a 02:00:00:00:00:0a,02:00:00:00:01:0a passed";
+        // Before 0.8.7, a speaker replies on a spare port, and does not report it.
+        cluster.run("/test?service=shop/web").assertHas(0, "ip 198.18.0.1" + both);
+
+        cluster.reportProblem("a", Level.NOTE, "SparePort", "eth1", "no address");
+        cluster.run("/test?service=shop/web")
+                .assertHas(0, "ip 198.18.0.1 80/TCP a 02:00:00:00:00:0a passed", "ip 2001:db8::1" + both);
+    }
+
+    @Test
+    void theKernelSettingsOfTheAnnouncingNodeAreOnlyNotes() {
+        cluster.reportProblem("a", Level.NOTE, "ForwardingDisabled", "IPv4 addresses of pool home", "it is 0");
+        cluster.reportProblem("a", Level.NOTE, "ForwardingDisabled", "IPv4 addresses of pool other", "another pool");
+        cluster.reportProblem("b", Level.NOTE, "ReversePathRisk", "IPv4 addresses of pool home", "another node");
+        cluster.reportProblem("b", Level.NOTE, "PoolOfOtherNetwork", "home", "a hint without a code");
+
+        assertEquals(
+                List.of("may-drop 198.18.0.1 On a, it is 0. Do that."),
+                cluster.run("/test?service=shop/web")
+                        .text()
+                        .lines()
+                        .filter(line -> line.startsWith("may-drop"))
+                        .toList());
+        TestCluster.Output doctor = cluster.run("/doctor");
+        doctor.assertHas(
+                0, "No problems found", "IP forwarding is disabled on a", "rp_filter may drop client packets on b");
+        assertFalse(doctor.text().contains("a hint without a code"));
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.metallbj.config.Pool;
 import dev.metallbj.config.bgp.Advertisement;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.diagnosis.check.Diagnosis;
+import dev.metallbj.controller.diagnosis.problem.Level;
 import dev.metallbj.controller.diagnosis.problem.Problem;
 import dev.metallbj.controller.diagnosis.render.Overview;
 import dev.metallbj.controller.diagnosis.render.OverviewTracker;
@@ -274,7 +275,11 @@ public final class TestCluster implements StatusSource {
     }
 
     void reportProblem(String node, boolean isError, String kind, String subject, String text) {
-        report(node).problems.add(new NodeProblem(isError, kind, subject, text, "Do that"));
+        reportProblem(node, isError ? Level.ERROR : Level.WARNING, kind, subject, text);
+    }
+
+    void reportProblem(String node, Level level, String kind, String subject, String text) {
+        report(node).problems.add(new NodeProblem(level, kind, subject, text, "Do that"));
     }
 
     /** Adds the Service shop/NAME, with the next free IP. */

@@ -162,7 +162,7 @@ public final class DocumentedCommands {
     }
 
     /** Returns the content of the code block that follows a marker, which must occur once in the manual. */
-    static String block(String marker) {
+    public static String block(String marker) {
         Pattern pattern =
                 Pattern.compile("(?ms)<!-- tested: " + Pattern.quote(marker) + " -->\\n *```\\w*\\n(.*?)\\n *```$");
         List<String> blocks = new ArrayList<>();

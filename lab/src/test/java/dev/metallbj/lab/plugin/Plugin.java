@@ -5,13 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.cluster.Kubectl;
+import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.component.KubectlWrapper;
 import dev.metallbj.lab.linux.CommandException;
 import dev.metallbj.lab.linux.Commands;
+import dev.metallbj.lab.network.Host;
+import dev.metallbj.lab.network.Relay;
 import dev.metallbj.lab.project.ProjectFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -93,6 +99,20 @@ public final class Plugin implements AutoCloseable {
     /** Like {@link #forwardingTo(int)}, with access to an API server. */
     static Plugin forwardingTo(int port, Path kubeconfig) throws IOException {
         return withWrapper(KubectlWrapper.script("metallb-system", port), kubeconfig);
+    }
+
+    /** Runs one command on a host of a lab without kubelets, with the tools that {@code test} needs. */
+    public static Result runOn(Lab lab, Host host, String arguments) {
+        var page = new InetSocketAddress(InetAddress.getLoopbackAddress(), ComponentProcess.STATUS_PAGE_PORT);
+        try (Relay outside = Relay.start(lab.segment().namespace(), page);
+                Relay inside = Relay.startInside(host.namespace(), outside.port());
+                Plugin plugin = forwardingTo(inside.port(), lab.apiServer().kubeconfig("controller"))) {
+            plugin.install("bash");
+            plugin.install("ip");
+            return plugin.finish(host.namespace().call(() -> plugin.start(arguments)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Returns a plugin whose kubectl is this script, in which {@code KUBECTL} stands for the real one. */

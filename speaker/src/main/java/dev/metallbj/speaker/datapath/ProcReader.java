@@ -1,5 +1,6 @@
 package dev.metallbj.speaker.datapath;
 
+import dev.metallbj.config.IpFamily;
 import dev.metallbj.speaker.datapath.analysis.KernelRoutes;
 import dev.metallbj.speaker.datapath.analysis.KernelSettings;
 import java.io.IOException;
@@ -9,8 +10,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads the kernel parameters and routes of this process's network namespace, and the uptime. Thread-safe. */
@@ -22,6 +25,8 @@ public final class ProcReader {
     private static final int MAX_ROUTES = 10_000;
 
     private static final String ALL = "all";
+    private static final String IPV4 = "sys/net/ipv4/conf";
+    private static final String IPV6 = "sys/net/ipv6/conf";
 
     private final Path proc;
 
@@ -34,9 +39,19 @@ public final class ProcReader {
      * deleted.
      */
     KernelSettings settings(String interfaceName) {
+        Set<IpFamily> forwarded = EnumSet.noneOf(IpFamily.class);
+        if (value(IPV4, interfaceName, "forwarding").orElse(1) != 0) {
+            forwarded.add(IpFamily.IPV4);
+        }
+        // An interface's own IPv6 forwarding parameter does not control forwarding. Linux 6.17 added one that does.
+        if (value(IPV6, ALL, "forwarding").orElse(1) != 0
+                || value(IPV6, interfaceName, "force_forwarding").orElse(0) != 0) {
+            forwarded.add(IpFamily.IPV6);
+        }
         return new KernelSettings(
                 effective(interfaceName, "arp_ignore", KernelSettings.HARMLESS.arpIgnore()),
-                effective(interfaceName, "rp_filter", KernelSettings.HARMLESS.rpFilter()));
+                effective(interfaceName, "rp_filter", KernelSettings.HARMLESS.rpFilter()),
+                forwarded);
     }
 
     /** Reads the IPv4 main table and the IPv6 tables. A table that cannot be read counts as empty. */
@@ -65,13 +80,13 @@ public final class ProcReader {
     }
 
     private int effective(String interfaceName, String parameter, int otherwise) {
-        Optional<Integer> ofAll = value(ALL, parameter);
-        Optional<Integer> own = value(interfaceName, parameter);
+        Optional<Integer> ofAll = value(IPV4, ALL, parameter);
+        Optional<Integer> own = value(IPV4, interfaceName, parameter);
         return ofAll.isPresent() && own.isPresent() ? Math.max(ofAll.get(), own.get()) : otherwise;
     }
 
-    private Optional<Integer> value(String interfaceName, String parameter) {
-        Path file = proc.resolve("sys/net/ipv4/conf").resolve(interfaceName).resolve(parameter);
+    private Optional<Integer> value(String directory, String interfaceName, String parameter) {
+        Path file = proc.resolve(directory).resolve(interfaceName).resolve(parameter);
         try {
             return Optional.of(Integer.valueOf(
                     Files.readString(file, StandardCharsets.US_ASCII).strip()));

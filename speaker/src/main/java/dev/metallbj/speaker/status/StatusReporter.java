@@ -228,7 +228,7 @@ public final class StatusReporter implements AnnouncedServices {
         return switch (risk) {
             case KERNEL_ANSWERS, IPVS_WITHOUT_STRICT_ARP -> Severity.ERROR;
             case REVERSE_PATH_FILTER, OUTSIDE_SUBNET -> Severity.WARNING;
-            case NO_ADDRESS, OTHER_NETWORK -> Severity.HINT;
+            case REVERSE_PATH_RISK, FORWARDING_DISABLED, NO_ADDRESS, OTHER_NETWORK -> Severity.HINT;
         };
     }
 

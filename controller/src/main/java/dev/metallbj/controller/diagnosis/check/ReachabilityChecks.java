@@ -73,10 +73,12 @@ final class ReachabilityChecks {
     }
 
     private static Cause notOnLink(String pool) {
-        String text = "IPs of pool \"" + pool + "\" are in no node's subnet, so clients need a route to them";
+        String text = "IPs of pool \"" + pool
+                + "\" are in no node's subnet, so clients need a route to them unless they are in the pool's subnet themselves";
         return Cause.note(ProblemCode.NOT_ON_LINK, ObjectName.pool(pool), text)
                 .fix(
-                        "give the router an on-link route for the pool. A static route through one node bypasses failover, and Services with externalTrafficPolicy: Local then need a Pod on that node. Alternatively, use BGP, or addresses from the nodes' subnet, which changes the Services' IPs");
+                        "give the router an on-link route for the pool. " + AddressAdvice.RETURN_PATH
+                                + ". A static route through one node bypasses failover, and Services with externalTrafficPolicy: Local then need a Pod on that node. Alternatively, use BGP, or addresses from the nodes' subnet, which changes the Services' IPs");
     }
 
     /** The speakers announce both IPs if either family has an endpoint, but kube-proxy serves each family on its own. */

@@ -4,6 +4,7 @@ import dev.metallbj.config.Config;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.diagnosis.problem.Level;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.Installation;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.NodeInfo;
@@ -253,10 +254,7 @@ public final class SnapshotCollector {
                         .map(link -> new SpeakerReport.Link(link.name(), link.mac(), link.up()))
                         .toList(),
                 report.subnets().byInterface(),
-                report.problems().stream()
-                        .filter(problem -> problem.severity() != NodeReport.Severity.HINT)
-                        .map(SnapshotCollector::problem)
-                        .toList(),
+                report.problems().stream().map(SnapshotCollector::problem).toList(),
                 report.election().map(SnapshotCollector::settings),
                 report.election().map(ElectionReport::deadPeers).orElse(Map.of()),
                 report.election().flatMap(ElectionReport::standInFor),
@@ -266,8 +264,12 @@ public final class SnapshotCollector {
     }
 
     private static NodeProblem problem(NodeReport.Problem problem) {
-        boolean isError = problem.severity() == NodeReport.Severity.ERROR;
-        return new NodeProblem(isError, problem.kind(), problem.subject(), problem.text(), problem.remedy());
+        Level level = switch (problem.severity()) {
+            case ERROR -> Level.ERROR;
+            case WARNING -> Level.WARNING;
+            case HINT -> Level.NOTE;
+        };
+        return new NodeProblem(level, problem.kind(), problem.subject(), problem.text(), problem.remedy());
     }
 
     private static SpeakerReport.Settings settings(ElectionReport report) {

@@ -6,7 +6,9 @@ import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
+import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.NodeInfo;
 import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport;
+import dev.metallbj.text.SpeakerFact;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -174,6 +176,30 @@ public final class ClientNetworks {
                 .flatMap(name -> failure(report, name).map(kind -> new Fault(kind, name)).stream())
                 .toList();
         return failed.size() == interfaces.size() ? failed.stream().findFirst() : Optional.empty();
+    }
+
+    /**
+     * Returns whether the speaker leaves the IP to a working interface in its subnet, and does not reply on this one.
+     *
+     * @param advertisements those of the Service, which may name the interface
+     */
+    public static boolean isSparePort(
+            ClusterSnapshot snapshot,
+            String node,
+            String name,
+            IpAddress ip,
+            List<Layer2Advertisement> advertisements) {
+        SpeakerReport report = snapshot.report(node);
+        NodeInfo info = snapshot.nodes().get(node);
+        return ip.isV4()
+                && info != null
+                && report.subjects(SpeakerFact.SPARE_PORT).contains(name)
+                && advertisements.stream()
+                        .noneMatch(one -> one.interfaces().contains(name) && one.selectsNode(info.labels()))
+                && report.subnets().entrySet().stream()
+                        .filter(entry -> failure(report, entry.getKey()).isEmpty())
+                        .flatMap(entry -> entry.getValue().stream())
+                        .anyMatch(subnet -> subnet.range().contains(ip));
     }
 
     /** Returns how an interface has failed, or empty if it works. */

@@ -86,6 +86,8 @@ public enum ProblemCode {
     KERNEL_ANSWERS(Check.NODE_NETWORKING, "Kernel replies for Service IPs"),
     IPVS_WITHOUT_STRICT_ARP(Check.NODE_NETWORKING, "kube-proxy runs without strictARP"),
     REVERSE_PATH_FILTER(Check.NODE_NETWORKING, "rp_filter drops client packets"),
+    REVERSE_PATH_RISK(Check.NODE_NETWORKING, "rp_filter may drop client packets"),
+    FORWARDING_DISABLED(Check.NODE_NETWORKING, "IP forwarding is disabled"),
     FRAMES_BLOCKED(Check.NODE_NETWORKING, "Switch drops stand-in frames"),
     INTERFACE_DOWN(Check.NODE_NETWORKING, "Interface down"),
     INTERFACE_UNREACHABLE(Check.NODE_NETWORKING, "Interface unreachable"),

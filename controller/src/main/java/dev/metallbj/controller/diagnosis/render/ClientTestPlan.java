@@ -10,7 +10,9 @@ import dev.metallbj.controller.diagnosis.problem.ProblemCode;
 import dev.metallbj.controller.diagnosis.row.ServiceRow;
 import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
 import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport;
+import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport.NodeProblem;
 import dev.metallbj.controller.diagnosis.snapshot.UnmanagedService;
+import dev.metallbj.text.ProblemFormats;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,6 +26,7 @@ import java.util.List;
  * mac MAC NODE                           (for each interface of each node)
  * ip IP PORTS NODE MACS RESULT DETAILS...  (NODE and MACS are those of the layer 2 announcement)
  * not-on-link IP NOTE...                 (for each IP that is in no node's subnet)
+ * may-drop IP TEXT...                    (for each kernel setting of NODE that may drop the IP's packets)
  * </pre>
  */
 public final class ClientTestPlan {
@@ -83,8 +86,8 @@ public final class ClientTestPlan {
     }
 
     private static List<String> describe(Diagnosis diagnosis, IpAddress ip, ServiceStatus status, List<String> ports) {
-        String line = ipLine(diagnosis, ip, status, ports);
-        return status.causes().stream()
+        List<String> lines = new ArrayList<>(List.of(ipLine(diagnosis, ip, status, ports)));
+        status.causes().stream()
                 .filter(cause -> cause.code() == ProblemCode.NOT_ON_LINK)
                 .findFirst()
                 // The note is about the pool, and may be due to the Service's other IP.
@@ -92,8 +95,20 @@ public final class ClientTestPlan {
                         .of(ip)
                         .subnets()
                         .isEmpty())
-                .map(note -> List.of(line, "not-on-link " + ip + " " + note.text()))
-                .orElse(List.of(line));
+                .ifPresent(note -> lines.add("not-on-link " + ip + " " + note.text()));
+        String subject = ProblemFormats.formatPoolFamily(status.service().pool(), !ip.isV4());
+        for (NodeProblem problem : diagnosis.snapshot().report(status.node()).problems()) {
+            boolean mayDrop = switch (ProblemCode.ofReportedKind(problem.kind())) {
+                case REVERSE_PATH_FILTER -> ip.isV4();
+                case REVERSE_PATH_RISK, FORWARDING_DISABLED -> problem.subject().equals(subject);
+                default -> false;
+            };
+            if (mayDrop && !problem.text().isEmpty()) {
+                lines.add("may-drop " + ip + " On " + status.node() + ", " + problem.text() + ". " + problem.remedy()
+                        + ".");
+            }
+        }
+        return lines;
     }
 
     private static String ipLine(Diagnosis diagnosis, IpAddress ip, ServiceStatus status, List<String> ports) {
@@ -107,7 +122,7 @@ public final class ClientTestPlan {
             case SILENT, WAITING -> "failed " + details;
         };
         List<String> macs = Response.mapLazily(
-                DetailsCommands.holder(diagnosis.snapshot(), status).links(), SpeakerReport.Link::mac);
+                DetailsCommands.holder(diagnosis, status, List.of(ip)).links(), SpeakerReport.Link::mac);
         return String.join(" ", "ip", ip.toString(), field(ports), field(List.of(status.node())), field(macs), result);
     }
 

@@ -3,10 +3,12 @@ package dev.metallbj.controller.diagnosis.render;
 import static java.util.Objects.requireNonNull;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.diagnosis.check.Diagnosis;
 import dev.metallbj.controller.diagnosis.check.ServiceStatus;
 import dev.metallbj.controller.diagnosis.check.ServiceStatus.State;
+import dev.metallbj.controller.diagnosis.model.ClientNetworks;
 import dev.metallbj.controller.diagnosis.problem.Level;
 import dev.metallbj.controller.diagnosis.problem.ObjectName;
 import dev.metallbj.controller.diagnosis.problem.Phrases;
@@ -69,8 +71,14 @@ public final class DetailsCommands {
         details.addFact("Ports", String.join(", ", row.ports()));
         details.addFact("Pool", row.pool());
         details.addFact("Node", row.node());
-        details.addFact("Interfaces", row.describeLinks());
-        details.addFact("MAC", Phrases.list(Response.mapLazily(holder(snapshot, status).links, Link::mac)));
+        List<Link> links = holder(diagnosis, status, status.service().ips()).links;
+        // Without names, the list is shorter only if a spare port is left out.
+        boolean omitsSparePort = row.links().isEmpty()
+                && links.size() < snapshot.report(row.node()).links().size();
+        details.addFact(
+                "Interfaces",
+                omitsSparePort ? Phrases.list(Response.mapLazily(links, Link::name)) : row.describeLinks());
+        details.addFact("MAC", Phrases.list(Response.mapLazily(links, Link::mac)));
         details.addFact("Since", row.since().map(Instant::toString).orElse(""));
         for (String peer : row.peers()) {
             Stream<Route> routes =
@@ -164,7 +172,7 @@ public final class DetailsCommands {
             return new Response(true, who, out -> out.line(Level.WARNING, who.text));
         }
         ServiceStatus first = services.getFirst();
-        List<Holder> holders = Response.mapLazily(services, status -> holder(snapshot, status));
+        List<Holder> holders = Response.mapLazily(services, status -> holder(diagnosis, status, List.of(ip)));
         List<Problem> problems = OwnCauses.ofServices(diagnosis, diagnosis.problems(), services);
         String others = describeUnmanaged(snapshot, ip)
                 .map(names -> " It is also in the status of " + names + ".")
@@ -209,10 +217,16 @@ public final class DetailsCommands {
                 .map(status -> status.service().key());
     }
 
-    static Holder holder(ClusterSnapshot snapshot, ServiceStatus status) {
+    /** Returns the Service's node, with the interfaces on which it announces any of these IPs. */
+    static Holder holder(Diagnosis diagnosis, ServiceStatus status, List<IpAddress> ips) {
+        ClusterSnapshot snapshot = diagnosis.snapshot();
         ServiceRow row = ServiceRow.of(status);
+        List<Layer2Advertisement> advertisements = diagnosis.election().advertisements(status.service());
         List<Link> links = snapshot.report(row.node()).links().stream()
                 .filter(link -> row.links().isEmpty() || row.links().contains(link.name()))
+                .filter(link -> ips.stream()
+                        .anyMatch(ip ->
+                                !ClientNetworks.isSparePort(snapshot, row.node(), link.name(), ip, advertisements)))
                 .toList();
         return new Holder(row.name(), row.node(), links, row.since(), status.routes());
     }

@@ -1,9 +1,7 @@
 package dev.metallbj.speaker.datapath.analysis;
 
-import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
-import dev.metallbj.config.IpRange;
 import dev.metallbj.config.Pool;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.speaker.netlink.Link;
@@ -22,9 +20,6 @@ public final class DataPathAnalyzer {
     /** The number of addresses that a message lists. */
     private static final int MAX_LISTED_ADDRESSES = 3;
 
-    /** The prefix length of a single IPv4 address, which implies no subnet. */
-    private static final int HOST_PREFIX_LENGTH = 32;
-
     private final NetworkSnapshot snapshot;
     private final Map<String, Finding> findings = new LinkedHashMap<>();
 
@@ -36,8 +31,12 @@ public final class DataPathAnalyzer {
     public static List<Finding> analyze(NetworkSnapshot snapshot) {
         DataPathAnalyzer analyzer = new DataPathAnalyzer(snapshot);
         analyzer.checkLocalAddresses();
+        DroppedPacketCheck drops = new DroppedPacketCheck(snapshot);
         for (AdvertisedPool advertised : snapshot.pools()) {
-            advertised.interfaces().ifPresent(on -> analyzer.checkPool(advertised.pool(), on));
+            advertised.interfaces().ifPresent(on -> {
+                analyzer.checkPool(advertised.pool(), on);
+                drops.check(advertised.pool(), on).forEach(finding -> analyzer.findings.put(finding.key(), finding));
+            });
         }
         return List.copyOf(analyzer.findings.values());
     }
@@ -140,8 +139,9 @@ public final class DataPathAnalyzer {
         if (!hasV4(pool) || on.isEmpty()) {
             return;
         }
-        List<Link> inSubnet =
-                on.stream().filter(link -> isInSubnetOf(link, pool)).toList();
+        List<Link> inSubnet = on.stream()
+                .filter(link -> snapshot.isOnLink(link.name(), pool, IpFamily.IPV4))
+                .toList();
         inSubnet.forEach(this::checkReturnPath);
         if (inSubnet.isEmpty()) {
             addSubnetHint(pool, on);
@@ -162,7 +162,8 @@ public final class DataPathAnalyzer {
                     "rp_filter is strict (1) on " + link.name() + ", and the default route leaves through " + out
                             + ": packets from clients in other subnets that arrive on " + link.name()
                             + " are dropped",
-                    "Set net.ipv4.conf." + link.name() + ".rp_filter=2, or route the replies through " + link.name());
+                    "Set net.ipv4.conf." + link.name() + ".rp_filter=2. " + AddressAdvice.RETURN_PATH
+                            + ", or route the replies through " + link.name() + " by connection mark");
         }
     }
 
@@ -195,28 +196,6 @@ public final class DataPathAnalyzer {
         return snapshot.addresses().stream()
                 .anyMatch(address -> address.interfaceName().equals(link.name())
                         && address.ip().isV4());
-    }
-
-    private boolean isInSubnetOf(Link link, Pool pool) {
-        for (LocalAddress address : snapshot.addresses()) {
-            if (address.interfaceName().equals(link.name())
-                    && address.ip().isV4()
-                    && address.prefixLength() < HOST_PREFIX_LENGTH
-                    && overlaps(Cidr.containing(address.ip(), address.prefixLength()), pool)) {
-                return true;
-            }
-        }
-        for (KernelRoutes.OnLink route : snapshot.routes().onLink()) {
-            if (route.interfaceName().equals(link.name()) && overlaps(route.network(), pool)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private static boolean overlaps(Cidr network, Pool pool) {
-        IpRange range = network.range();
-        return pool.ranges().stream().anyMatch(other -> other.family() == range.family() && other.overlaps(range));
     }
 
     private static boolean hasV4(Pool pool) {

@@ -1,21 +1,33 @@
 package dev.metallbj.speaker.datapath.analysis;
 
+import dev.metallbj.config.IpFamily;
+import java.util.Set;
+
 /**
- * The effective IPv4 parameters of an interface. Each is the maximum of the interface's value and that of {@code all}.
+ * The effective parameters of an interface. The numbers are the maximum of its own value and that of {@code all}.
  *
  * @param arpIgnore 0 replies for every local address, 1 only for those of the receiving interface, 2 additionally
  *     requires a sender in the same subnet, 3 replies for all except those with host scope, and 8 for none
  * @param rpFilter 0 disables the reverse path check, 1 is strict mode and 2 is loose mode
+ * @param forwarded the IP families whose packets the kernel forwards if they arrive on the interface
  */
-public record KernelSettings(int arpIgnore, int rpFilter) {
+public record KernelSettings(int arpIgnore, int rpFilter, Set<IpFamily> forwarded) {
     /** Values that cause no finding, used when the real ones are unknown. */
-    public static final KernelSettings HARMLESS = new KernelSettings(8, 0);
+    public static final KernelSettings HARMLESS = new KernelSettings(8, 0, Set.of(IpFamily.values()));
 
     private static final int INTERFACE_ONLY = 1;
     private static final int INTERFACE_AND_SUBNET = 2;
     private static final int EXCEPT_HOST_SCOPE = 3;
     private static final int IGNORE_ALL = 8;
     private static final int STRICT = 1;
+
+    public KernelSettings {
+        forwarded = Set.copyOf(forwarded);
+    }
+
+    boolean forwards(IpFamily family) {
+        return forwarded.contains(family);
+    }
 
     boolean isStrict() {
         return rpFilter == STRICT;

@@ -1,11 +1,15 @@
 package dev.metallbj.speaker.datapath.analysis;
 
+import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.config.Pool;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.speaker.netlink.LocalAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The input of {@link DataPathAnalyzer}.
@@ -28,6 +32,20 @@ public record NetworkSnapshot(
         exclusiveIps = Set.copyOf(exclusiveIps);
         settings = Map.copyOf(settings);
         pools = List.copyOf(pools);
+    }
+
+    /** Returns whether a subnet or a route without a gateway puts any of the pool's IPs of the family on the interface. */
+    boolean isOnLink(String interfaceName, Pool pool, IpFamily family) {
+        Stream<Cidr> subnets = addresses.stream()
+                .filter(address -> address.interfaceName().equals(interfaceName) && !address.isHostAddress())
+                .map(address -> Cidr.containing(address.ip(), address.prefixLength()));
+        Stream<Cidr> onLink = routes.onLink().stream()
+                .filter(route -> route.interfaceName().equals(interfaceName))
+                .map(KernelRoutes.OnLink::network);
+        return Stream.concat(subnets, onLink)
+                .map(Cidr::range)
+                .filter(range -> range.family() == family)
+                .anyMatch(range -> pool.ranges().stream().anyMatch(range::overlaps));
     }
 
     KernelSettings settings(String interfaceName) {

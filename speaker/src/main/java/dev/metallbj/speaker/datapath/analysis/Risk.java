@@ -11,6 +11,10 @@ public enum Risk {
     /** Packets from other subnets are dropped, because the return route uses another interface. */
     REVERSE_PATH_FILTER("reverse_path_filter", "ReversePathFilter", true),
 
+    /** {@code rp_filter} may drop a pool's packets on an interface without an address, or outside the pool's subnet. */
+    REVERSE_PATH_RISK("reverse_path_risk", "ReversePathRisk", false),
+    /** The kernel does not forward a pool's packets from an interface to the Pods. */
+    FORWARDING_DISABLED("forwarding_disabled", "ForwardingDisabled", false),
     /** A pool is advertised only on interfaces without an IPv4 address. */
     NO_ADDRESS("no_address", "PoolOnNoAddress", false),
 

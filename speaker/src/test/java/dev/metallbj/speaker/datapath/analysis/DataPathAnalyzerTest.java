@@ -1,14 +1,17 @@
 package dev.metallbj.speaker.datapath.analysis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.config.Pool;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.speaker.ethernet.MacAddress;
+import dev.metallbj.speaker.layer2.AnnouncerFixture;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.speaker.netlink.LocalAddress;
 import java.nio.ByteOrder;
@@ -25,13 +28,14 @@ class DataPathAnalyzerTest {
     private static final int UP_BROADCAST = 0x3;
     private static final int LOOPBACK = 0x9;
     private static final int NOARP = 0x83;
+    private static final Set<IpFamily> BOTH_FAMILIES = Set.of(IpFamily.values());
 
     private final List<Link> links = new ArrayList<>(List.of(link(2, "eth0"), link(3, "eth1")));
     private final List<LocalAddress> addresses = new ArrayList<>(List.of(
             new LocalAddress("lo", LOOPBACK, IpAddress.parse("127.0.0.1"), 8, false),
             new LocalAddress("eth0", UP_BROADCAST, IpAddress.parse("198.51.100.11"), 24, false)));
-    private final Map<String, KernelSettings> settings =
-            new HashMap<>(Map.of("eth0", new KernelSettings(0, 0), "eth1", new KernelSettings(0, 0)));
+    private final Map<String, KernelSettings> settings = new HashMap<>(
+            Map.of("eth0", new KernelSettings(0, 0, BOTH_FAMILIES), "eth1", new KernelSettings(0, 0, BOTH_FAMILIES)));
     private KernelRoutes routes = new KernelRoutes("eth0", List.of(), Set.of(), Set.of());
     private Set<IpAddress> exclusiveIps = Set.of();
     private Interfaces advertised = Interfaces.ALL;
@@ -40,7 +44,7 @@ class DataPathAnalyzerTest {
     @Test
     void anOrdinaryNodeHasNoFindings() {
         assertEquals(List.of(), analyze());
-        settings.put("eth0", new KernelSettings(0, 1));
+        settings.put("eth0", new KernelSettings(0, 1, BOTH_FAMILIES));
         assertEquals(List.of(), analyze(), "strict on the interface of the default route");
     }
 
@@ -118,14 +122,14 @@ class DataPathAnalyzerTest {
     void strictRpFilterIsReportedIfTheDefaultRouteUsesAnotherInterface() {
         addresses.add(new LocalAddress("eth1", UP_BROADCAST, IpAddress.parse("192.0.2.11"), 24, false));
         pool = pool("192.0.2.192/26");
-        settings.put("eth1", new KernelSettings(0, 1));
+        settings.put("eth1", new KernelSettings(0, 1, BOTH_FAMILIES));
         assertEquals(List.of("reverse_path_filter eth1"), keys());
         routes = new KernelRoutes("eth1", List.of(), Set.of(), Set.of());
         assertEquals(List.of(), keys());
         routes = KernelRoutes.NONE;
         assertEquals(List.of(), keys(), "there is no default route");
         routes = new KernelRoutes("eth0", List.of(), Set.of(), Set.of());
-        settings.put("eth1", new KernelSettings(0, 2));
+        settings.put("eth1", new KernelSettings(0, 2, BOTH_FAMILIES));
         assertEquals(List.of(), keys(), "loose");
     }
 
@@ -141,6 +145,64 @@ class DataPathAnalyzerTest {
         assertEquals(List.of(), keys(), "an on-link route covers the pool");
         advertised = Interfaces.named(Set.of("eth1"));
         assertEquals(List.of("no_address one"), keys());
+    }
+
+    @Test
+    void rpFilterOnAnInterfaceWithoutAnAddressIsAHintWhereThatInterfaceAnnounces() {
+        String risk = "reverse_path_risk IPv4 addresses of pool one";
+        links.set(0, AnnouncerFixture.withNetworks(links.getFirst(), "198.51.100.0/24"));
+        settings.put("eth1", new KernelSettings(0, 2, BOTH_FAMILIES));
+        assertEquals(List.of(), keys(), "a spare port");
+
+        advertised = Interfaces.all(Set.of("eth1"));
+        assertEquals(List.of(risk), keys(), "named");
+        assertFalse(analyze().getFirst().risk().isWarning());
+
+        advertised = Interfaces.ALL;
+        pool = pool("203.0.113.0/24");
+        assertEquals(List.of("other_network one", risk), keys(), "in no subnet");
+
+        routes = routes(new KernelRoutes.OnLink("eth1", new Cidr(IpAddress.parse("198.18.0.2"), 32)));
+        assertEquals(List.of("other_network one"), keys(), "the interface of a Pod");
+
+        advertised = Interfaces.named(Set.of("eth1"));
+        assertEquals(List.of("no_address one", risk), keys());
+        settings.put("eth1", new KernelSettings(0, 0, BOTH_FAMILIES));
+        assertEquals(List.of("no_address one"), keys(), "no filter");
+    }
+
+    @Test
+    void strictRpFilterOutsideThePoolsSubnetIsAHint() {
+        addresses.add(new LocalAddress("eth1", UP_BROADCAST, IpAddress.parse("192.0.2.11"), 24, false));
+        pool = pool("203.0.113.0/24");
+        settings.put("eth1", new KernelSettings(0, 1, BOTH_FAMILIES));
+        assertEquals(List.of("other_network one"), keys(), "it may be a storage network");
+        advertised = Interfaces.named(Set.of("eth1"));
+        assertEquals(List.of("other_network one", "reverse_path_risk IPv4 addresses of pool one"), keys());
+    }
+
+    @Test
+    void disabledForwardingIsAHintOnTheInterfacesOfThePool() {
+        routes = routes(
+                new KernelRoutes.OnLink("cni0", Cidr.containing(IpAddress.parse("198.18.0.0"), 24)),
+                new KernelRoutes.OnLink("cni0", Cidr.containing(IpAddress.parse("fe80::"), 64)));
+        settings.put("eth1", new KernelSettings(0, 0, Set.of()));
+        assertEquals(List.of(), keys(), "another network");
+
+        settings.put("eth0", new KernelSettings(0, 0, Set.of()));
+        assertEquals(List.of("forwarding_disabled IPv4 addresses of pool one"), keys());
+        assertFalse(analyze().getFirst().risk().isWarning());
+        assertTrue(analyze().getFirst().message().contains("set net.ipv4.conf.eth0.forwarding=1"));
+
+        pool = pool("2001:db8::/120");
+        assertEquals(List.of(), keys(), "no Pod has an IPv6 address");
+        routes = routes(new KernelRoutes.OnLink("cni0", Cidr.containing(IpAddress.parse("2001:db8:1::"), 64)));
+        assertEquals(List.of("forwarding_disabled IPv6 addresses of pool one"), keys());
+        assertTrue(analyze().getFirst().message().contains("set net.ipv6.conf.all.forwarding=1"));
+    }
+
+    private static KernelRoutes routes(KernelRoutes.OnLink... onLink) {
+        return new KernelRoutes("eth0", List.of(onLink), Set.of(), Set.of());
     }
 
     @Test
@@ -224,7 +286,7 @@ class DataPathAnalyzerTest {
     }
 
     private void ignoreArp(int value) {
-        settings.replaceAll((_, before) -> new KernelSettings(value, before.rpFilter()));
+        settings.replaceAll((_, before) -> new KernelSettings(value, before.rpFilter(), BOTH_FAMILIES));
     }
 
     private List<String> keys() {

@@ -1,0 +1,216 @@
+package dev.metallbj.lab.product;
+
+import static dev.metallbj.lab.product.ProductFixture.TIMEOUT;
+import static dev.metallbj.lab.product.ProductFixture.mac;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.metallbj.config.IpAddress;
+import dev.metallbj.lab.Lab;
+import dev.metallbj.lab.NeedsLab;
+import dev.metallbj.lab.network.Namespace;
+import dev.metallbj.lab.node.LabNode;
+import dev.metallbj.lab.plugin.Plugin;
+import dev.metallbj.lab.probe.ArpPacket;
+import dev.metallbj.lab.probe.PacketCapture;
+import dev.metallbj.lab.run.Await;
+import dev.metallbj.speaker.ethernet.MacAddress;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** Runs three nodes that have a {@link SparePort} and systemd's default of {@code rp_filter=2} (behaviour 6.3). */
+@NeedsLab
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class SparePortIT {
+    private static final String IP = "198.51.100.200";
+    private static final String IPV6 = "2001:db8:51::200";
+    private static final String ROUTED_IP = "192.0.2.1";
+    private static final int CONNECTIONS = 24;
+
+    private static final String OBJECTS = """
+            apiVersion: metallb.io/v1beta1
+            kind: IPAddressPool
+            metadata: {name: first}
+            spec: {addresses: [198.51.100.200-198.51.100.220, "2001:db8:51::200/124"]}
+            ---
+            apiVersion: metallb.io/v1beta1
+            kind: L2Advertisement
+            metadata: {name: first}
+            ---
+            apiVersion: v1
+            kind: Service
+            metadata: {name: web, namespace: default}
+            spec: {type: LoadBalancer, ipFamilyPolicy: RequireDualStack, ports: [{port: 80}]}
+            """;
+
+    @AutoClose
+    private ProductFixture product;
+
+    @AutoClose
+    private PacketCapture capture;
+
+    private Lab lab;
+    private LabNode owner;
+
+    @BeforeAll
+    void start() {
+        lab = Lab.withSharedApiServer().interfaces("eth0", SparePort.NAME).start();
+        for (LabNode node : lab.nodes()) {
+            SparePort.unconfigure(node);
+            node.host().namespace().sysctl("ipv4/conf/all/rp_filter", "2");
+        }
+        capture = PacketCapture.onBridge(lab.segment(), "arp");
+        product = ProductFixture.startIn(lab);
+        apply(OBJECTS);
+        product.serveEverywhere("default", "web");
+        product.awaitMembers(3);
+        owner = product.awaitAnnouncer(IP, lab.nodes());
+    }
+
+    @Test
+    @Order(1)
+    void everyConnectionWorks() throws IOException {
+        assertServedBy(owner);
+        assertNoSparePortWasAdvertised();
+        awaitReplies(IPV6, mac(owner, "eth0"), mac(owner, SparePort.NAME));
+    }
+
+    @Test
+    @Order(2)
+    void thePluginListsOnlyTheAnnouncingInterface() throws IOException {
+        String spare = mac(owner, SparePort.NAME).toString();
+        assertTrue(Await.until(TIMEOUT, () -> plugin("doctor").out().contains("No problems found")));
+        assertFalse(plugin("doctor").out().contains("rp_filter"));
+        assertFalse(plugin("who " + IP).expect(0, "eth0").out().contains(spare));
+        plugin("who " + IPV6).expect(0, spare);
+        plugin("test " + IP).expect(0, mac(owner, "eth0") + " belongs to " + owner.name());
+
+        Namespace client = lab.client().host().namespace();
+        client.ip("neigh", "replace", IP, "lladdr", spare, "dev", "eth0");
+        plugin("test " + IP).expect(1, "The interface with " + spare + " does not announce the IP");
+        client.ip("neigh", "del", IP, "dev", "eth0");
+        assertServedBy(owner);
+    }
+
+    @Test
+    @Order(3)
+    void aPoolInNoSubnetGetsANote() {
+        apply("""
+                apiVersion: metallb.io/v1beta1
+                kind: IPAddressPool
+                metadata: {name: routed}
+                spec: {addresses: [192.0.2.1/32]}
+                ---
+                apiVersion: v1
+                kind: Service
+                metadata: {name: routed, namespace: default, annotations: {metallb.io/address-pool: routed}}
+                spec: {type: LoadBalancer, ports: [{port: 80}]}
+                """);
+        product.serveEverywhere("default", "routed");
+        product.awaitAddress("default", "routed", ROUTED_IP);
+        product.setHome("default", "routed", owner);
+        awaitReplies(ROUTED_IP, mac(owner, "eth0"), mac(owner, SparePort.NAME));
+
+        assertTrue(Await.until(TIMEOUT, () -> plugin("doctor").out().contains("eth1 has no IPv4 address")));
+        plugin("doctor").expect(0, "pool routed", "list the other interfaces in the L2Advertisement");
+    }
+
+    /** Because of the routed IP, the stand-in also uses its own spare port. */
+    @Test
+    @Order(4)
+    void aStandInNamesNoSparePort() throws IOException {
+        owner.terminateSpeakerPod(lab.namespace());
+        assertEquals(0, product.speaker(owner).stop());
+        awaitReplies(ROUTED_IP, mac(owner, "eth0"), mac(owner, SparePort.NAME));
+        assertServedBy(owner);
+
+        product.startSpeaker(owner).awaitReady(Duration.ofSeconds(60));
+        product.awaitMembers(3);
+        assertServedBy(owner);
+        assertNoSparePortWasAdvertised();
+    }
+
+    @Test
+    @Order(5)
+    void aClientReturnsFromAPortThatLosesItsAddress() throws IOException {
+        Namespace node = owner.host().namespace();
+        MacAddress spare = mac(owner, SparePort.NAME);
+        // The node's own address: with a route, this is how a node reaches its macvlan Pods.
+        node.ip("addr", "add", owner.addresses().v4() + "/32", "dev", SparePort.NAME);
+        awaitReplies(IP, mac(owner, "eth0"), spare);
+        awaitEndOfClaims();
+        lab.client()
+                .host()
+                .namespace()
+                .ip("neigh", "replace", IP, "lladdr", spare.toString(), "nud", "stale", "dev", "eth0");
+
+        SparePort.unconfigure(owner);
+
+        assertTrue(Await.until(TIMEOUT, () -> lab.client().neighbor(IP).equals(Optional.of(mac(owner, "eth0")))));
+        awaitReplies(IP, mac(owner, "eth0"));
+        assertServedBy(owner);
+    }
+
+    @Test
+    @Order(6)
+    void aFailoverUsesNoSparePort() throws IOException {
+        capture.clear();
+        owner.host().unplug();
+        assertTrue(Await.until(TIMEOUT, () -> !product.replyMacs(IP).isEmpty()));
+        assertServedBy(product.replyingNodes(IP).iterator().next());
+        assertNoSparePortWasAdvertised();
+    }
+
+    private void apply(String objects) {
+        lab.apiServer().manifests().applyText(objects, lab.namespace(), Map.of());
+    }
+
+    private Plugin.Result plugin(String arguments) {
+        return Plugin.runOn(lab, lab.client().host(), arguments);
+    }
+
+    private void assertServedBy(LabNode node) throws IOException {
+        for (int i = 0; i < CONNECTIONS; i++) {
+            lab.client().flushNeighbors();
+            assertEquals(node.name(), lab.client().http(IP, 80).body());
+        }
+    }
+
+    private void awaitReplies(String ip, MacAddress... expected) {
+        ProductFixture.awaitReplies(Set.of(expected), () -> Set.copyOf(product.replyMacs(ip)), () -> ip);
+    }
+
+    /** Otherwise, the claims of the restarted speaker would correct the client. */
+    private void awaitEndOfClaims() {
+        Await.settled(Duration.ofMillis(1_500), TIMEOUT, () -> advertisedMacs().count());
+    }
+
+    private void assertNoSparePortWasAdvertised() {
+        Set<MacAddress> spare =
+                lab.nodes().stream().map(node -> mac(node, SparePort.NAME)).collect(Collectors.toSet());
+        assertTrue(advertisedMacs().findAny().isPresent());
+        assertEquals(List.of(), advertisedMacs().filter(spare::contains).toList());
+    }
+
+    private Stream<MacAddress> advertisedMacs() {
+        return capture.frames().stream()
+                .flatMap(frame -> frame.arp().stream())
+                .filter(packet -> packet.senderIp().equals(IpAddress.parse(IP)))
+                .map(ArpPacket::senderMac);
+    }
+}

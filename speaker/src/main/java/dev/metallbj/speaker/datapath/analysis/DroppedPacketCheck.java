@@ -1,0 +1,140 @@
+package dev.metallbj.speaker.datapath.analysis;
+
+import dev.metallbj.config.IpFamily;
+import dev.metallbj.config.Pool;
+import dev.metallbj.election.Interfaces;
+import dev.metallbj.speaker.netlink.Link;
+import dev.metallbj.speaker.netlink.SparePorts;
+import dev.metallbj.text.AddressAdvice;
+import dev.metallbj.text.ProblemFormats;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Finds the kernel settings that drop a pool's packets on an interface that announces it. The findings are only hints,
+ * because eBPF programs and Open vSwitch take packets before these settings apply.
+ */
+final class DroppedPacketCheck {
+    private static final String UNLESS_BYPASSED = ", unless eBPF or Open vSwitch handles them";
+
+    private final NetworkSnapshot snapshot;
+    private final Map<IpFamily, Set<String>> routed;
+    private final Set<String> withIpv4 = new HashSet<>();
+    private final SparePorts sparePorts;
+
+    DroppedPacketCheck(NetworkSnapshot snapshot) {
+        this.snapshot = snapshot;
+        routed = Map.of(
+                IpFamily.IPV4, snapshot.routes().interfaces(IpFamily.IPV4),
+                IpFamily.IPV6, snapshot.routes().interfaces(IpFamily.IPV6));
+        snapshot.addresses().stream()
+                .filter(address -> address.ip().isV4())
+                .forEach(address -> withIpv4.add(address.interfaceName()));
+        Set<String> configured = new HashSet<>(withIpv4);
+        configured.addAll(routed(IpFamily.IPV4));
+        sparePorts = SparePorts.find(snapshot.links(), configured, Set.of());
+    }
+
+    /** Returns at most one finding for each setting and IP family. Its subject is that family's part of the pool. */
+    List<Finding> check(Pool pool, Interfaces allowed) {
+        Stream<Finding> reversePath = announcing(pool, IpFamily.IPV4, allowed)
+                .filter(link -> failsReversePathCheck(link, pool, allowed))
+                .limit(1)
+                .map(link -> reversePath(pool, link.name(), allowed));
+        Stream<Finding> forwarding =
+                Stream.of(IpFamily.values()).flatMap(family -> forwarding(pool, family, allowed).stream());
+        return Stream.concat(reversePath, forwarding).toList();
+    }
+
+    /** Returns the interfaces on which the speaker replies for any of the pool's IPs of this family. */
+    private Stream<Link> announcing(Pool pool, IpFamily family, Interfaces allowed) {
+        return snapshot.links().stream()
+                .filter(link -> link.carries(family) && allowed.contains(link.name()))
+                .filter(link -> pool.ranges().stream()
+                        .filter(range -> range.family() == family)
+                        .flatMap(range -> Stream.of(range.first(), range.last()))
+                        .anyMatch(ip -> !sparePorts.excludes(link.name(), ip, allowed)));
+    }
+
+    /**
+     * Without an address, even the loose mode accepts only the senders that are routed through the interface. Strict
+     * mode on an interface with an address in the pool's subnet is left to {@link DataPathAnalyzer}.
+     */
+    private boolean failsReversePathCheck(Link link, Pool pool, Interfaces allowed) {
+        String name = link.name();
+        KernelSettings settings = snapshot.settings(name);
+        if (settings.rpFilter() == 0 || name.equals(snapshot.routes().defaultInterface())) {
+            return false;
+        }
+        boolean isNamed = !allowed.isImplicit(name);
+        if (withIpv4.contains(name)) {
+            return settings.isStrict() && isNamed && !snapshot.isOnLink(name, pool, IpFamily.IPV4);
+        }
+        // An unnamed interface with only a route elsewhere usually leads to a Pod.
+        return isNamed || !routed(IpFamily.IPV4).contains(name) || snapshot.isOnLink(name, pool, IpFamily.IPV4);
+    }
+
+    private Finding reversePath(Pool pool, String name, Interfaces allowed) {
+        String subject = ProblemFormats.formatPoolFamily(pool.name(), false);
+        String setting = "net.ipv4.conf." + name + ".rp_filter";
+        String effect = ", so the kernel drops packets for " + subject + " from clients that are not routed through "
+                + name + UNLESS_BYPASSED;
+        if (withIpv4.contains(name)) {
+            return new Finding(
+                    Risk.REVERSE_PATH_RISK,
+                    subject,
+                    "rp_filter is strict (1) on " + name + effect,
+                    "If connections fail, set " + setting + "=2. " + AddressAdvice.RETURN_PATH);
+        }
+        String restrict = allowed.isImplicit(name)
+                ? "If " + name + " is a spare port, list the other interfaces in the L2Advertisement. Otherwise, if"
+                : "If";
+        return new Finding(
+                Risk.REVERSE_PATH_RISK,
+                subject,
+                name + " has no IPv4 address and its rp_filter is "
+                        + snapshot.settings(name).rpFilter() + effect,
+                restrict + " connections fail, give it an address and set " + setting + "=2, or set both that and"
+                        + " net.ipv4.conf.all.rp_filter to 0. " + AddressAdvice.RETURN_PATH);
+    }
+
+    private Optional<Finding> forwarding(Pool pool, IpFamily family, Interfaces allowed) {
+        List<String> announcing =
+                announcing(pool, family, allowed).map(Link::name).toList();
+        Predicate<String> isOnLink = name -> snapshot.isOnLink(name, pool, family);
+        return announcing.stream()
+                .filter(name -> !snapshot.settings(name).forwards(family))
+                // Without a route through another interface, the node has no Pod to forward packets to.
+                .filter(name -> routed(family).stream().anyMatch(other -> !other.equals(name)))
+                .filter(name -> !allowed.isImplicit(name)
+                        || isOnLink.test(name)
+                        || announcing.stream().noneMatch(isOnLink))
+                .findFirst()
+                .map(name -> forwarding(pool, family, name));
+    }
+
+    private static Finding forwarding(Pool pool, IpFamily family, String name) {
+        boolean isIpv6 = family == IpFamily.IPV6;
+        String subject = ProblemFormats.formatPoolFamily(pool.name(), isIpv6);
+        String setting = isIpv6 ? "net.ipv6.conf.all.forwarding" : "net.ipv4.conf." + name + ".forwarding";
+        return new Finding(
+                Risk.FORWARDING_DISABLED,
+                subject,
+                setting + " is 0, so packets for " + subject + " that arrive on " + name + " do not reach the Pods"
+                        + UNLESS_BYPASSED,
+                "If connections fail, set " + setting + "=1"
+                        + (isIpv6
+                                ? ". If the kernel learns routes from router advertisements, set accept_ra=2 on"
+                                        + " those interfaces first, or the node loses these routes"
+                                : ""));
+    }
+
+    private Set<String> routed(IpFamily family) {
+        return routed.getOrDefault(family, Set.of());
+    }
+}
