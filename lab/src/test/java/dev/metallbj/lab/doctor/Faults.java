@@ -170,17 +170,6 @@ final class Faults {
                                     c.node("node-c").setUnschedulable(false);
                                     c.restoreConfiguration();
                                 }),
-                        error("wrong-interface-in-subnet", "no-interface")
-                                .cause(c -> c.manifests.apply(
-                                        "L2Advertisement", "lan", "ipAddressPools: [lan], interfaces: [ens192]"))
-                                .affectsBystander()
-                                .mentions("L2Advertisement \"lan\"", "ens192")
-                                .fixedByCommand()
-                                .cleanup(c -> {
-                                    // Applying the manifest would keep the field that kubectl has set.
-                                    c.manifests.delete("L2Advertisement", "lan");
-                                    c.restoreConfiguration();
-                                }),
                         error("excluded-interface", "no-interface")
                                 .cause(c -> {
                                     c.lab.nodes()

@@ -55,6 +55,7 @@ class FaultsIT {
                 "overlapping-pools",
                 "overlap-with-pool-in-use",
                 "excluded-nodes",
+                "wrong-interface-in-subnet",
                 "exhausted-pool",
                 "no-endpoints",
                 "dead-node",
@@ -96,6 +97,7 @@ class FaultsIT {
                         runner.maintain("drain", FaultsIT::drain),
                         runner.test("scale-to-zero", FaultsIT::scaleToZero),
                         runner.test("overlap-with-pool-in-use", FaultsIT::overlapPoolInUse),
+                        runner.test("wrong-interface-in-subnet", FaultsIT::patchWrongInterface),
                         runner.test("ignored-requests", FaultsIT::requestIpsWithoutEffect),
                         runner.test("node-address-as-ip", FaultsIT::serveOnNodeAddress),
                         runner.test("stuck-deletion", FaultsIT::deleteWithFinalizer),
@@ -291,6 +293,20 @@ class FaultsIT {
         }
         StatusViews.await(Fault.DEFAULT_TIMEOUT, views::assertHealthy);
         assertEquals(addresses, views.json("services?", 0).findValues("addresses"));
+    }
+
+    /** The fix has a command only for a pool in the nodes' subnet. */
+    private static void patchWrongInterface(FaultCluster cluster, StatusViews views) {
+        try {
+            cluster.manifests.apply("L2Advertisement", "lan", "ipAddressPools: [lan], interfaces: [ens192]");
+            StatusViews.await(Fault.DEFAULT_TIMEOUT, () -> views.assertText("doctor?", 1, "not announced", "ens192"));
+            views.runOfferedCommands();
+            StatusViews.await(Fault.DEFAULT_TIMEOUT, views::assertHealthy);
+        } finally {
+            // Applying the manifest would keep the field that kubectl has set.
+            cluster.manifests.delete("L2Advertisement", "lan");
+            cluster.restoreConfiguration();
+        }
     }
 
     /** Neither Service has a failed condition or an Event, and no node replies for the IP that the first one lists. */

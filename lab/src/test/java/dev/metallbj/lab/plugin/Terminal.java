@@ -28,7 +28,7 @@ public final class Terminal {
     private final Lab lab;
     private final List<String> tools;
 
-    /** Creates a terminal that has these programs, in addition to those that the plugin requires. */
+    /** Creates a terminal that has these tools, in addition to those that the plugin requires. */
     public Terminal(Lab lab, String... tools) {
         this.lab = lab;
         this.tools = List.of(tools);
