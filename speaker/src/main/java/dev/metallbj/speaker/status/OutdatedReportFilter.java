@@ -12,8 +12,8 @@ import java.util.function.Predicate;
  * Withholds what a speaker observes while its node is cut off from the API server. Such a report could be delivered
  * only after the node has returned, and would then describe the other nodes as dead. So a report with a new sign of
  * isolation is passed on only if the API server responds at once, or has responded again for {@link #REJOIN_TIME}. A
- * speaker that still reaches its peers need not rejoin, so its report waits only for the response. Also notifies the writers
- * when such an outage ends. Runs on the reporting thread.
+ * speaker that still reaches its peers need not rejoin, so its report waits only for the response. Also notifies the
+ * writers when such an outage ends. Runs on the reporting thread.
  */
 final class OutdatedReportFilter implements Consumer<NodeReport> {
     /** How long a returning speaker needs to rejoin, and all speakers to report that. */

@@ -260,8 +260,8 @@ public final class StatusReporter implements AnnouncedServices {
     }
 
     /**
-     * The node's report must not wait for a batch of the Services' statuses. Each kind of object has at most one batch in
-     * flight, which limits the number of threads.
+     * The node's report must not wait for a batch of the Services' statuses. Each kind of object has at most one batch
+     * in flight, which limits the number of threads.
      */
     private static ExecutorService newRequestThreads() {
         return WorkThreads.cached("speaker-writes");
@@ -289,8 +289,8 @@ public final class StatusReporter implements AnnouncedServices {
     }
 
     /**
-     * Reads an object, because an API server on this node also responds while it cannot reach etcd. A list would not do,
-     * because it can wait 3 s for the watch cache. The Pod need not exist, since a 404 also comes from etcd.
+     * Reads an object, because an API server on this node also responds while it cannot reach etcd. A list could wait
+     * 3 s for the watch cache. The Pod need not exist, since a 404 also comes from etcd.
      */
     private boolean isApiReachable(Duration timeout) {
         try {
