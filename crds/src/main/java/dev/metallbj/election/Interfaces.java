@@ -25,9 +25,7 @@ public sealed interface Interfaces {
     boolean contains(String name);
 
     /** Returns whether the interface is included although no advertisement names it. Does not allocate. */
-    default boolean isImplicit(String name) {
-        return this instanceof All all && !all.names.contains(name);
-    }
+    boolean isImplicit(String name);
 
     /** Returns the names that advertisements list. */
     Set<String> names();
@@ -36,10 +34,12 @@ public sealed interface Interfaces {
     boolean intersects(Interfaces other);
 
     /** Returns the union, as needed for an IP that two Services share. */
-    default Interfaces union(Interfaces other) {
-        Set<String> both = new HashSet<>(names());
+    Interfaces union(Interfaces other);
+
+    private static Set<String> allNames(Interfaces one, Interfaces other) {
+        Set<String> both = new HashSet<>(one.names());
         both.addAll(other.names());
-        return this instanceof Named && other instanceof Named ? named(both) : all(both);
+        return both;
     }
 
     /**
@@ -60,6 +60,16 @@ public sealed interface Interfaces {
         @Override
         public boolean intersects(Interfaces other) {
             return !(other instanceof Named named) || !named.names.isEmpty();
+        }
+
+        @Override
+        public boolean isImplicit(String name) {
+            return !names.contains(name);
+        }
+
+        @Override
+        public Interfaces union(Interfaces other) {
+            return other.names().isEmpty() ? this : all(allNames(this, other));
         }
     }
 
@@ -82,6 +92,16 @@ public sealed interface Interfaces {
                 }
             }
             return false;
+        }
+
+        @Override
+        public boolean isImplicit(String name) {
+            return false;
+        }
+
+        @Override
+        public Interfaces union(Interfaces other) {
+            return other instanceof All ? other.union(this) : named(allNames(this, other));
         }
     }
 }
