@@ -10,14 +10,15 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Tracks the IPs in the API server's serving certificate (RFC 5280 section 4.2.1.6). They come from the client's latest
- * full TLS handshake, so they need no request or permission, and are known before the first response. Thread-safe.
+ * Collects the IPs in the API servers' serving certificates (RFC 5280 section 4.2.1.6). They come from the client's full
+ * TLS handshakes, so they need no request or permission, and are known before the first response. Each API server of a
+ * cluster can list other IPs, so a new certificate removes none. Thread-safe.
  */
 public final class CertificateAddresses {
     /** The tag of {@code iPAddress} in a {@code GeneralName}. */
     private static final Integer IP_ADDRESS = 7;
 
-    private Set<IpAddress> addresses = Set.of();
+    private final Set<IpAddress> addresses = new HashSet<>();
     private Consumer<Set<IpAddress>> listener = _ -> {};
 
     CertificateAddresses() {}
@@ -25,15 +26,13 @@ public final class CertificateAddresses {
     /** Sets the only listener, which gets the IPs at once and after every change. It must not block. */
     public synchronized void setListener(Consumer<Set<IpAddress>> follower) {
         listener = follower;
-        listener.accept(addresses);
+        listener.accept(Set.copyOf(addresses));
     }
 
     /** Records a certificate that the client has accepted. */
     synchronized void accepted(X509Certificate certificate) {
-        Set<IpAddress> listed = read(certificate);
-        if (!listed.equals(addresses)) {
-            addresses = listed;
-            listener.accept(addresses);
+        if (addresses.addAll(read(certificate))) {
+            listener.accept(Set.copyOf(addresses));
         }
     }
 
@@ -49,6 +48,6 @@ public final class CertificateAddresses {
         } catch (CertificateParsingException e) {
             // The IPs are only a hint, so they must not fail the handshake.
         }
-        return Set.copyOf(listed);
+        return listed;
     }
 }
