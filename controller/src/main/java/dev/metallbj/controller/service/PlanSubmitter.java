@@ -86,10 +86,21 @@ final class PlanSubmitter {
         }
         if (changesState) {
             submitWithinLimit(StatusChange.ofState(plan.service(), service, state));
+        } else if (needsConfirmation(view)) {
+            submitWithinLimit(StatusChange.ofConfirmation(plan.service(), service));
         } else {
             reporter.upToDate(plan.service());
         }
         return true;
+    }
+
+    /**
+     * The IPs of a write with an unknown result stay occupied until the Service has a new revision. A Service with neither
+     * an IP nor a condition gets one when its grace period ends.
+     */
+    private boolean needsConfirmation(ServiceView view) {
+        return !writes.sentIps(view).isEmpty()
+                && (!view.ingress().isEmpty() || view.condition().isPresent());
     }
 
     private void submitWithinLimit(StatusChange change) {

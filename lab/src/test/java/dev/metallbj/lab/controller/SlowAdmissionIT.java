@@ -121,8 +121,7 @@ class SlowAdmissionIT {
                     .inNamespace("shop")
                     .withName("web")
                     .require();
-            var status = new DesiredStatus(List.of("192.0.2.0"), Optional.of("green"), Optional.empty());
-            StatusChange change = StatusChange.of(web, status, List.of());
+            StatusChange change = assign(web, "192.0.2.0");
 
             // The request's deadline follows the real clock, so a stopped one ends it early with a valid permit.
             long start = System.nanoTime();
@@ -133,6 +132,33 @@ class SlowAdmissionIT {
             Term expiring = new Term(client, Duration.ofSeconds(1), System::nanoTime, System.nanoTime());
             assertInstanceOf(Outcome.Unreachable.class, new ApiStatusWriter(expiring).write(change));
         }
+    }
+
+    /** The API server stores no revision for a write that changes nothing, so each confirmation must differ. */
+    @Test
+    void aDelayedWriteIsNotStoredAfterAConfirmation() {
+        try (var client = Clients.connect(cluster.client().getConfiguration(), "test")) {
+            var writer =
+                    new ApiStatusWriter(new Term(client, Duration.ofMinutes(1), System::nanoTime, System.nanoTime()));
+            Service web = client.resources(Service.class)
+                    .inNamespace("shop")
+                    .withName("web")
+                    .require();
+            web = assertInstanceOf(Outcome.Written.class, writer.write(assign(web, "192.0.2.0")))
+                    .service();
+            for (int i = 0; i < 2; i++) {
+                StatusChange delayed = assign(web, "192.0.2.1");
+                Outcome confirmed = writer.write(StatusChange.ofConfirmation(delayed.service(), web));
+                web = assertInstanceOf(Outcome.Written.class, confirmed).service();
+                assertInstanceOf(Outcome.Outdated.class, writer.write(delayed));
+            }
+            assertEquals(List.of("192.0.2.0"), cluster.ips("shop", "web"));
+        }
+    }
+
+    private static StatusChange assign(Service service, String ip) {
+        return StatusChange.of(
+                service, new DesiredStatus(List.of(ip), Optional.of("green"), Optional.empty()), List.of());
     }
 
     /** The API server calls mutating webhooks one after another, and ends the write after 34 s. */

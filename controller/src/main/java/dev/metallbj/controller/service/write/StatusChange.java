@@ -12,6 +12,7 @@ import dev.metallbj.controller.service.request.StoredState;
 import dev.metallbj.runtime.kubernetes.ResourceVersions;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import dev.metallbj.runtime.kubernetes.model.ServiceStatus;
+import dev.metallbj.text.Truncation;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -55,6 +56,20 @@ public record StatusChange(
         DesiredStatus unchanged =
                 new DesiredStatus(ServiceViews.entries(service), pool(service), ServiceViews.condition(service));
         return of(key, service, unchanged, List.of()).withState(state);
+    }
+
+    /**
+     * Creates a change that only rewords the Assigned condition. The new message is unique, so the API server stores a
+     * new revision, to which an earlier write that is still on its way no longer applies.
+     */
+    public static StatusChange ofConfirmation(ServiceKey key, Service service) {
+        List<String> ips = ServiceViews.entries(service);
+        AssignedCondition stored = ServiceViews.condition(service)
+                .filter(condition -> !condition.isComplete())
+                .orElseGet(() -> AssignedCondition.complete("Assigned IP " + Truncation.quoteAll(ips)));
+        String message = "Confirmed at resourceVersion " + service.resourceVersion() + ". " + stored.message();
+        AssignedCondition reworded = new AssignedCondition(stored.assigned(), stored.reason(), message);
+        return of(key, service, new DesiredStatus(ips, pool(service), Optional.of(reworded)), List.of());
     }
 
     /** Like {@link #of(Service, DesiredStatus, List)}, but reuses an existing key object to save memory. */
