@@ -50,6 +50,7 @@ class AllocationHistoryTest {
         int limited = 0;
         int awaiting = 0;
         int lastResorts = 0;
+        int certificateLastResorts = 0;
         for (long seed = FIRST_SEED; seed < FIRST_SEED + HISTORIES && failures.size() < MAX_FAILURES; seed++) {
             SimulatedCluster cluster = new SimulatedCluster(hasAnnotationCopies(seed));
             check(seed, cluster).ifPresent(failures::add);
@@ -59,6 +60,7 @@ class AllocationHistoryTest {
             limited += cluster.limitedConflicts;
             awaiting += cluster.invariants.awaitingExpectedPools;
             lastResorts += cluster.invariants.lastResorts;
+            certificateLastResorts += cluster.invariants.certificateLastResorts;
         }
         assertEquals("", String.join("\n", failures));
         if (HISTORIES >= DEFAULT_HISTORIES) {
@@ -68,6 +70,7 @@ class AllocationHistoryTest {
             assertTrue(limited > 0, "no history reached the write limit");
             assertTrue(awaiting > 0, "no Service waited for a pool from the chart values");
             assertTrue(lastResorts > 0, "no Service needed an IP of another class");
+            assertTrue(certificateLastResorts > 0, "no Service needed an IP in a certificate");
         }
     }
 
@@ -103,6 +106,7 @@ class AllocationHistoryTest {
         "2006050913, one of two IPs has a conflict while the requested pool may be invalid",
         "2006172171, a pool is reserved while a write with a second IP is lost",
         "3100030162, a conflict is outside the valid pools while the requested pool may be invalid",
+        "4100012196, an IP in a certificate returns after another client has removed the status",
     })
     void aRareHistoryBreaksNoPromise(long seed, String situation) {
         assertEquals(Optional.empty(), check(seed, new SimulatedCluster(hasAnnotationCopies(seed))), situation);
@@ -124,6 +128,10 @@ class AllocationHistoryTest {
         List<Step> steps = seed % 3 == 0 ? RandomHistory.withSlowWrites(seed, STEPS) : RandomHistory.of(seed, STEPS);
         if (seed % 5 < 2) {
             steps = RandomHistory.withChartValues(seed, steps);
+        }
+        // These remainders leave the histories of the other rare situations unchanged.
+        if (seed % 11 == 5 || seed % 11 == 8) {
+            steps = RandomHistory.withCertificateIps(seed, steps);
         }
         return seed % 7 < 3 ? RandomHistory.withOtherClass(seed, steps) : steps;
     }

@@ -73,7 +73,7 @@ final class AllocationInvariants {
     private final Map<HeldIp, Long> earliestLoss = new HashMap<>();
     private final Map<String, ServiceView> undisturbed = new HashMap<>();
     private final NavigableMap<Integer, List<Deletion>> deletionsBeforeEdit = new TreeMap<>();
-    private boolean hasNewLeader;
+    private final Set<Deletion> deletionsBeforeTerm = new HashSet<>();
 
     /** The IPs that a Service may get back from a pool that it could not use otherwise. */
     private final Map<ServiceKey, List<String>> restorable = new HashMap<>();
@@ -81,10 +81,14 @@ final class AllocationInvariants {
     /** The IPs that Services of another class have had ever since the cluster last settled. */
     private final Set<String> unmanagedIps = new HashSet<>();
 
-    /** The IPs that any Service has had or was sent since the cluster last settled. */
+    /** The IPs that the API servers' certificates listed when the cluster last settled. */
+    private final Set<String> certificateIps = new HashSet<>();
+
+    /** The IPs that any Service has had or was sent, or a certificate has listed, since the cluster last settled. */
     private final Set<String> usedIps = new HashSet<>();
 
     int lastResorts;
+    int certificateLastResorts;
     int lostIps;
     int pendingServices;
     int restoredFromReservedPools;
@@ -180,10 +184,17 @@ final class AllocationInvariants {
                         .anyMatch(range -> other.ranges().stream().anyMatch(range::overlaps));
     }
 
+    void certificateIpAdded(String ip) {
+        usedIps.add(ip);
+    }
+
+    void termBegan() {
+        deletionsBeforeTerm.addAll(deletions);
+        services.values().forEach(this::recordCauses);
+    }
+
     /** Conditions that another client has removed are lost together with the process that remembers them. */
     void termEnded() {
-        hasNewLeader = true;
-        services.values().forEach(this::recordCauses);
         for (ServiceView service : services.values()) {
             if (cluster.services.state(service.key()).home().isEmpty()
                     && !service.ingress().isEmpty()) {
@@ -223,7 +234,7 @@ final class AllocationInvariants {
         for (String ip : service.ingress()) {
             if (!change.before().contains(ip)) {
                 assertAllowed(service, ip, poolEdits.get(known.poolEdits()));
-                assertAvoidsOtherClass(service, ip);
+                assertAvoidsSkippedIp(service, ip);
                 allowForUnseenConflict(service, ip, known.revision());
                 allowForUnseenReturn(service, ip, known.poolEdits());
                 for (ServiceView other : otherHolders(service, ip)) {
@@ -261,9 +272,13 @@ final class AllocationInvariants {
                         earliestLoss.merge(new HeldIp(service.uid(), ip), deletion.time() + GRACE_PERIOD, Math::min));
     }
 
-    /** An IP of another class needs a request, a Service to share it with, or a pool without an unused IP. */
-    private void assertAvoidsOtherClass(ServiceView service, String ip) {
-        if (!unmanagedIps.contains(ip)
+    /**
+     * An IP of another class or in a certificate needs a request, a Service to share it with, or a pool without an unused
+     * IP. One that is only in a certificate also returns from the address history.
+     */
+    private void assertAvoidsSkippedIp(ServiceView service, String ip) {
+        boolean isSkipped = unmanagedIps.contains(ip) || certificateIps.contains(ip) && !wasInHistory(service, ip);
+        if (!isSkipped
                 || RequestedAddresses.of(service) instanceof RequestedAddresses.Specific
                 || !service.annotations().allowSharedIp().isEmpty()) {
             return;
@@ -275,15 +290,25 @@ final class AllocationInvariants {
                         .anyMatch(other -> modified.contains(other.uid())
                                 || other.ingress().isEmpty());
         if (!mayHaveReservations) {
-            lastResorts++;
+            lastResorts += unmanagedIps.contains(ip) ? 1 : 0;
+            certificateLastResorts += certificateIps.contains(ip) ? 1 : 0;
             List<String> unused = poolOf(ip, validPools).orElseThrow().ranges().stream()
                     .filter(range -> range.family() == IpFamily.IPV4)
                     .flatMap(range -> Stream.iterate(range.first(), range::contains, IpAddress::next))
                     .map(IpAddress::toString)
                     .filter(other -> !usedIps.contains(other))
                     .toList();
-            assertEquals(List.of(), unused, () -> describe(service) + " got " + ip + " of another class");
+            assertEquals(List.of(), unused, () -> describe(service) + " got the skipped IP " + ip);
         }
+    }
+
+    /** The controller remembers a history that another client has removed, so all earlier revisions count. */
+    private boolean wasInHistory(ServiceView service, String ip) {
+        return versions.stream()
+                .filter(version -> version.uid().equals(service.uid()) && version.revision() < service.revision())
+                .map(ServiceView::state)
+                .flatMap(state -> Stream.concat(state.history().stream(), state.historyAnnotation().stream()))
+                .anyMatch(history -> List.of(history.split(",")).contains(ip));
     }
 
     private List<String> ipsOfOtherClass() {
@@ -448,9 +473,9 @@ final class AllocationInvariants {
                 .filter(each -> !each.announced().hasInvalidPools()
                         && poolOf(ip, each.assignable()).isEmpty())
                 .anyMatch(each -> previous.stream().anyMatch(before -> exists(before.name(), each.assignable())));
-        // A new leader has not seen the deletion, and knows the IP's pool only from the annotation.
-        boolean seemsRemoved =
-                hasNewLeader && exists(service.annotations().allocatedFrom().orElse(""), pools);
+        // A limitation in the manual: a leader that has not seen the deletion knows the pool only from the annotation.
+        boolean seemsRemoved = exists(service.annotations().allocatedFrom().orElse(""), pools)
+                && deletionsBeforeTerm.stream().anyMatch(deletion -> containsAll(deletion.pool(), List.of(ip)));
         return previous.isEmpty() || wasRemoved || seemsRemoved
                 ? cluster.nanoTime()
                 : deletions.stream()
@@ -508,9 +533,9 @@ final class AllocationInvariants {
         for (String ip : service.ingress()) {
             assertTrue(poolOf(ip, validPools).isPresent(), () -> describe(service) + " has an IP outside the pools");
             for (ServiceView other : otherHolders(service, ip)) {
-                // A Service keeps both of its IPs until the chart values have created the pool of one of them.
+                // A limitation in the manual: an edited Service keeps both IPs while it waits for the pool of one.
                 assertTrue(
-                        canShare(service, other) || awaitsExpectedPool(other),
+                        canShare(service, other) || awaitsExpectedPool(other) && modified.contains(other.uid()),
                         () -> describe(service) + " conflicts with " + describe(other));
             }
         }
@@ -540,8 +565,10 @@ final class AllocationInvariants {
         unmanagedIps.addAll(ipsOfOtherClass());
         usedIps.clear();
         cluster.keys().forEach(key -> usedIps.addAll(cluster.services.ips(key)));
+        cluster.certificateIps().forEach(ip -> certificateIps.add(ip.toString()));
+        usedIps.addAll(certificateIps);
         modified.clear();
-        hasNewLeader = false;
+        deletionsBeforeTerm.clear();
         firstConflict.clear();
         earliestLoss.clear();
         undisturbed.clear();
@@ -562,7 +589,7 @@ final class AllocationInvariants {
                 .toList();
     }
 
-    private static boolean canShare(ServiceView one, ServiceView other) {
+    static boolean canShare(ServiceView one, ServiceView other) {
         String key = one.annotations().allowSharedIp();
         return !key.isEmpty()
                 && key.equals(other.annotations().allowSharedIp())

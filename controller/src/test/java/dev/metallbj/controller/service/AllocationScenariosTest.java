@@ -27,12 +27,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.controller.service.FakeServiceStore.Spec;
 import dev.metallbj.controller.service.StoredStateSteps.Overwrite;
 import dev.metallbj.controller.service.plan.PlanFixtures;
+import dev.metallbj.controller.service.plan.ServicePlanner;
+import dev.metallbj.controller.service.plan.Waiting;
 import dev.metallbj.controller.service.request.AssignedCondition;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.crd.Selector;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -283,6 +286,56 @@ class AllocationScenariosTest {
         assertIps("a=1,2001:db8::");
     }
 
+    /** A pool that returns without the IP ends that IP's period after 5 s. */
+    @ParameterizedTest
+    @ValueSource(strings = {"192.0.2.1/32", "2001:db8::/128"})
+    void aServiceWaitsUntilTheEndOfTheLongerGracePeriod(String rangeWithShorterPeriod) {
+        run(DUAL_STACK, sharingDualStack("a", 80));
+        long end = cluster.nanoTime() + ServicePlanner.GRACE_PERIOD.toNanos();
+        run(deletePool("p"), applyPool("q", rangeWithShorterPeriod), deletePool("q"), applyPool("q", "192.0.2.9/32"));
+        assertEquals(
+                Optional.of(new Waiting.ForGracePeriod(List.of(), end)),
+                cluster.loop().waiting().waiting(key("a")));
+        run(pass(29));
+        assertIps("a=1,2001:db8::");
+        run(pass(1));
+        assertIps("a=9");
+    }
+
+    @Test
+    void aRestartStartsTheGracePeriodAgain() {
+        run(ONE_IP, createService("a"), applyPool("spare", "192.0.2.9/32"), deletePool("p"), pass(20));
+        run(RESTART, pass(29));
+        assertIps("a=1");
+        run(pass(1));
+        assertIps("a=9");
+    }
+
+    @Test
+    void anOverwrittenPoolAnnotationEndsTheGracePeriodOnlyForANewLeader() {
+        run(ONE_IP, createService("a"), applyPool("spare", "192.0.2.9/32"), deletePool("p"));
+        run(annotate("a", ServiceAnnotations.ALLOCATED_FROM, "spare"), pass(20));
+        assertIps("a=1");
+        run(RESTART);
+        assertIps("a=9");
+    }
+
+    @Test
+    void anOverwrittenPoolAnnotationEndsTheWaitForTheChartValues() {
+        run(expectPools(PlanFixtures.pool("q", "192.0.2.1/32")), ONE_IP, createService("a"));
+        run(applyPool("spare", "192.0.2.9/32"), deletePool("p"), pass(100));
+        assertIps("a=1");
+        run(annotate("a", ServiceAnnotations.ALLOCATED_FROM, "spare"));
+        assertIps("a=9");
+    }
+
+    @Test
+    void aPortConflictWithAServiceThatWaitsForItsPoolMovesTheOtherServiceIfThatWasEdited() {
+        run(expectPools(PlanFixtures.pool("p", "192.0.2.1-192.0.2.2", "2001:db8::/127")), DUAL_STACK);
+        run(sharing("a", 80), sharingDualStack("b", 443), TWO_IPS, setPorts("a", List.of(443)));
+        assertIps("a=2 b=1,2001:db8::");
+    }
+
     @Test
     void aSharingConflictEndsOnceThePoolFromTheValuesHasBothIps() {
         run(expectPools(PlanFixtures.pool("p", "192.0.2.1-192.0.2.2", "2001:db8::/127")), DUAL_STACK);
@@ -313,6 +366,40 @@ class AllocationScenariosTest {
         run(ONE_IP, createService("a"), loseResponse(false), applyPool("p", "192.0.2.2/32"), ONE_IP, SETTLE);
         run(TWO_IPS, SETTLE);
         assertIps("a=1");
+    }
+
+    @Test
+    void aLostWriteThatIsNotRepeatedBlocksNoIp() {
+        run(ONE_IP, createService("a"), loseResponse(false), applyPool("p", "192.0.2.2/32"), ONE_IP, pass(60));
+        run(TWO_IPS, createService("b"));
+        assertIps("a=1 b=2");
+        assertTrue(cluster.services.condition(key("a")).isComplete());
+    }
+
+    @Test
+    void aLostWriteThatIsNotRepeatedBlocksItsIpUntilItCanNoLongerBeStored() {
+        run(ONE_IP, createService("a"), loseResponse(false), applyPool("p", "192.0.2.2/32"), rejectWrites("a"), ONE_IP);
+        run(TWO_IPS, createService("b"), pass(60));
+        assertIps("a=1 b=");
+        run(SETTLE);
+        assertIps("a=1 b=2");
+    }
+
+    @Test
+    void aServiceWithOneOfTwoIpsKeepsItsConditionAfterALostWrite() {
+        run(ONE_IP, sharingDualStack("a", 80));
+        AssignedCondition before = cluster.services.condition(key("a"));
+        run(loseResponse(false), DUAL_STACK, ONE_IP, SETTLE);
+        assertIps("a=1");
+        assertEquals(before, cluster.services.condition(key("a")));
+    }
+
+    @Test
+    void anIpInACertificateIsAssignedLastAndReturnsFromTheHistory() {
+        run(TWO_IPS, Step.addCertificateIp("192.0.2.1"), RESTART, createService("a"), createService("b"));
+        assertIps("a=2 b=1");
+        run(delete("a"), StoredStateSteps.overwrite("b", Overwrite.REMOVE_IPS), SETTLE);
+        assertIps("b=1");
     }
 
     @Test

@@ -112,13 +112,28 @@ final class RandomHistory {
                             Stream.generate(history::ip)
                                     .limit(history.random.nextInt(3))
                                     .toList());
-            // The choice of an IP can only be judged after the cluster has settled.
-            List<Step> added = history.random.nextBoolean()
-                    ? List.of(step.shuffled(history.random.nextLong()))
-                    : List.of(step, Step.delete(history.service()), Step.SETTLE, history.create());
-            steps.addAll(history.random.nextInt(steps.size()), added);
+            history.insertBeforeAllocation(step, steps);
         }
         return steps;
+    }
+
+    /** Adds IPs of the pools to the API servers' certificates, in a history of this seed. */
+    static List<Step> withCertificateIps(long seed, List<Step> plain) {
+        RandomHistory history = new RandomHistory(seed);
+        List<String> ips = List.of(history.ip(), history.ip());
+        List<Step> steps = new ArrayList<>(plain);
+        for (int i = 0; i < plain.size() / 10; i++) {
+            history.insertBeforeAllocation(Step.addCertificateIp(history.oneOf(ips)), steps);
+        }
+        return steps;
+    }
+
+    /** The choice of an IP can only be judged after the cluster has settled, so that follows half of the steps. */
+    private void insertBeforeAllocation(Step step, List<Step> steps) {
+        List<Step> added = random.nextBoolean()
+                ? List.of(step.shuffled(random.nextLong()))
+                : List.of(step, Step.delete(service()), Step.SETTLE, create());
+        steps.addAll(random.nextInt(steps.size()), added);
     }
 
     /** An entry defines a stored pool, gives its ranges to another name, or is a leftover that is never created. */

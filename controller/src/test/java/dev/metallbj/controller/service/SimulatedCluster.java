@@ -2,6 +2,7 @@ package dev.metallbj.controller.service;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.ServiceKey;
@@ -71,6 +72,7 @@ final class SimulatedCluster {
     private final ManualScheduler clock = new ManualScheduler();
     private final Map<String, IPAddressPool> pools = new TreeMap<>();
     private final Set<Delay> delays = EnumSet.noneOf(Delay.class);
+    private final Set<IpAddress> certificateIps = new HashSet<>();
     private final Set<ServiceKey> rejected = new HashSet<>();
     // For each of the next writes that get no response, whether it is stored.
     private final Deque<Boolean> unansweredWrites = new ArrayDeque<>();
@@ -162,6 +164,17 @@ final class SimulatedCluster {
     void expectPools(List<Pool> expected) {
         expectedPools = expected;
         poolsStored();
+    }
+
+    /** Adds an IP to the certificates of the API servers. Every replica has seen it when its term begins. */
+    void addCertificateIp(String ip) {
+        certificateIps.add(IpAddress.parse(ip));
+        invariants.certificateIpAdded(ip);
+        leader.certificateAccepted();
+    }
+
+    Set<IpAddress> certificateIps() {
+        return Set.copyOf(certificateIps);
     }
 
     List<Pool> expectedPools() {
@@ -329,6 +342,7 @@ final class SimulatedCluster {
         endFaults();
         pass(SETTLING_TIME);
         invariants.settled();
+        leader.assertNoUnconfirmedWrite();
     }
 
     void endFaults() {

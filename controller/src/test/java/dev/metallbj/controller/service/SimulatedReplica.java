@@ -1,5 +1,6 @@
 package dev.metallbj.controller.service;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.controller.allocator.ServiceKey;
@@ -95,6 +96,8 @@ final class SimulatedReplica implements LatestServiceCache.Cache, Scheduler {
                 reporter.forNextTerm(),
                 () -> 0.5,
                 () -> {}));
+        cluster.invariants.termBegan();
+        inLoop(current -> current.setApiServerIps(cluster.certificateIps()));
         if (relisting) {
             inLoop(AssignmentLoop::suspend);
         }
@@ -157,6 +160,17 @@ final class SimulatedReplica implements LatestServiceCache.Cache, Scheduler {
                 execute(() -> configure(current, edits));
             }
         });
+    }
+
+    /** Queues the IPs of the API servers' certificates. */
+    void certificateAccepted() {
+        execute(() -> inLoop(current -> current.setApiServerIps(cluster.certificateIps())));
+    }
+
+    /** Checks that no write with an unknown result keeps an IP from other Services. */
+    void assertNoUnconfirmedWrite() {
+        inLoop(current -> cache.forEach((key, service) -> assertEquals(
+                List.of(), current.writes().sentIps(ServiceViews.of(service)), () -> key + " still blocks IPs")));
     }
 
     /** Replaces the outstanding watch events with a list, which has the Services in name order and deletions last. */

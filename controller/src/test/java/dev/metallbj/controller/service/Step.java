@@ -79,6 +79,10 @@ record Step(String text, Consumer<SimulatedCluster> action) {
         });
     }
 
+    static Step addCertificateIp(String ip) {
+        return new Step("an API server's certificate lists " + ip, cluster -> cluster.addCertificateIp(ip));
+    }
+
     static Step delete(String name) {
         return onService("delete " + name, name, (cluster, key) -> cluster.services.delete(key));
     }

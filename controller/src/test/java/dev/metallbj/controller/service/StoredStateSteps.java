@@ -152,6 +152,7 @@ final class StoredStateSteps {
                 .map(key -> Export.of(cluster, key))
                 .filter(export -> poolsLast || isRestorable(cluster, export))
                 .toList();
+        boolean hasConflict = backup.stream().anyMatch(export -> conflictsWhileWaiting(cluster, export, backup));
         List<IPAddressPool> pools = cluster.pools();
         cluster.keys().forEach(cluster.services::delete);
         pools.forEach(pool -> cluster.deletePool(pool.getMetadata().getName()));
@@ -165,9 +166,7 @@ final class StoredStateSteps {
         }
         pools.forEach(pool -> creations.add(() -> cluster.applyPool(pool)));
         runInRandomOrder(cluster, creations, random);
-        if (backup.stream()
-                .noneMatch(export ->
-                        export.isEdited() || isAmbiguous(export) || sharesWhileWaiting(cluster, export, backup))) {
+        if (!hasConflict && backup.stream().noneMatch(export -> export.isEdited() || isAmbiguous(export))) {
             for (Export export : backup) {
                 List<String> ips = cluster.services.ips(Step.key(export.name()));
                 assertTrue(
@@ -186,12 +185,17 @@ final class StoredStateSteps {
                         .contains(",");
     }
 
-    /** A Service that waits for a pool keeps its other IP too, so the backup can contain a conflict on that IP. */
-    private static boolean sharesWhileWaiting(SimulatedCluster cluster, Export export, List<Export> backup) {
+    /** A limitation in the manual: a Service that waits for a pool keeps an IP that it may no longer share. */
+    private static boolean conflictsWhileWaiting(SimulatedCluster cluster, Export export, List<Export> backup) {
         return waitsForPool(cluster, export)
                 && backup.stream()
-                        .anyMatch(other ->
-                                !waitsForPool(cluster, other) && !Collections.disjoint(other.ips(), export.ips()));
+                        .filter(other ->
+                                !waitsForPool(cluster, other) && !Collections.disjoint(other.ips(), export.ips()))
+                        .anyMatch(other -> !AllocationInvariants.canShare(view(cluster, export), view(cluster, other)));
+    }
+
+    private static ServiceView view(SimulatedCluster cluster, Export export) {
+        return ServiceViews.of(cluster.services.get(Step.key(export.name())).orElseThrow());
     }
 
     /** A Service that waits for a pool from the chart values has an IP that no pool of the backup contains. */
