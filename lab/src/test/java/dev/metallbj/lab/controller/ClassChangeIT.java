@@ -17,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows "Change the class of a Service" with kubectl, for each kind of Service. */
 @Tag("api")
-@Tag("slow")
 class ClassChangeIT {
     /** The annotations and the additional spec fields of each kind. Each Service is in a namespace of its own. */
     private static final List<Map.Entry<String, String>> KINDS = List.of(

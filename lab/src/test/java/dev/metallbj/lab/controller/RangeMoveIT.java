@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Follows "Move Services to a new range" with kubectl and the webhook, for each kind of Service. */
 @Tag("api")
-@Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RangeMoveIT {
     private static final String NAMESPACE = "default";
