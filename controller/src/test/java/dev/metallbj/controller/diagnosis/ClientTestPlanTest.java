@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.NetworkDigest;
-import dev.metallbj.controller.diagnosis.problem.Level;
 import dev.metallbj.controller.diagnosis.snapshot.OnDemandState;
+import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport.Severity;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -68,17 +68,17 @@ class ClientTestPlanTest {
         // Before 0.8.7, a speaker replies on a spare port, and does not report it.
         cluster.run("/test?service=shop/web").assertHas(0, "ip 198.18.0.1" + both);
 
-        cluster.reportProblem("a", Level.NOTE, "SparePort", "eth1", "no address");
+        cluster.reportProblem("a", Severity.HINT, "SparePort", "eth1", "no address");
         cluster.run("/test?service=shop/web")
                 .assertHas(0, "ip 198.18.0.1 80/TCP a 02:00:00:00:00:0a passed", "ip 2001:db8::1" + both);
     }
 
     @Test
     void theKernelSettingsOfTheAnnouncingNodeAreOnlyNotes() {
-        cluster.reportProblem("a", Level.NOTE, "ForwardingDisabled", "IPv4 addresses of pool home", "it is 0");
-        cluster.reportProblem("a", Level.NOTE, "ForwardingDisabled", "IPv4 addresses of pool other", "another pool");
-        cluster.reportProblem("b", Level.NOTE, "ReversePathRisk", "IPv4 addresses of pool home", "another node");
-        cluster.reportProblem("b", Level.NOTE, "PoolOfOtherNetwork", "home", "a hint without a code");
+        cluster.reportProblem("a", Severity.HINT, "ForwardingDisabled", "IPv4 addresses of pool home", "it is 0");
+        cluster.reportProblem("a", Severity.HINT, "ForwardingDisabled", "IPv4 addresses of pool other", "another pool");
+        cluster.reportProblem("b", Severity.HINT, "ReversePathRisk", "IPv4 addresses of pool home", "another node");
+        cluster.reportProblem("b", Severity.HINT, "PoolOfOtherNetwork", "home", "a hint without a code");
 
         assertEquals(
                 List.of("may-drop 198.18.0.1 On a, it is 0. Do that."),

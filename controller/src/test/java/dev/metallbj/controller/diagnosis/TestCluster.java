@@ -16,7 +16,6 @@ import dev.metallbj.config.Pool;
 import dev.metallbj.config.bgp.Advertisement;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.diagnosis.check.Diagnosis;
-import dev.metallbj.controller.diagnosis.problem.Level;
 import dev.metallbj.controller.diagnosis.problem.Problem;
 import dev.metallbj.controller.diagnosis.render.Overview;
 import dev.metallbj.controller.diagnosis.render.OverviewTracker;
@@ -34,6 +33,7 @@ import dev.metallbj.controller.diagnosis.snapshot.OnDemandState.Announcement;
 import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
 import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport;
 import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport.NodeProblem;
+import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport.Severity;
 import dev.metallbj.controller.diagnosis.snapshot.UnmanagedService;
 import dev.metallbj.controller.placement.ImageArchitectures;
 import dev.metallbj.controller.placement.SpeakerInfo;
@@ -275,11 +275,11 @@ public final class TestCluster implements StatusSource {
     }
 
     void reportProblem(String node, boolean isError, String kind, String subject, String text) {
-        reportProblem(node, isError ? Level.ERROR : Level.WARNING, kind, subject, text);
+        reportProblem(node, isError ? Severity.ERROR : Severity.WARNING, kind, subject, text);
     }
 
-    void reportProblem(String node, Level level, String kind, String subject, String text) {
-        report(node).problems.add(new NodeProblem(level, kind, subject, text, "Do that"));
+    void reportProblem(String node, Severity severity, String kind, String subject, String text) {
+        report(node).problems.add(new NodeProblem(severity, kind, subject, text, "Do that"));
     }
 
     /** Adds the Service shop/NAME, with the next free IP. */

@@ -31,13 +31,9 @@ import java.util.TreeMap;
 
 /** Turns the problems that speakers report into causes. Reports of the same kind and subject are merged. */
 final class ReportChecks {
-    /** The codes whose subject is a Service, its IP or its pool. Hundreds of such reports can have one cause. */
-    private static final Set<ProblemCode> PER_SERVICE = Set.of(
-            ProblemCode.ADDRESS_CONFLICT,
-            ProblemCode.DUPLICATE_ANSWER,
-            ProblemCode.ANNOUNCED_OUTSIDE_SUBNET,
-            ProblemCode.REVERSE_PATH_RISK,
-            ProblemCode.FORWARDING_DISABLED);
+    /** The codes whose subject is a Service or its IP. Hundreds of such reports can have one cause. */
+    private static final Set<ProblemCode> PER_SERVICE =
+            Set.of(ProblemCode.ADDRESS_CONFLICT, ProblemCode.DUPLICATE_ANSWER, ProblemCode.ANNOUNCED_OUTSIDE_SUBNET);
 
     /** The time for a speaker that does not become ready to report why. */
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(45);
@@ -83,13 +79,21 @@ final class ReportChecks {
                         .map(ObjectName::peer)
                         .orElseGet(() -> about(code, subject, byNode.keySet()));
                 String text = text(code, first, byNode.keySet());
-                Cause cause = new Cause(id, code, first.level(), about, subject, text, remedy(first, about));
+                Cause cause = new Cause(id, code, level(first), about, subject, text, remedy(first, about));
                 context.addFor(subject, cause);
                 if (isMerged || about.equals(ObjectName.CLUSTER)) {
                     context.addOn(byNode.keySet(), cause);
                 }
             });
         });
+    }
+
+    private static Level level(NodeProblem problem) {
+        return switch (problem.severity()) {
+            case ERROR -> Level.ERROR;
+            case WARNING -> Level.WARNING;
+            case HINT -> Level.NOTE;
+        };
     }
 
     /** Returns a warning, which becomes an error if a Service has the IP. */
@@ -131,7 +135,7 @@ final class ReportChecks {
             // InterfaceChecks knows which IPs need the interface.
             case INTERFACE_UNREACHABLE -> true;
             // ReachabilityChecks covers the other hints, with the subnets of all nodes.
-            case NODE_PROBLEM -> problem.level() == Level.NOTE;
+            case NODE_PROBLEM -> level(problem) == Level.NOTE;
             case ANNOUNCED_OUTSIDE_SUBNET ->
                 context.snapshot.onDemand().isWatched() && isOutage(problem.subject(), node);
             // ReachabilityChecks explains why routers and forwarding nodes reply for an anycast address.
@@ -160,7 +164,7 @@ final class ReportChecks {
 
     private static NodeProblem withVlanAsCause(NodeProblem problem) {
         return new NodeProblem(
-                problem.level(),
+                problem.severity(),
                 problem.kind(),
                 problem.subject(),
                 "no other node has received a test frame. Either the interface's VLAN passes nothing, so that its IPs are unreachable, or "

@@ -4,7 +4,6 @@ import dev.metallbj.config.Config;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.ServiceKey;
-import dev.metallbj.controller.diagnosis.problem.Level;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.Installation;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.NodeInfo;
@@ -264,12 +263,8 @@ public final class SnapshotCollector {
     }
 
     private static NodeProblem problem(NodeReport.Problem problem) {
-        Level level = switch (problem.severity()) {
-            case ERROR -> Level.ERROR;
-            case WARNING -> Level.WARNING;
-            case HINT -> Level.NOTE;
-        };
-        return new NodeProblem(level, problem.kind(), problem.subject(), problem.text(), problem.remedy());
+        var severity = SpeakerReport.Severity.valueOf(problem.severity().name());
+        return new NodeProblem(severity, problem.kind(), problem.subject(), problem.text(), problem.remedy());
     }
 
     private static SpeakerReport.Settings settings(ElectionReport report) {

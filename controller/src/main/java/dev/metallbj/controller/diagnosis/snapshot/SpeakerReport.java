@@ -1,7 +1,6 @@
 package dev.metallbj.controller.diagnosis.snapshot;
 
 import dev.metallbj.config.Cidr;
-import dev.metallbj.controller.diagnosis.problem.Level;
 import dev.metallbj.election.NodeReachability;
 import dev.metallbj.text.SpeakerFact;
 import java.time.Duration;
@@ -54,8 +53,15 @@ public record SpeakerReport(
     /** A network interface. The component names are JSON fields. */
     public record Link(String name, String mac, boolean up) {}
 
+    /** The severity that a speaker has given a problem. */
+    public enum Severity {
+        ERROR,
+        WARNING,
+        HINT
+    }
+
     /** An error, warning or hint in a {@code NodeReport}. Its text is empty if the report had no room for it. */
-    public record NodeProblem(Level level, String kind, String subject, String text, String remedy) {}
+    public record NodeProblem(Severity severity, String kind, String subject, String text, String remedy) {}
 
     /** The speaker's election inputs. {@code gossipPort} is 0 if gossip is disabled. */
     public record Settings(
