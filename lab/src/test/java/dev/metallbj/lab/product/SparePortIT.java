@@ -4,9 +4,11 @@ import static dev.metallbj.lab.product.ProductFixture.TIMEOUT;
 import static dev.metallbj.lab.product.ProductFixture.mac;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.crd.L2Advertisement;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.network.Namespace;
@@ -16,6 +18,8 @@ import dev.metallbj.lab.probe.ArpPacket;
 import dev.metallbj.lab.probe.PacketCapture;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.speaker.ethernet.MacAddress;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -127,7 +131,7 @@ class SparePortIT {
         awaitReplies(ROUTED_IP, mac(owner, "eth0"), mac(owner, SparePort.NAME));
 
         assertTrue(Await.until(TIMEOUT, () -> plugin("doctor").out().contains("eth1 has no IPv4 address")));
-        plugin("doctor").expect(0, "pool routed", "list the other interfaces in the L2Advertisement");
+        plugin("doctor").expect(0, "pool routed", "list only the clients' interfaces in the L2Advertisement");
     }
 
     /** Because of the routed IP, the stand-in also uses its own spare port. */
@@ -166,14 +170,40 @@ class SparePortIT {
         assertServedBy(owner);
     }
 
+    /** This follows the manual's advice for a node that loses only its main interface. */
     @Test
     @Order(6)
+    void withANamedInterfaceTheIpFailsOverAlthoughTheSparePortStaysUp() throws IOException {
+        var advertisement = lab.kubernetes()
+                .resources(L2Advertisement.class)
+                .inNamespace(lab.namespace())
+                .withName("first");
+        advertisement.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"interfaces\": [\"eth0\"]}}");
+        awaitReplies(ROUTED_IP, mac(owner, "eth0"));
+
+        owner.host().port("eth0").unplug();
+        assertServedBy(awaitSuccessor());
+
+        owner.host().plugIn();
+        product.awaitMembers(3);
+        advertisement.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"interfaces\": null}}");
+        product.moveIpTo(IP, owner);
+    }
+
+    @Test
+    @Order(7)
     void aFailoverUsesNoSparePort() throws IOException {
         capture.clear();
         owner.host().unplug();
-        assertTrue(Await.until(TIMEOUT, () -> !product.replyMacs(IP).isEmpty()));
-        assertServedBy(product.replyingNodes(IP).iterator().next());
+        assertServedBy(awaitSuccessor());
         assertNoSparePortWasAdvertised();
+    }
+
+    private LabNode awaitSuccessor() {
+        LabNode successor =
+                product.owners(product.awaitFirstReplies(IP)).iterator().next();
+        assertNotEquals(owner, successor);
+        return successor;
     }
 
     private void apply(String objects) {
