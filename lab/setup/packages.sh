@@ -24,6 +24,7 @@ gossip     serf                         serf                 HashiCorp Serf
 monitoring prometheus                   promtool             Prometheus
 proxy      tinyproxy-bin                tinyproxy            Tinyproxy
 manual     jq                           jq                   jq
+manual     procps                       sysctl               procps
 lint       shellcheck                   shellcheck           ShellCheck
 lint       busybox                      busybox              BusyBox
 browser    chromium                     chromium             Chromium

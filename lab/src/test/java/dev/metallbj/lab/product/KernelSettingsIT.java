@@ -4,6 +4,7 @@ import static dev.metallbj.lab.product.ProductFixture.TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
@@ -41,7 +42,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 class KernelSettingsIT {
     private static final String IP = "203.0.113.100";
     private static final String VLAN = "eth0.20";
-    private static final String FORWARDING = "ipv4/conf/" + VLAN + "/forwarding";
 
     private static final String OBJECTS = """
             apiVersion: metallb.io/v1beta1
@@ -72,6 +72,7 @@ class KernelSettingsIT {
 
     @BeforeAll
     void start() throws IOException {
+        assumeTrue(Commands.find("sysctl").isPresent(), "the command sysctl is missing; install procps");
         lab = Lab.withSharedApiServer().nodes(1).withoutDataPath().start();
         LabNode only = lab.nodes().getFirst();
         node = only.host().namespace();
@@ -132,13 +133,14 @@ class KernelSettingsIT {
     @Order(1)
     void anInterfaceWithoutAnAddressNeedsOneOrNoFilter() throws IOException {
         awaitNote("eth0.20 has no IPv4 address and its rp_filter is 2");
-        plugin("test web").expect(1, "timed out", "net.ipv4.conf.all.rp_filter to 0");
+        String loose = "net.ipv4.conf.eth0/20.rp_filter=2";
+        plugin("test web").expect(1, "timed out", "set " + loose, "net.ipv4.conf.all.rp_filter to 0");
 
-        node.sysctl("ipv4/conf/all/rp_filter", "0");
+        sysctl("net.ipv4.conf.all.rp_filter=0");
         assertServed();
 
         node.ip("addr", "add", "203.0.113.11/24", "dev", VLAN);
-        node.sysctl("ipv4/conf/" + VLAN + "/rp_filter", "2");
+        sysctl(loose);
         assertServed();
         assertTrue(Await.until(TIMEOUT, () -> !plugin("doctor").out().contains("rp_filter")));
     }
@@ -146,13 +148,14 @@ class KernelSettingsIT {
     @Test
     @Order(2)
     void disabledForwardingIsNamed() throws IOException {
-        node.sysctl(FORWARDING, "0");
+        node.sysctl("ipv4/conf/" + VLAN + "/forwarding", "0");
         // A changed setting causes no notification. A new address spares the test the wait for the next check.
         node.ip("addr", "add", "192.0.2.99/32", "dev", "lo");
-        awaitNote("set net.ipv4.conf.eth0.20.forwarding=1");
+        String fix = "net.ipv4.conf.eth0/20.forwarding=1";
+        awaitNote("set " + fix);
         assertThrows(SocketTimeoutException.class, this::assertServed);
 
-        node.sysctl(FORWARDING, "1");
+        sysctl(fix);
         assertServed();
     }
 
@@ -171,6 +174,10 @@ class KernelSettingsIT {
 
         node.call(() -> Commands.run("sh", "-ec", DocumentedCommands.block("route replies through the VLAN")));
         assertServed();
+    }
+
+    private void sysctl(String setting) {
+        node.call(() -> Commands.run("sysctl", "-w", setting));
     }
 
     private void awaitNote(String part) {

@@ -162,7 +162,7 @@ public final class DataPathAnalyzer {
                     "rp_filter is strict (1) on " + link.name() + ", and the default route leaves through " + out
                             + ": packets from clients in other subnets that arrive on " + link.name()
                             + " are dropped",
-                    "Set net.ipv4.conf." + link.name() + ".rp_filter=2. " + AddressAdvice.RETURN_PATH
+                    "Set " + KernelSettings.key(link.name(), "rp_filter") + "=2. " + AddressAdvice.RETURN_PATH
                             + ", or route the replies through " + link.name() + " by connection mark");
         }
     }

@@ -1,16 +1,19 @@
 package dev.metallbj.speaker.datapath.analysis;
 
+import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpFamily;
+import dev.metallbj.config.IpRange;
 import dev.metallbj.config.Pool;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.speaker.netlink.SparePorts;
 import dev.metallbj.text.AddressAdvice;
 import dev.metallbj.text.ProblemFormats;
+import dev.metallbj.text.Truncation;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -21,6 +24,7 @@ import java.util.stream.Stream;
  */
 final class DroppedPacketCheck {
     private static final String UNLESS_BYPASSED = ", unless eBPF or Open vSwitch handles them";
+    private static final int MAX_LISTED_INTERFACES = 5;
 
     private final NetworkSnapshot snapshot;
     private final Map<IpFamily, Set<String>> routed;
@@ -42,13 +46,21 @@ final class DroppedPacketCheck {
 
     /** Returns at most one finding for each setting and IP family. Its subject is that family's part of the pool. */
     List<Finding> check(Pool pool, Interfaces allowed) {
-        Stream<Finding> reversePath = announcing(pool, IpFamily.IPV4, allowed)
+        List<Finding> findings = new ArrayList<>();
+        List<String> filtered = announcing(pool, IpFamily.IPV4, allowed)
                 .filter(link -> failsReversePathCheck(link, pool, allowed))
-                .limit(1)
-                .map(link -> reversePath(pool, link.name(), allowed));
-        Stream<Finding> forwarding =
-                Stream.of(IpFamily.values()).flatMap(family -> forwarding(pool, family, allowed).stream());
-        return Stream.concat(reversePath, forwarding).toList();
+                .map(Link::name)
+                .toList();
+        if (!filtered.isEmpty()) {
+            findings.add(reversePath(pool, filtered, allowed));
+        }
+        for (IpFamily family : IpFamily.values()) {
+            List<String> names = withoutForwarding(pool, family, allowed);
+            if (!names.isEmpty()) {
+                findings.add(forwarding(pool, family, names));
+            }
+        }
+        return findings;
     }
 
     /** Returns the interfaces on which the speaker replies for any of the pool's IPs of this family. */
@@ -73,37 +85,52 @@ final class DroppedPacketCheck {
         }
         boolean isNamed = !allowed.isImplicit(name);
         if (withIpv4.contains(name)) {
-            return settings.isStrict() && isNamed && !snapshot.isOnLink(name, pool, IpFamily.IPV4);
+            return settings.isStrict()
+                    && (isNamed || (!link.hasIpv4Subnet() && hasRouteInSubnetOf(pool, name)))
+                    && !snapshot.isOnLink(name, pool, IpFamily.IPV4);
         }
         // An unnamed interface with only a route elsewhere usually leads to a Pod.
-        return isNamed || !routed(IpFamily.IPV4).contains(name) || snapshot.isOnLink(name, pool, IpFamily.IPV4);
+        return isNamed
+                || !routed(IpFamily.IPV4).contains(name)
+                || hasRouteInSubnetOf(pool, name)
+                || snapshot.isOnLink(name, pool, IpFamily.IPV4);
     }
 
-    private Finding reversePath(Pool pool, String name, Interfaces allowed) {
+    /** Such an interface is probably on the clients' segment, as a macvlan interface is. */
+    private boolean hasRouteInSubnetOf(Pool pool, String name) {
+        List<IpRange> subnets = snapshot.links().stream()
+                .flatMap(link -> link.networks().stream().map(Cidr::range))
+                .filter(subnet -> subnet.family() == IpFamily.IPV4
+                        && pool.ranges().stream().anyMatch(subnet::overlaps))
+                .toList();
+        return snapshot.routes().onLink().stream()
+                .filter(route -> route.interfaceName().equals(name))
+                .anyMatch(route -> subnets.stream().anyMatch(route.network().range()::overlaps));
+    }
+
+    private Finding reversePath(Pool pool, List<String> names, Interfaces allowed) {
+        String name = names.getFirst();
         String subject = ProblemFormats.formatPoolFamily(pool.name(), false);
-        String setting = "net.ipv4.conf." + name + ".rp_filter";
-        String effect = ", so the kernel drops packets for " + subject + " from clients that are not routed through "
-                + name + UNLESS_BYPASSED;
-        if (withIpv4.contains(name)) {
-            return new Finding(
-                    Risk.REVERSE_PATH_RISK,
-                    subject,
-                    "rp_filter is strict (1) on " + name + effect,
-                    "If connections fail, set " + setting + "=2. " + AddressAdvice.RETURN_PATH);
-        }
-        String restrict = allowed.isImplicit(name)
-                ? "If " + name + " is a spare port, list the other interfaces in the L2Advertisement. Otherwise, if"
-                : "If";
+        String loose = "set " + KernelSettings.key(name, "rp_filter") + "=2";
+        String cause = withIpv4.contains(name)
+                ? "rp_filter is strict (1) on " + name
+                : name + " has no IPv4 address and its rp_filter is "
+                        + snapshot.settings(name).rpFilter();
+        String fix = withIpv4.contains(name)
+                ? loose
+                : (allowed.isImplicit(name)
+                                ? "list only the clients' interfaces in the L2Advertisement. If " + name + " is one, "
+                                : "")
+                        + "give it an address and " + loose + ", or set both that and net.ipv4.conf.all.rp_filter to 0";
         return new Finding(
                 Risk.REVERSE_PATH_RISK,
                 subject,
-                name + " has no IPv4 address and its rp_filter is "
-                        + snapshot.settings(name).rpFilter() + effect,
-                restrict + " connections fail, give it an address and set " + setting + "=2, or set both that and"
-                        + " net.ipv4.conf.all.rp_filter to 0. " + AddressAdvice.RETURN_PATH);
+                cause + ", so the kernel drops packets for " + subject + " from clients that are not routed through "
+                        + name + UNLESS_BYPASSED + describeOthers(names),
+                "If connections fail, " + fix + ". " + AddressAdvice.RETURN_PATH);
     }
 
-    private Optional<Finding> forwarding(Pool pool, IpFamily family, Interfaces allowed) {
+    private List<String> withoutForwarding(Pool pool, IpFamily family, Interfaces allowed) {
         List<String> announcing =
                 announcing(pool, family, allowed).map(Link::name).toList();
         Predicate<String> isOnLink = name -> snapshot.isOnLink(name, pool, family);
@@ -114,24 +141,29 @@ final class DroppedPacketCheck {
                 .filter(name -> !allowed.isImplicit(name)
                         || isOnLink.test(name)
                         || announcing.stream().noneMatch(isOnLink))
-                .findFirst()
-                .map(name -> forwarding(pool, family, name));
+                .toList();
     }
 
-    private static Finding forwarding(Pool pool, IpFamily family, String name) {
+    private static Finding forwarding(Pool pool, IpFamily family, List<String> names) {
         boolean isIpv6 = family == IpFamily.IPV6;
         String subject = ProblemFormats.formatPoolFamily(pool.name(), isIpv6);
-        String setting = isIpv6 ? "net.ipv6.conf.all.forwarding" : "net.ipv4.conf." + name + ".forwarding";
+        String setting = isIpv6 ? "net.ipv6.conf.all.forwarding" : KernelSettings.key(names.getFirst(), "forwarding");
         return new Finding(
                 Risk.FORWARDING_DISABLED,
                 subject,
-                setting + " is 0, so packets for " + subject + " that arrive on " + name + " do not reach the Pods"
-                        + UNLESS_BYPASSED,
+                setting + " is 0, so packets for " + subject + " that arrive on " + names.getFirst()
+                        + " do not reach the Pods" + UNLESS_BYPASSED + describeOthers(names),
                 "If connections fail, set " + setting + "=1"
                         + (isIpv6
                                 ? ". If the kernel learns routes from router advertisements, set accept_ra=2 on"
                                         + " those interfaces first, or the node loses these routes"
                                 : ""));
+    }
+
+    private static String describeOthers(List<String> names) {
+        List<String> listed =
+                names.stream().skip(1).limit(MAX_LISTED_INTERFACES).toList();
+        return listed.isEmpty() ? "" : ". This also affects " + Truncation.list(listed, names.size() - 1, ", ");
     }
 
     private Set<String> routed(IpFamily family) {

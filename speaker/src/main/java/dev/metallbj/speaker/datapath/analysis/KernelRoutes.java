@@ -3,6 +3,7 @@ package dev.metallbj.speaker.datapath.analysis;
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
+import dev.metallbj.config.IpRange;
 import java.nio.ByteOrder;
 import java.util.Collections;
 import java.util.HashSet;
@@ -37,6 +38,13 @@ public record KernelRoutes(
     private static final int RTF_REJECT = 0x200;
     private static final int RTF_LOCAL = 0x8000_0000;
     private static final int IPV6_COLUMNS = 10;
+
+    /** Link-local and multicast addresses. The kernel or a network manager adds routes for them to any interface. */
+    private static final List<IpRange> ON_EVERY_INTERFACE = List.of(
+            new Cidr(IpAddress.parse("169.254.0.0"), 16).range(),
+            new Cidr(IpAddress.parse("224.0.0.0"), 4).range(),
+            new Cidr(IpAddress.parse("fe80::"), 10).range(),
+            new Cidr(IpAddress.parse("ff00::"), 8).range());
 
     /** A subnet or gateway that is directly connected to an interface. */
     public record OnLink(String interfaceName, Cidr network) {}
@@ -130,13 +138,12 @@ public record KernelRoutes(
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the names of the interfaces that have a route of the family, other than to link-local addresses. */
+    /** Returns the names of the interfaces that have a route of the family, except link-local and multicast ones. */
     public Set<String> interfaces(IpFamily family) {
         Set<String> names = onLink.stream()
                 .filter(route -> route.network().base().family() == family)
-                // Every IPv6 interface has routes for fe80::/64 and ff00::/8.
-                .filter(route ->
-                        family == IpFamily.IPV4 || route.network().base().high() >>> 57 != 0x7f)
+                .filter(route -> ON_EVERY_INTERFACE.stream()
+                        .noneMatch(range -> range.contains(route.network().base())))
                 .map(OnLink::interfaceName)
                 .collect(Collectors.toCollection(HashSet::new));
         if (family == IpFamily.IPV4 && !defaultInterface.isEmpty()) {

@@ -25,6 +25,11 @@ public record KernelSettings(int arpIgnore, int rpFilter, Set<IpFamily> forwarde
         forwarded = Set.copyOf(forwarded);
     }
 
+    /** Returns the key of an interface's IPv4 parameter. sysctl needs a slash for each dot in the interface's name. */
+    static String key(String interfaceName, String parameter) {
+        return "net.ipv4.conf." + interfaceName.replace('.', '/') + "." + parameter;
+    }
+
     boolean forwards(IpFamily family) {
         return forwarded.contains(family);
     }

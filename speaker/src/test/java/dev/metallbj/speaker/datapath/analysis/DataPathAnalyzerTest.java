@@ -172,6 +172,35 @@ class DataPathAnalyzerTest {
     }
 
     @Test
+    void aMacvlanInterfaceNeedsAnAddressAndLooseMode() {
+        List<String> risk = List.of("reverse_path_risk IPv4 addresses of pool one");
+        links.set(0, AnnouncerFixture.withNetworks(links.getFirst(), "198.51.100.0/24"));
+        routes = routes(new KernelRoutes.OnLink("eth1", new Cidr(IpAddress.parse("198.51.100.64"), 27)));
+        settings.put("eth1", new KernelSettings(0, 2, BOTH_FAMILIES));
+        assertEquals(risk, keys());
+
+        addresses.add(new LocalAddress("eth1", UP_BROADCAST, IpAddress.parse("198.51.100.12"), 32, false));
+        assertEquals(List.of(), keys());
+        settings.put("eth1", new KernelSettings(0, 1, BOTH_FAMILIES));
+        assertEquals(risk, keys());
+    }
+
+    @Test
+    void aLinkLocalRouteDoesNotCount() {
+        routes = routes(new KernelRoutes.OnLink("eth1", new Cidr(IpAddress.parse("169.254.0.0"), 16)));
+        assertEquals(Set.of("eth0"), routes.interfaces(IpFamily.IPV4));
+    }
+
+    @Test
+    void oneInterfaceDoesNotHideAnother() {
+        links.add(link(4, "eth1.20"));
+        pool = pool("203.0.113.0/24");
+        settings.put("eth1", new KernelSettings(0, 2, BOTH_FAMILIES));
+        settings.put("eth1.20", new KernelSettings(0, 2, BOTH_FAMILIES));
+        assertTrue(analyze().getLast().text().endsWith("This also affects eth1.20"), analyze()::toString);
+    }
+
+    @Test
     void strictRpFilterOutsideThePoolsSubnetIsAHint() {
         addresses.add(new LocalAddress("eth1", UP_BROADCAST, IpAddress.parse("192.0.2.11"), 24, false));
         pool = pool("203.0.113.0/24");
