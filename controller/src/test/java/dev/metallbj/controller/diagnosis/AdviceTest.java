@@ -264,7 +264,7 @@ class AdviceTest {
         cluster.run("/doctor")
                 .assertHas(
                         1,
-                        "Fix: correct the pools so that each assigned IP is in exactly one of them. Do not delete "
+                        "Fix: correct the value that the message names, and keep each assigned IP in exactly one pool. Do not delete "
                                 + kept);
     }
 

@@ -25,7 +25,7 @@ final class InvalidPoolAdvice {
                 invalid.stream().filter(pool -> !used.contains(pool)).toList();
         // Such an IP is released once all pools are valid. A pool that seems unused may have been meant to contain it.
         String fix = unused.isEmpty() || hasIpOutsidePool
-                ? "correct the pools so that each assigned IP is in exactly one of them"
+                ? "correct the value that the message names, and keep each assigned IP in exactly one pool"
                 : "correct " + Phrases.objects("pool", unused.stream()) + ", from which no Service has an IP. You can"
                         + " also delete " + (unused.size() == 1 ? "it" : "each") + " if no Service requests it";
         return kept.isEmpty()
