@@ -16,7 +16,7 @@ import java.util.Set;
  * @param subnets the IPv4 subnets of the working interfaces
  */
 public record SparePorts(Set<String> names, List<IpRange> subnets) {
-    /** The value for a node on which every interface has an address or a route. */
+    /** The value for a node on which every interface has an address or a route, or none has an IPv4 subnet. */
     public static final SparePorts NONE = new SparePorts(Set.of(), List.of());
 
     public SparePorts {
@@ -39,14 +39,13 @@ public record SparePorts(Set<String> names, List<IpRange> subnets) {
         if (names.isEmpty()) {
             return NONE;
         }
-        return new SparePorts(
-                Set.copyOf(names),
-                open.stream()
-                        .filter(link -> !failed.contains(link.name()))
-                        .flatMap(link -> link.networks().stream())
-                        .filter(network -> network.base().isV4())
-                        .map(Cidr::range)
-                        .toList());
+        List<IpRange> subnets = open.stream()
+                .filter(link -> !failed.contains(link.name()))
+                .flatMap(link -> link.networks().stream())
+                .filter(network -> network.base().isV4())
+                .map(Cidr::range)
+                .toList();
+        return subnets.isEmpty() ? NONE : new SparePorts(Set.copyOf(names), subnets);
     }
 
     /**

@@ -111,6 +111,7 @@ class SparePortTest {
 
         setLinks(ETH0, ETH1);
         assertEquals(BOTH, replyingInterfaces(IP));
+        assertEquals(List.of(), bench.problems);
 
         setLinks(withNetworks(ETH0, SUBNET), ETH1);
         assertEquals(ONLY_ETH0, claimingInterfaces());
