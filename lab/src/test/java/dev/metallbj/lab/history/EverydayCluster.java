@@ -57,6 +57,8 @@ final class EverydayCluster implements AutoCloseable {
 
     EverydayCluster(Random random) {
         this.random = random;
+        // Otherwise, one speaker can act on the edit before another has acted on the assignment, and both see a new IP.
+        product.awaitAnnouncer(ip(DNS));
         lab.kubernetes().services().inNamespace("shop").withName("dns").edit(service -> {
             service.getSpec().setExternalTrafficPolicy("Local");
             return service;
