@@ -258,11 +258,12 @@ public final class Segments {
                 .isPresent();
         // Every port on a switch gets an IPv6 subnet from SLAAC, including one that drops IPv4 packets.
         Comparator<MemberMeta.Interface> preference = Comparator.comparing(
-                        (MemberMeta.Interface remote) -> !sharesSubnet(remote, interfaceName, IpAddress::isV4))
+                        (MemberMeta.Interface remote) -> commonSubnets(remote, interfaceName)
+                                .noneMatch(network -> network.base().isV4()))
                 .thenComparing(remote ->
                         remote.address().filter(nodeAddresses(node)::contains).isEmpty());
         return all.stream()
-                .filter(remote -> sharesSubnet(remote, interfaceName, _ -> true))
+                .filter(remote -> sharesSubnet(remote, interfaceName))
                 .min(preference)
                 .or(() -> all.stream()
                         .filter(remote -> remote.name().equals(interfaceName) && lacksSubnet.test(remote))
@@ -270,14 +271,17 @@ public final class Segments {
     }
 
     private Optional<MemberMeta.Interface> peerInSubnet(String node, String interfaceName) {
-        return peer(node, interfaceName).filter(remote -> sharesSubnet(remote, interfaceName, _ -> true));
+        return peer(node, interfaceName).filter(remote -> sharesSubnet(remote, interfaceName));
     }
 
-    private boolean sharesSubnet(MemberMeta.Interface remote, String interfaceName, Predicate<IpAddress> family) {
+    private boolean sharesSubnet(MemberMeta.Interface remote, String interfaceName) {
+        return commonSubnets(remote, interfaceName).findAny().isPresent();
+    }
+
+    private Stream<Cidr> commonSubnets(MemberMeta.Interface remote, String interfaceName) {
         List<NetworkDigest> theirs = subnets(remote).toList();
         return networks(interfaceName)
-                .filter(network -> family.test(network.base()))
-                .anyMatch(network -> theirs.contains(NetworkDigest.containing(network.base(), network.prefixLength())));
+                .filter(network -> theirs.contains(NetworkDigest.containing(network.base(), network.prefixLength())));
     }
 
     List<MemberMeta.Interface> interfacesOf(String node) {
