@@ -85,8 +85,8 @@ record AnnouncerComponents(
         GratuitousSender sender = new GratuitousSender(open, table, settings.refresh(), log, now);
         ProbeSender probes =
                 new ProbeSender(context, planner.ownerships(), foreign, new FrameSender(open), ownershipMetrics);
-        ClaimListener listener =
-                new ClaimListener(gossip, cluster, macs, foreign, context, planner.ownerships(), services, notices);
+        ClaimListener listener = new ClaimListener(
+                gossip, cluster, macs, foreign, context, planner.ownerships(), services, sender, notices);
         return new AnnouncerComponents(
                 failoverTime, context, foreign, planner, table, services, macs, sender, probes, listener);
     }

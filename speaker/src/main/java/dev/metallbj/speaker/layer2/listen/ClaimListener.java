@@ -13,6 +13,7 @@ import dev.metallbj.speaker.layer2.packet.ReceivedFrame;
 import dev.metallbj.speaker.layer2.packet.UnansweredRequest;
 import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.layer2.probe.Target;
+import dev.metallbj.speaker.layer2.send.GratuitousSender;
 import dev.metallbj.speaker.layer2.sync.Knowledge;
 import dev.metallbj.speaker.layer2.table.ServiceAnnouncements;
 import dev.metallbj.speaker.layer2.telemetry.ClaimLog;
@@ -52,6 +53,7 @@ public final class ClaimListener {
     private final PlanningContext context;
     private final OwnershipTable ownerships;
     private final ServiceAnnouncements services;
+    private final GratuitousSender sender;
     private final Consumer<Notice> notices;
     private final ClaimLog log = new ClaimLog();
     private final DuplicateReplyTracker duplicates = new DuplicateReplyTracker();
@@ -72,6 +74,7 @@ public final class ClaimListener {
             PlanningContext context,
             OwnershipTable ownerships,
             ServiceAnnouncements services,
+            GratuitousSender sender,
             Consumer<Notice> notices) {
         this.gossip = gossip;
         this.cluster = cluster;
@@ -80,6 +83,7 @@ public final class ClaimListener {
         this.context = context;
         this.ownerships = ownerships;
         this.services = services;
+        this.sender = sender;
         this.notices = notices;
     }
 
@@ -93,7 +97,8 @@ public final class ClaimListener {
             case ProofFrame.Received proof ->
                 context.proofs().received(proof, cluster.revision(), cluster.readUpTo(), now);
             case UnansweredRequest request -> context.standIns().requested(request.ip(), request.interfaceName());
-            case Claim claim when isOwn(claim.source(), own) -> {}
+            case Claim claim
+            when isOwn(claim.source(), own) -> sender.heardOwnFrame(claim.source(), claim.interfaceName());
             case Claim claim when claim.form() == Claim.Form.PASSAGE_TEST -> acknowledge(claim, own, now);
             case Claim claim -> {
                 if (claim.form().isReply()) {

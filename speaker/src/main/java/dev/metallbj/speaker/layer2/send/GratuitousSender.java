@@ -1,9 +1,9 @@
 package dev.metallbj.speaker.layer2.send;
 
-import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.election.Interfaces;
+import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.AnnouncedAddresses.Presence;
 import dev.metallbj.speaker.layer2.table.AddressTable;
 import dev.metallbj.speaker.layer2.table.Announcement;
@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,9 @@ public final class GratuitousSender {
     // The open interfaces, by family and index.
     private Map<IpFamily, Map<Integer, Link>> known = Map.of();
 
+    /** For each open interface, the MAC addresses of this node's other interfaces whose frames have arrived on it. */
+    private final Map<String, Set<MacAddress>> heardOwn = new HashMap<>();
+
     private Set<String> failedLinks = Set.of();
     private SparePorts sparePorts = SparePorts.NONE;
     private long nextRefresh;
@@ -55,9 +59,14 @@ public final class GratuitousSender {
         this.log = log;
     }
 
+    /** Records that a frame from one of this node's interfaces has arrived on another, so the two share a segment. */
+    public void heardOwnFrame(MacAddress source, String interfaceName) {
+        heardOwn.computeIfAbsent(interfaceName, _ -> new HashSet<>()).add(source);
+    }
+
     /**
      * Starts a burst for all IPs on each interface that is new or has changed its MAC address or name, or that shares a
-     * subnet with one that has stopped working.
+     * segment with one that has stopped working.
      *
      * @param failed the interfaces that pass nothing although they have carrier
      */
@@ -78,22 +87,37 @@ public final class GratuitousSender {
             return;
         }
         for (IpFamily family : IpFamily.values()) {
-            List<Cidr> lostSubnets = before.getOrDefault(family, Map.of()).values().stream()
+            List<Link> lost = before.getOrDefault(family, Map.of()).values().stream()
                     .filter(link -> !failedBefore.contains(link.name()))
                     .filter(link -> failed.contains(link.name())
                             || open(family).stream().noneMatch(other -> other.index() == link.index()))
-                    .flatMap(link -> link.networks().stream())
                     .toList();
             for (Link link : open(family)) {
                 Link was = before.getOrDefault(family, Map.of()).get(link.index());
                 if (was == null
                         || !was.mac().equals(link.mac())
                         || !was.name().equals(link.name())
-                        || !failed.contains(link.name()) && !Collections.disjoint(link.networks(), lostSubnets)) {
+                        || !failed.contains(link.name())
+                                && lost.stream().anyMatch(other -> sharesSegment(link, other))) {
                     burstOn(link, family, table.announcements(), now);
                 }
             }
         }
+        forgetClosedLinks();
+    }
+
+    private boolean sharesSegment(Link link, Link other) {
+        return !Collections.disjoint(link.networks(), other.networks())
+                || heardOwn.getOrDefault(link.name(), Set.of()).contains(other.mac());
+    }
+
+    /** A cable may return to another switch. */
+    private void forgetClosedLinks() {
+        List<Link> all =
+                known.values().stream().flatMap(open -> open.values().stream()).toList();
+        heardOwn.keySet().retainAll(all.stream().map(Link::name).toList());
+        heardOwn.values()
+                .forEach(macs -> macs.retainAll(all.stream().map(Link::mac).toList()));
     }
 
     /**
@@ -226,7 +250,7 @@ public final class GratuitousSender {
                 && open(ip.family()).stream()
                         .anyMatch(other -> !failedLinks.contains(other.name())
                                 && current.presence(ip, other.name()) == Presence.HERE
-                                && !Collections.disjoint(other.networks(), link.networks()));
+                                && sharesSegment(other, link));
     }
 
     private Collection<Link> open(IpFamily family) {
