@@ -3,6 +3,7 @@ package dev.metallbj.speaker.layer2;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.election.RuleSet;
 import dev.metallbj.speaker.layer2.listen.CaptureFilter;
+import dev.metallbj.speaker.layer2.members.CarrierLossFilter;
 import dev.metallbj.speaker.layer2.members.Fence;
 import dev.metallbj.speaker.layer2.members.GossipAddress;
 import dev.metallbj.speaker.layer2.members.GossipCarrier;
@@ -76,6 +77,7 @@ public final class Announcer {
     private final AnnounceMetrics metrics;
     private final Fence fence;
     private final GossipCarrier carrier;
+    private final CarrierLossFilter carrierLosses;
     private final GossipAddress gossipAddress;
     private final LiveSpeakers speakers;
     private final FailoverTime failoverTime;
@@ -131,6 +133,7 @@ public final class Announcer {
 
         this.fence = new Fence(around.gossip(), now);
         this.carrier = new GossipCarrier(around.gossip(), around.carrier());
+        this.carrierLosses = new CarrierLossFilter(carrier, settings.failoverTime());
         this.gossipAddress = new GossipAddress(settings.gossipAddress(), log);
         this.speakers = new LiveSpeakers(
                 settings.node(),
@@ -296,7 +299,8 @@ public final class Announcer {
                                     .filter(link -> !link.name().equals(closed))
                                     .toList());
         }
-        OpenInterfaces present = open.equals(inputs.open().byFamily()) ? inputs.open() : new OpenInterfaces(open);
+        OpenInterfaces present = carrierLosses.apply(inputs.open(), new OpenInterfaces(open), links, now);
+        retryAt = Math.min(retryAt, carrierLosses.nextDue());
         return new IterationInputs(now, group, carrier.mayTakeOver(group), links, present, closed, retryAt);
     }
 

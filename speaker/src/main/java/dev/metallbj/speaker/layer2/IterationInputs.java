@@ -11,9 +11,9 @@ import dev.metallbj.speaker.netlink.Links;
  * @param group the speakers, according to gossip
  * @param mayTakeOver whether this speaker may take over IPs; it keeps those that it has either way
  * @param links all interfaces of this node
- * @param open the interfaces on which the speaker can reply
+ * @param open the interfaces on which the speaker can reply, and those that have only just lost carrier
  * @param closedInterface an interface on which it must not reply even if it is up; empty if there is none
- * @param retryAt when to retry an interface that could not be opened
+ * @param retryAt when to check again an interface that is not open
  */
 record IterationInputs(
         long now,

@@ -74,6 +74,11 @@ public final class FailoverTime {
                 .dividedBy(DEFAULT.toMillis() - TAKEOVER_MILLIS);
     }
 
+    /** Returns by how much the configured failover time exceeds the default, or zero. */
+    public static Duration excess(Duration configured) {
+        return Collections.max(List.of(configured.minus(DEFAULT), Duration.ZERO));
+    }
+
     /** Returns how long gossip waits for a silent node that has this failover time. */
     public static Duration allowedSilence(Duration failoverTime) {
         return failoverTime.compareTo(DEFAULT) < 0 ? scale(DEFAULT, failoverTime) : failoverTime;

@@ -306,7 +306,7 @@ class HandoverTest {
         assertTrue(bench.announces(OURS));
         bench.carrier = Optional.of(new Carrier("eth0", true, 4)); // The link flapped between two polls.
         bench.advance(Duration.ofMillis(100));
-        assertFalse(bench.announces(OURS));
+        assertFalse(bench.announces(OURS, "eth0"));
         assertEquals(1, bench.gossip.rejoins);
         bench.gossip.phase(Phase.STARTING, bench.now);
         bench.advance(Duration.ofSeconds(1));

@@ -12,6 +12,7 @@ import dev.metallbj.lab.simulation.cluster.Cluster;
 import dev.metallbj.lab.simulation.cluster.Node;
 import dev.metallbj.lab.simulation.fault.FaultInjector;
 import dev.metallbj.lab.simulation.fault.Plan;
+import dev.metallbj.lab.simulation.network.Port;
 import dev.metallbj.lab.simulation.time.LogCapture;
 import dev.metallbj.lab.simulation.time.Scheduler;
 import dev.metallbj.lab.simulation.time.Timeline;
@@ -141,6 +142,12 @@ final class Script {
 
     void assertConflictAtMost(long millis) {
         assertAtMost(millis, recorder.longestConflict(), "with replies that lead to different nodes");
+    }
+
+    /** Checks that every client has the port's MAC address for the IP. */
+    void assertClientsUse(IpAddress ip, Port port) {
+        cluster.clients()
+                .forEach(client -> assertEquals(Optional.of(port.mac()), client.cached(ip), timeline::toString));
     }
 
     private void assertAtMost(long limit, long measured, String symptom) {

@@ -137,7 +137,8 @@ public final class AnnouncementPlanner {
             context.reconnects.follow(context.open, current.open(), current.links(), now);
             context.open = current.open();
             context.segments.follow(group, current.open(), current.links(), current.gateways());
-            boolean isCutOff = context.isGossipInterfaceClosed && !context.segments.leadsToNodes();
+            boolean isCutOff =
+                    context.isGossipInterfaceClosed && !context.segments.leadsToNodesWithout(current.closedInterface());
             context.isolation.follow(before, group, predecessors, isCutOff, now);
             context.sync.follow(group);
 
@@ -407,6 +408,7 @@ public final class AnnouncementPlanner {
                 && service.decidedIps.stream().anyMatch(ip -> Segments.isInSubnet(ip, link));
         return !situation.canAnnounce()
                 || !network.closedInterface().isEmpty()
+                        && !context.segments.links().containsKey(network.closedInterface())
                         && service.allowed.contains(network.closedInterface())
                         && context.segments.links().values().stream().noneMatch(isInSubnet);
     }

@@ -106,9 +106,9 @@ public final class Segments {
         return withClients.contains(interfaceName);
     }
 
-    /** Returns whether another node was heard on any open interface. */
-    public boolean leadsToNodes() {
-        return !shared.isEmpty();
+    /** Returns whether another node was heard on any open interface other than this one. */
+    public boolean leadsToNodesWithout(String interfaceName) {
+        return shared.stream().anyMatch(name -> !name.equals(interfaceName));
     }
 
     /**

@@ -68,7 +68,7 @@ final class NodeCheck {
 
     /** A user raises the failover time because nodes pause, so a shorter silence must not end a stand-in either. */
     private static ProbeRound.Pace lasting(Duration failoverTime, int intervalMillis) {
-        long extraMillis = Math.max(0, failoverTime.minus(FailoverTime.DEFAULT).toMillis());
+        long extraMillis = FailoverTime.excess(failoverTime).toMillis();
         return new ProbeRound.Pace(MIN_PROBES + (int) (extraMillis / intervalMillis), intervalMillis);
     }
 
