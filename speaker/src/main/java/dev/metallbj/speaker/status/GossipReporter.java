@@ -58,6 +58,9 @@ public final class GossipReporter {
     /** Peers that are dead in gossip but send proof frames, with the monotonic time of the last evidence. */
     private final Map<String, Long> blocked = new ConcurrentHashMap<>();
 
+    /** Those of the {@link #blocked} peers that were lost during an outage of this node's own connection to the API. */
+    private final Set<String> lostInOutage = new HashSet<>();
+
     private final Set<String> standInFor = ConcurrentHashMap.newKeySet();
     private final FlapTracker flaps = new FlapTracker();
     private final Map<String, Instant> deadSince = new HashMap<>();
@@ -99,6 +102,11 @@ public final class GossipReporter {
         } else if (blocked.remove(peer) != null) {
             schedule();
         }
+    }
+
+    /** Records that the API server responds again. Runs on the reporting thread. */
+    void reconnected() {
+        lostInOutage.addAll(blocked.keySet());
     }
 
     /** Records whether this speaker stands in for a peer. */
@@ -193,8 +201,11 @@ public final class GossipReporter {
         blocked.replaceAll((peer, time) -> deadSince.containsKey(peer) ? now : time);
         blocked.entrySet().removeIf(entry -> {
             Duration hold = group.peers().containsKey(entry.getKey()) ? BLOCKED_HOLD_TIME : NEVER_JOINED_HOLD_TIME;
-            return now - entry.getValue() > hold.toNanos();
+            // If the peer returns together with the API server, it was this node's link that had failed.
+            return now - entry.getValue() > hold.toNanos()
+                    || lostInOutage.contains(entry.getKey()) && group.isLive(entry.getKey());
         });
+        lostInOutage.retainAll(blocked.keySet());
         if (!blocked.isEmpty()) {
             schedule();
         }

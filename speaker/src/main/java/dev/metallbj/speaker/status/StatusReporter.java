@@ -107,7 +107,7 @@ public final class StatusReporter implements AnnouncedServices {
                 version,
                 machine,
                 new OutdatedReportFilter(
-                        this::isApiReachable, machine.timer(), this::restartWriters, configuration::node));
+                        this::isApiReachable, machine.timer(), this::reconnected, configuration::node));
         machine.timer().after(STARTUP_TIMEOUT, this::startConfigurationReport);
     }
 
@@ -269,6 +269,11 @@ public final class StatusReporter implements AnnouncedServices {
 
     private void send(Runnable batch) {
         requests.execute(batch);
+    }
+
+    private void reconnected() {
+        gossip.ifPresent(GossipReporter::reconnected);
+        restartWriters();
     }
 
     /**

@@ -68,6 +68,34 @@ class GossipReporterTest {
         assertEquals(Set.of("c"), nextReportedStandIns());
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, ALIVE, true", "true, DEAD, true", "true, ALIVE, false"})
+    void aPeerThatReturnsTogetherWithTheApiServerIsNotBlocked(boolean wasOutage, Status status, boolean isBlocked) {
+        GossipReporter reporter = newReporter(2);
+        setPeer(reporter, Status.DEAD);
+        reporter.probed("b", true);
+        reporter.report();
+
+        if (wasOutage) {
+            reporter.reconnected();
+        }
+        setPeer(reporter, status);
+        reporter.report();
+        List.copyOf(timers).forEach(Runnable::run);
+
+        assertEquals(
+                isBlocked ? List.of("GossipBlocked") : List.of(),
+                reports.getLast().problems().stream()
+                        .map(NodeReport.Problem::kind)
+                        .toList());
+    }
+
+    private static void setPeer(GossipReporter reporter, Status status) {
+        reporter.changed(
+                new MemberMeta(1, 1, false, List.of(), false),
+                new GroupSnapshot(Phase.JOINED, 0, Map.of("b", new Peer(status, Optional.empty(), 0, 0)), 0, 0));
+    }
+
     private Set<String> nextReportedStandIns() {
         while (!timers.isEmpty()) {
             timers.remove().run();
