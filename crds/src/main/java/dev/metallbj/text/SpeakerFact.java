@@ -19,7 +19,7 @@ public enum SpeakerFact {
     SPARE_PORT(
             "SparePort",
             "this interface does not announce the IPs in another interface's subnet, because rp_filter would drop their packets",
-            "To announce them there anyway, name the interface in an L2Advertisement");
+            "To announce them there anyway, name the interface in an L2Advertisement, together with the other interfaces that announce them");
 
     private final String kind;
     private final String text;
