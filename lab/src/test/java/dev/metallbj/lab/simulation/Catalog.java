@@ -43,7 +43,9 @@ final class Catalog {
             "nodes=4 local=4 TWO_NETWORKS; 15..27 FREEZE n1; 23..35 SWITCH_STALL eth0",
             "nodes=4 local=4 TWO_NETWORKS; 15..27 ISOLATE n1; 23..35 SWITCH_OFF eth0",
             "nodes=2 SECOND_NIC IDLE; 15..30 CABLE n1 eth0; 20..120 REBOOT n2 5000",
-            "nodes=2 local=2 SECOND_NIC IDLE; 15..25 DEAD_PORT n1 eth0; 20..50 KILL n2");
+            "nodes=2 local=2 SECOND_NIC IDLE; 15..25 DEAD_PORT n1 eth0; 20..50 KILL n2",
+            "nodes=3 local=3 SECOND_NIC SECOND_PORT_ROUTES IDLE; 15..85 CABLE n1 eth0",
+            "nodes=2 local=2 SECOND_NIC SECOND_PORT_ROUTES; 15..27 DEAD_PORT n1 eth0");
 
     private static final List<Plan> SINGLE_LAYOUTS = plans(
             "nodes=2 local=2 SHARED_IP",

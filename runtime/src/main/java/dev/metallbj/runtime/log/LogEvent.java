@@ -44,6 +44,8 @@ public enum LogEvent {
     LEADER_ACQUIRED("leaderAcquired"),
     LEADER_CHANGED("leaderChanged"),
     LEADER_LOST("leaderLost"),
+    MAIN_LINK_FAILED("mainLinkFailed"),
+    MAIN_LINK_RECOVERED("mainLinkRecovered"),
     MEMBERLIST_SECRET_CREATED("memberlistSecretCreated"),
     MEMBERLIST_SECRET_INVALID("memberlistSecretInvalid"),
     MEMBERS("members"),

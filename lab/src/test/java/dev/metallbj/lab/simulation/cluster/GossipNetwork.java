@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Carries the gossip packets of all speakers over eth0. */
+/** Carries the gossip packets of all speakers to eth0. */
 final class GossipNetwork implements VirtualNetwork {
     private final Scheduler scheduler;
     private final Map<InetAddress, Node> nodes = new HashMap<>();
@@ -37,7 +37,7 @@ final class GossipNetwork implements VirtualNetwork {
     @Override
     public boolean send(Protocol protocol, InetAddress from, InetAddress to, Runnable arrival) {
         Node sender = node(from);
-        Port source = sender.managementPort();
+        Port source = sender.routePort();
         Port destination = node(to).managementPort();
         sender.kernel().resolve(source, destination);
         Traffic traffic = protocol == Protocol.UDP ? Traffic.GOSSIP_UDP : Traffic.GOSSIP_TCP;

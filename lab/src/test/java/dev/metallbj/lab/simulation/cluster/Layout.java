@@ -72,7 +72,9 @@ public record Layout(
         /** Like {@link #SECOND_NIC}, but eth3 has its addresses in a storage subnet. */
         STORAGE_PORT,
         /** Only n1 has eth3. */
-        ONE_SECOND_PORT
+        ONE_SECOND_PORT,
+        /** The routes prefer eth3, so a node sends its gossip and its replies to clients there. It receives gossip on eth0. */
+        SECOND_PORT_ROUTES
     }
 
     /** Whether the node with this number has eth3. */

@@ -141,12 +141,17 @@ public final class Node {
 
     /**
      * The port through which the node replies to a client whose packet has arrived on the given one. Linux uses the route
-     * of eth0 even without carrier. On a separate network, each port is assumed to have its own routing table.
+     * of a port even without carrier. On a separate network, each port is assumed to have its own routing table.
      */
     public Port returnPort(Port arrival) {
         Port main = managementPort();
         boolean isRerouted = !main.hasSubnet() && cluster.layout().has(Layout.Option.SECOND_NIC);
-        return arrival.segment().equals(main.segment()) && !isRerouted ? main : arrival;
+        return arrival.segment().equals(main.segment()) && !isRerouted ? routePort() : arrival;
+    }
+
+    /** The port that the routes to the segment of eth0 prefer. */
+    Port routePort() {
+        return cluster.layout().has(Layout.Option.SECOND_PORT_ROUTES) ? ports.getLast() : managementPort();
     }
 
     /** Whether {@code rp_filter} drops the clients' IPv4 packets on the port. Only a spare port has a filter. */

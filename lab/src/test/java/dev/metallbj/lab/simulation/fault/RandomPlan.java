@@ -96,7 +96,12 @@ public final class RandomPlan {
                 case ISOLATED_PORTS -> options.contains(Option.TWO_NETWORKS) ? 0.15 : 0;
                 case ARP_INSPECTION, NO_GATEWAY -> 0.15;
                 case NO_STAND_IN, SLOW_FAILOVER -> 0.1;
-                case FAST_FAILOVER, NODE_WITHOUT_SPEAKER, SPARE_PORT, STORAGE_PORT, ONE_SECOND_PORT -> 0;
+                case FAST_FAILOVER,
+                        NODE_WITHOUT_SPEAKER,
+                        SPARE_PORT,
+                        STORAGE_PORT,
+                        ONE_SECOND_PORT,
+                        SECOND_PORT_ROUTES -> 0;
                 case STORAGE_NETWORK, OVERLAY, LOCAL_BRIDGE, SECOND_NIC -> isLarge ? 0 : 0.1;
                 case SHARED_MAC -> 0.5;
                 case NO_ADDRESS -> options.contains(Option.TWO_NETWORKS) ? 0.2 : 0;

@@ -166,7 +166,7 @@ public final class AnnouncementPlanner {
         ProbeInputs current = new ProbeInputs(context.group, network, interfaces, speakerNodes, announces);
         if (!probeInputs.equals(Optional.of(current))) {
             probeInputs = Optional.of(current);
-            context.proofs.mainLink().follow(network.gossipInterface(), network.links());
+            context.mainLink.follow(network.gossipInterface(), network.links());
             context.interfaces.follow(
                     interfaces, network.gossipInterface(), network.gateways().byInterface(), now);
             context.proofs.follow(interfaces, network.gossipInterface(), speakerNodes, predecessors, announces, now);
@@ -252,6 +252,11 @@ public final class AnnouncementPlanner {
     /** Returns this node's interfaces that have carrier, but pass nothing. */
     public Set<String> failedInterfaces() {
         return context.interfaces.failed();
+    }
+
+    /** Returns whether only a second port still reaches the other speakers. */
+    public boolean hasMainLinkFailed() {
+        return context.mainLink.hasFailed();
     }
 
     /** Returns this node's interfaces on which no host has ever replied, although other nodes share their subnet. */

@@ -6,6 +6,7 @@ import dev.metallbj.election.Interfaces;
 import dev.metallbj.election.RuleSet;
 import dev.metallbj.speaker.layer2.packet.Reach.Side;
 import dev.metallbj.speaker.layer2.plan.Notice;
+import dev.metallbj.speaker.layer2.probe.MainLinkMonitor;
 import dev.metallbj.speaker.layer2.probe.Target;
 import dev.metallbj.speaker.layer2.standin.SpoofCheckFrame;
 import java.util.Comparator;
@@ -193,7 +194,7 @@ public final class OwnershipTable {
     private void follow(ServiceState service, String speaker, ServiceSituation situation) {
         service.predecessor = predecessors.replace(service.predecessor, situation.isNextAfter(speaker) ? speaker : "");
         if (situation.isProven(speaker)
-                && context.proofs.isLasting(speaker)
+                && context.proofs.isBlocked(speaker)
                 && !splitBrains.contains(speaker)
                 && situation.winsWithoutProofs()) {
             splitBrains.add(speaker);
@@ -226,9 +227,7 @@ public final class OwnershipTable {
         if (context.interfaces.conclude(now)) {
             forEachInvolving(Set.of(context.node), urgent, later);
         }
-        if (context.proofs.mainLink().conclude(context.isolation::mayBeCutOff, now)) {
-            forEachService(urgent);
-        }
+        concludeMainLink(now, urgent);
         boolean wasConnected = context.proofs.side() == Side.CONNECTED;
         if (context.proofs.conclude(context.cluster::isReady, now)) {
             forEachService(later);
@@ -253,6 +252,17 @@ public final class OwnershipTable {
                 service.dueAt = Step.NEVER;
                 urgent.accept(timer.service);
             }
+        }
+    }
+
+    private void concludeMainLink(long now, Consumer<String> urgent) {
+        MainLinkMonitor mainLink = context.mainLink;
+        boolean hadFailed = mainLink.hasFailed();
+        if (mainLink.conclude(context.isolation::mayBeCutOff, context.cluster::isReady, now)) {
+            forEachService(urgent);
+        }
+        if (mainLink.hasFailed() != hadFailed) {
+            context.notices.accept(new Notice.MainLinkChanged(mainLink.name(), mainLink.hasFailed()));
         }
     }
 
@@ -282,7 +292,7 @@ public final class OwnershipTable {
             Optional<String> next = service.ownership instanceof Ownership.Releasing releasing
                     ? Optional.of(releasing.successor())
                     : sender;
-            if (next.filter(node -> !context.group.isLive(node)).isPresent()) {
+            if (next.filter(node -> !context.group.isLive(node)).isPresent() || context.mainLink.hasFailed()) {
                 setTimer(service, now);
             }
         });

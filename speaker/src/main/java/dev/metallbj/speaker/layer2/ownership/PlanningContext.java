@@ -4,6 +4,7 @@ import dev.metallbj.election.RuleSet;
 import dev.metallbj.speaker.layer2.packet.Reach;
 import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.layer2.probe.InterfaceMonitor;
+import dev.metallbj.speaker.layer2.probe.MainLinkMonitor;
 import dev.metallbj.speaker.layer2.probe.OpenInterfaces;
 import dev.metallbj.speaker.layer2.probe.ProofClock;
 import dev.metallbj.speaker.layer2.probe.ProofTracker;
@@ -25,6 +26,7 @@ public final class PlanningContext {
     final HoldingSync sync;
     final ProofTracker proofs;
     final InterfaceMonitor interfaces;
+    final MainLinkMonitor mainLink;
     final IsolationCheck isolation;
     final ReconnectTracker reconnects = new ReconnectTracker();
     final StandIns standIns;
@@ -61,9 +63,10 @@ public final class PlanningContext {
         this.elections = new Elections(cluster);
         this.segments = new Segments(node, elections::addresses);
         this.sync = sync;
-        this.proofs = new ProofTracker(node, segments, gossip.proofKey(), clock, failoverTime);
         this.interfaces = new InterfaceMonitor(
                 node, segments, (name, hosts) -> notices.accept(new Notice.PathChanged(name, hosts)));
+        this.mainLink = new MainLinkMonitor(node, segments, interfaces);
+        this.proofs = new ProofTracker(node, segments, mainLink, gossip.proofKey(), clock, failoverTime);
         this.isolation = new IsolationCheck(node, sync, interfaces, proofs, gossip::stalledNanos);
         this.standIns = new StandIns(standIn, failoverTime, segments, cluster, gossip);
         this.notices = notices;

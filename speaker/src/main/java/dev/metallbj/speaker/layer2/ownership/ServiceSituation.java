@@ -122,15 +122,25 @@ final class ServiceSituation implements Situation {
     }
 
     private boolean needsMainLink() {
-        return context.proofs.mainLink().carries(view.ips(), service.allowed);
+        return context.mainLink.carries(view.ips(), service.allowed);
     }
 
-    /** Returns whether a second port would only attract clients that this node cannot serve, or that another one does. */
+    /**
+     * Returns whether a second port would attract clients that another node serves, or is about to. Until then, nothing is
+     * lost by replying, and the kernel may route the clients through that port.
+     */
     boolean lacksMainLink() {
-        MainLinkMonitor mainLink = context.proofs.mainLink();
-        return mainLink.hasFailed()
-                && needsMainLink()
-                && !(mainLink.isReplacedFor(view.ips(), service.allowed) && isOnlyCandidate());
+        MainLinkMonitor mainLink = context.mainLink;
+        if (mainLink.state() == MainLinkMonitor.State.WORKING || !needsMainLink()) {
+            return false;
+        }
+        // This node's view of the API may be outdated, so a claim counts even if it knows no other candidate.
+        if (mainLink.hasFailed() && service.claimedAt >= mainLink.changedAt()) {
+            return true;
+        }
+        // Some networks drop claims, so the wait for one is limited.
+        boolean keeps = service.isHeld() && (!mainLink.hasFailed() || mainLink.awaitsTakeover());
+        return !keeps && !isOnlyCandidate();
     }
 
     /** Returns whether this node would rank first if gossip alone decided. */

@@ -38,6 +38,9 @@ public sealed interface Notice {
      */
     record PathChanged(String interfaceName, List<String> silentHosts) implements Notice {}
 
+    /** This node's main link has failed beside a second port, or no longer counts as failed. */
+    record MainLinkChanged(String interfaceName, boolean hasFailed) implements Notice {}
+
     /** This speaker has begun to report a split of the cluster network. */
     record ClusterNetworkLost() implements Notice {}
 

@@ -72,6 +72,7 @@ public final class InterfaceMonitor {
         boolean hasFailed;
         boolean isSound;
         long repliedAt = LONG_AGO;
+        long gatewayRepliedAt = LONG_AGO;
         long recoveredAt = LONG_AGO;
 
         Check(Map<IpAddress, MacAddress> known, ProbeRound round) {
@@ -200,14 +201,28 @@ public final class InterfaceMonitor {
 
     /** Checks the gateways now. Returns whether any of them has replied before, so that its silence has a meaning. */
     public boolean checkGateways(long now) {
-        List<Check> withGateway = checks.values().stream()
-                .filter(check -> check.knownHosts().stream().anyMatch(host -> host.name.equals(GATEWAY)))
-                .toList();
-        for (Check check : withGateway) {
-            check.position = 0;
-            expedite(check, now);
+        boolean hasAny = false;
+        for (String name : checks.keySet()) {
+            hasAny |= checkGateway(name, now);
         }
-        return !withGateway.isEmpty();
+        return hasAny;
+    }
+
+    /** Like {@link #checkGateways}, for one interface. */
+    boolean checkGateway(String interfaceName, long now) {
+        Check check = checks.get(interfaceName);
+        if (check == null || check.knownHosts().stream().noneMatch(host -> host.name.equals(GATEWAY))) {
+            return false;
+        }
+        check.position = 0;
+        expedite(check, now);
+        return true;
+    }
+
+    /** Returns when the gateway last replied on the interface. */
+    long gatewayRepliedAt(String interfaceName) {
+        Check check = checks.get(interfaceName);
+        return check == null ? LONG_AGO : check.gatewayRepliedAt;
     }
 
     /** Returns when a gateway last replied. */
@@ -238,6 +253,7 @@ public final class InterfaceMonitor {
                 check.round = pace.startAt(now + (isSlow ? SLOW_CHECK_INTERVAL : CHECK_INTERVAL));
                 if (host.name.equals(GATEWAY)) {
                     gatewayRepliedAt = now;
+                    check.gatewayRepliedAt = now;
                 } else {
                     segments.heardNode(reply.interfaceName());
                 }

@@ -51,7 +51,12 @@ final class LostSpeaker {
     private int readUpTo;
     private long splitSeenAt = LONG_AGO;
     private long provenSince;
+
+    /** When a main link between the two nodes was last known to be down. */
+    private long mainLinkDownAt = LONG_AGO;
+
     private boolean isLasting;
+    private boolean isBlocked;
     private boolean wasAudible;
 
     /** When this speaker began to ask for its proof; {@link #LONG_AGO} if it has not. */
@@ -73,7 +78,9 @@ final class LostSpeaker {
         // After a pause of this process, frames are processed before the old proofs are discarded.
         boolean hasLapsed = validUntil.values().stream().allMatch(until -> now >= until);
         provenSince = isSuspect || hasLapsed ? now : provenSince;
-        return validUntil.put(interfaceName, now + (isSuspect ? VALIDITY_WHILE_SUSPECT : VALIDITY)) == null;
+        boolean isNew = validUntil.put(interfaceName, now + (isSuspect ? VALIDITY_WHILE_SUSPECT : VALIDITY)) == null;
+        mainLinkDownAt = isNew && interfaceName.equals(MAIN_LINK) ? now : mainLinkDownAt;
+        return isNew;
     }
 
     /** Returns what still counts once gossip has found the speaker. On a slow network, it is soon lost again. */
@@ -88,16 +95,28 @@ final class LostSpeaker {
         return member;
     }
 
-    /** Returns whether {@link #isLasting} has just become true. */
-    boolean becomesLasting(long now) {
-        boolean before = isLasting;
+    /**
+     * Returns whether {@link #isLasting} or {@link #isBlocked} has just become true.
+     *
+     * @param isMissed whether its main link is heard only on a second port
+     */
+    boolean becomesLasting(boolean isMissed, long now) {
+        boolean wasLasting = isLasting;
+        boolean wasBlocked = isBlocked;
+        mainLinkDownAt = isMissed ? now : mainLinkDownAt;
         isLasting = isProvenAnywhere() && now - provenSince >= MIN_LASTING;
-        return isLasting && !before;
+        isBlocked = isLasting && now - mainLinkDownAt >= MIN_LASTING;
+        return isLasting && !wasLasting || isBlocked && !wasBlocked;
     }
 
-    /** Returns whether it has been proven for so long that gossip is evidently blocked. */
+    /** Returns whether it has been proven for longer than gossip needs to find it after an outage. */
     boolean isLasting() {
         return isLasting;
+    }
+
+    /** Like {@link #isLasting}, but the time does not count in which only a second port connected the nodes. */
+    boolean isBlocked() {
+        return isBlocked;
     }
 
     /** Returns whether it has read the API up to the resourceVersion. Frames carry only its lower half. */

@@ -39,8 +39,10 @@ public final class ProofPreloader {
         Segments segments = new Segments(self, _ -> List.of());
         segments.follow(
                 GroupSnapshot.OFF, new OpenInterfaces(Map.of(IpFamily.IPV4, List.of(LINK))), Links.NONE, Gateways.NONE);
+        MainLinkMonitor mainLink =
+                new MainLinkMonitor(self, segments, new InterfaceMonitor(self, segments, (_, _) -> {}));
         ProofTracker tracker =
-                new ProofTracker(self, segments, new byte[16], new ProofClock(0, 0), FailoverTime.DEFAULT);
+                new ProofTracker(self, segments, mainLink, new byte[16], new ProofClock(0, 0), FailoverTime.DEFAULT);
         tracker.follow(INTERFACES, LINK.name(), Set.of(lost), Set.of(), true, 0);
         return tracker;
     }

@@ -115,15 +115,24 @@ public final class ProofTracker {
     private long urgentUntil = LostSpeaker.LONG_AGO;
     private int urgentAddressee = ProofFrame.LOST;
 
-    /** @param secret the key material that all speakers share */
-    public ProofTracker(String self, Segments segments, byte[] secret, ProofClock clock, Duration failoverTime) {
+    /**
+     * @param mainLink receives the valid frames
+     * @param secret the key material that all speakers share
+     */
+    public ProofTracker(
+            String self,
+            Segments segments,
+            MainLinkMonitor mainLink,
+            byte[] secret,
+            ProofClock clock,
+            Duration failoverTime) {
         this.clock = clock;
         this.responseTimeout =
                 FailoverTime.scale(RESPONSE_TIMEOUT, failoverTime).toNanos();
         this.urgentInterval = FailoverTime.scale(URGENT_INTERVAL, failoverTime).toNanos();
         this.self = self;
         this.segments = segments;
-        this.mainLink = new MainLinkMonitor(self, segments);
+        this.mainLink = mainLink;
         try {
             this.key = Mac.getInstance("HmacSHA256");
             key.init(new SecretKeySpec(secret, key.getAlgorithm()));
@@ -247,13 +256,14 @@ public final class ProofTracker {
         boolean isRequest = content.addressee() != ProofFrame.NO_REQUEST;
         if (isLost ? isRequest : ProofFrame.addresses(content.addressee(), self)) {
             channel.requestedAt = now;
-            channel.owesResponse |= channel.mayRespond && now - channel.respondedAt >= MIN_RESPONSE_INTERVAL;
+            channel.owesResponse |=
+                    mayRespond(frame.interfaceName(), channel) && now - channel.respondedAt >= MIN_RESPONSE_INTERVAL;
         }
         if (!clock.receive(frame.signed().millis(), now)) {
             // It may be the sender's clock that is behind. The response sets it.
             return;
         }
-        mainLink.received(frame, origin, now);
+        mainLink.received(frame, sender.get(), origin, now);
         if (isRequest && !isLost) {
             channel.overheardAt = now;
             channel.overheardSender = sender.get();
@@ -282,11 +292,17 @@ public final class ProofTracker {
         Reach reach = frame.signed().reach();
         boolean reachChanged = !reach.equals(speaker.reach);
         speaker.reach = reach;
-        changed |= (speaker.becomesLasting(now) || isProven || viewChanged || reachChanged) && isDead;
+        changed |=
+                (speaker.becomesLasting(mainLink.misses(sender.get()), now) || isProven || viewChanged || reachChanged)
+                        && isDead;
         if (isDead && content.responds()) {
             speaker.checkForSplit(viewsFollowSides(), now);
         }
         reconnected |= isDead && (isProven || endsSilence && segments.group().hasLive());
+    }
+
+    private boolean mayRespond(String interfaceName, Channel channel) {
+        return channel.mayRespond && !mainLink.withholdsProofs(interfaceName);
     }
 
     /** If a lost speaker shares this one's view, or a member has a newer one, a single node has only lost the API server. */
@@ -321,7 +337,13 @@ public final class ProofTracker {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns whether a lost speaker has been proven for so long that gossip is evidently blocked. */
+    /** Returns whether gossip to a lost speaker is evidently blocked, rather than about to recover with a main link. */
+    public boolean isBlocked(String node) {
+        LostSpeaker speaker = lost.get(node);
+        return speaker != null && speaker.isBlocked();
+    }
+
+    /** Returns whether a lost speaker has been proven for longer than gossip needs to find it after an outage. */
     public boolean isLasting(String node) {
         LostSpeaker speaker = lost.get(node);
         return speaker != null && speaker.isLasting();
@@ -331,11 +353,6 @@ public final class ProofTracker {
     public boolean hasRead(String node, long revision) {
         LostSpeaker speaker = lost.get(node);
         return speaker != null && speaker.hasRead(revision);
-    }
-
-    /** Returns the monitor to which the received frames are passed on. */
-    public MainLinkMonitor mainLink() {
-        return mainLink;
     }
 
     /**
@@ -478,7 +495,7 @@ public final class ProofTracker {
     public void collect(
             FrameBudget budget, long revision, long readUpTo, Set<Integer> unserved, long now, Consumer<Outgoing> out) {
         channels.forEach((name, channel) -> {
-            boolean isResponse = channel.mayRespond && now - channel.requestedAt < REQUEST_VALIDITY;
+            boolean isResponse = mayRespond(name, channel) && now - channel.requestedAt < REQUEST_VALIDITY;
             if (nextFrame(channel, now) <= now
                     && (isResponse && now - channel.respondedAt >= RESERVE_INTERVAL
                             ? budget.takeForResponse(name, now)
@@ -536,7 +553,7 @@ public final class ProofTracker {
     public long nextDue(long now) {
         long next =
                 lost.values().stream().mapToLong(LostSpeaker::nextExpiry).min().orElse(Long.MAX_VALUE);
-        next = Math.min(next, mainLink.nextDue());
+        next = Math.min(next, mainLink.nextDue(now));
         for (Channel channel : channels.values()) {
             long frame = nextFrame(channel, now);
             next = Math.min(next, frame > now ? frame : now + FrameBudget.RETRY_INTERVAL);

@@ -185,6 +185,14 @@ public final class Segments {
                                 && subnets(remote).noneMatch(subnet -> subnet.family() == IpFamily.IPV4)));
     }
 
+    /** Returns whether a node's metadata shows that its interface with the MAC address is not in the IP's subnet. */
+    static boolean lacksSubnetOf(IpAddress ip, MacAddress mac, List<MemberMeta.Interface> listed) {
+        List<MemberMeta.Interface> matching =
+                listed.stream().filter(remote -> remote.mac().equals(mac)).toList();
+        return !matching.isEmpty()
+                && matching.stream().allMatch(remote -> remote.reach().isPresent() && !hasSubnetOf(ip, remote));
+    }
+
     private static boolean hasSubnetOf(IpAddress ip, MemberMeta.Interface remote) {
         return subnets(remote)
                 .anyMatch(subnet -> subnet.family() == ip.family()

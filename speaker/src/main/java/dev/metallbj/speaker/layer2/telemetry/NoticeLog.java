@@ -32,6 +32,7 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
             case Failover failover -> write(failover);
             case Notice.Transition transition -> write(transition);
             case Notice.PathChanged path -> write(path);
+            case Notice.MainLinkChanged mainLink -> write(mainLink);
             case Notice.ClusterNetworkLost _ ->
                 log.atWarn()
                         .addKeyValue("node", node)
@@ -86,6 +87,21 @@ record NoticeLog(Logger log, String node, ServiceEvents events, AnnouncedService
                 .addKeyValue("node", node)
                 .log(message);
         events.node(EventReason.INTERFACE_UNREACHABLE, message);
+    }
+
+    private void write(Notice.MainLinkChanged mainLink) {
+        String name = mainLink.interfaceName();
+        (mainLink.hasFailed() ? log.atWarn() : log.atInfo())
+                .addKeyValue("event", mainLink.hasFailed() ? LogEvent.MAIN_LINK_FAILED : LogEvent.MAIN_LINK_RECOVERED)
+                .addKeyValue("interface", name)
+                .addKeyValue("node", node)
+                .log(
+                        mainLink.hasFailed()
+                                ? "the main link " + name
+                                        + " has failed: the other speakers are heard only on a second port,"
+                                        + " so this node leaves the IPs that depend on the link to them. "
+                                        + AnnouncerProblemTracker.UNREACHABLE_FIX
+                                : "the main link " + name + " no longer counts as failed");
     }
 
     private void write(Notice.FailoverTimeRaised notice) {

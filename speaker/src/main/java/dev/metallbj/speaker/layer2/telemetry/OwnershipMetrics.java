@@ -104,6 +104,7 @@ public final class OwnershipMetrics {
                     Notice.Transition _,
                     Notice.FailoverTimeRaised _,
                     Notice.PathChanged _,
+                    Notice.MainLinkChanged _,
                     Notice.ClusterNetworkLost _ -> {}
         }
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.speaker.layer2.probe.InterfaceMonitor;
+import dev.metallbj.speaker.layer2.probe.MainLinkMonitor;
 import dev.metallbj.speaker.layer2.probe.ProofClock;
 import dev.metallbj.speaker.layer2.probe.ProofTracker;
 import dev.metallbj.speaker.layer2.probe.Segments;
@@ -36,11 +37,18 @@ final class IsolationCheckTest {
     private final HoldingSync witness = new HoldingSync("witness", true, 0, Gossip.OFF, 0);
     private final Segments segments = new Segments("node-1", _ -> List.of());
     private long gossipStalled = 5_000 * MILLI;
+    private final InterfaceMonitor interfaces = new InterfaceMonitor("self", segments, (_, _) -> {});
     private final IsolationCheck check = new IsolationCheck(
             "self",
             sync,
-            new InterfaceMonitor("self", segments, (_, _) -> {}),
-            new ProofTracker("self", segments, new byte[16], new ProofClock(0, 0), FailoverTime.DEFAULT),
+            interfaces,
+            new ProofTracker(
+                    "self",
+                    segments,
+                    new MainLinkMonitor("self", segments, interfaces),
+                    new byte[16],
+                    new ProofClock(0, 0),
+                    FailoverTime.DEFAULT),
             () -> gossipStalled);
 
     @BeforeEach

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
+import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.ProofFrame;
@@ -39,12 +40,14 @@ class MainLinkMonitorTest {
     private static final long SECOND_LATER = Duration.ofSeconds(1).toNanos();
 
     private String peerAddress = PEER_IPV4;
+    private GroupSnapshot.Status peerStatus = GroupSnapshot.Status.DEAD;
     private final Segments segments =
             new Segments("node-1", node -> List.of(IpAddress.parse(node.equals(PEER) ? peerAddress : "192.0.2.11")));
-    private final MainLinkMonitor monitor = new MainLinkMonitor("node-1", segments);
+    private final MainLinkMonitor monitor =
+            new MainLinkMonitor("node-1", segments, new InterfaceMonitor("node-1", segments, (_, _) -> {}));
 
     @Test
-    void theSendersAddressTellsInterfacesApartThatShareAMacAddress() {
+    void theSendersAddressDistinguishesInterfacesThatShareAMacAddress() {
         follow(remote("eth0", MAIN, PEER_IPV4), remote("vlan20", MAIN, "fe80::2"));
 
         assertEquals(Origin.MAIN_LINK, origin(MAIN, PEER_IPV4));
@@ -88,6 +91,37 @@ class MainLinkMonitorTest {
     }
 
     @Test
+    void withoutTheMainLinkInTheMetadataOnlyAPortInItsSubnetIsInDoubt() {
+        follow(inSubnet("eth1", SECOND, "203.0.113.12"), inSubnet("eth2", MAIN, "192.0.2.112"));
+
+        assertEquals(Origin.SECOND_PORT, origin(SECOND, "203.0.113.12"));
+        assertEquals(Origin.UNKNOWN, origin(MAIN, "192.0.2.112"));
+    }
+
+    @Test
+    void aFailedNodeGivesProofsOnlyOnPortsOutsideTheMainLinksSubnet() {
+        follow();
+        assertFalse(monitor.withholdsProofs("eth0"));
+
+        monitor.received(frame(MAIN, PEER_IPV4, "eth1"), PEER, Origin.MAIN_LINK, 0);
+        conclude(true, SECOND_LATER);
+
+        assertTrue(monitor.withholdsProofs("eth0"));
+        assertFalse(monitor.withholdsProofs("eth1"));
+    }
+
+    @Test
+    void aMissedNodeThatIsNotReadyCastsNoDoubtOnTheMainLink() {
+        follow();
+        monitor.received(frame(MAIN, PEER_IPV4, "eth1"), PEER, Origin.MAIN_LINK, 0);
+
+        monitor.conclude(() -> false, _ -> true, SECOND_LATER);
+        assertEquals(MainLinkMonitor.State.DOUBTFUL, monitor.state());
+        monitor.conclude(() -> false, _ -> false, SECOND_LATER);
+        assertEquals(MainLinkMonitor.State.WORKING, monitor.state());
+    }
+
+    @Test
     void aNodeInAnotherSubnetIsProvenByAnyPort() {
         peerAddress = "198.51.100.12";
         follow(remote("eth0", MAIN, peerAddress), remote("eth1", SECOND, "192.0.2.112"));
@@ -97,35 +131,37 @@ class MainLinkMonitorTest {
 
     @Test
     void aMissedBroadcastIsNoFailureWhileGossipWorks() {
+        peerStatus = GroupSnapshot.Status.ALIVE;
         follow();
-        monitor.received(frame(MAIN, PEER_IPV4, "eth1"), Origin.MAIN_LINK, 0);
+        monitor.received(frame(MAIN, PEER_IPV4, "eth1"), PEER, Origin.MAIN_LINK, 0);
 
-        assertFalse(monitor.conclude(() -> false, SECOND_LATER));
-        assertFalse(monitor.conclude(() -> true, 2 * SECOND_LATER));
+        assertFalse(conclude(false, SECOND_LATER));
+        assertFalse(conclude(true, 2 * SECOND_LATER));
     }
 
     @Test
     void aFailureLastsUntilTheMainLinkReceivesAFrame() {
         follow();
-        monitor.received(frame(MAIN, PEER_IPV4, "eth1"), Origin.MAIN_LINK, 0);
-        assertFalse(monitor.conclude(() -> true, 0));
-        assertTrue(monitor.conclude(() -> true, monitor.nextDue()));
+        monitor.received(frame(MAIN, PEER_IPV4, "eth1"), PEER, Origin.MAIN_LINK, 0);
+        conclude(true, 0);
+        assertFalse(monitor.hasFailed());
+        assertTrue(conclude(true, monitor.nextDue(0)));
         assertTrue(monitor.hasFailed());
 
-        monitor.received(frame(MAIN, PEER_IPV4, "eth0"), Origin.MAIN_LINK, SECOND_LATER);
-        assertTrue(monitor.conclude(() -> true, SECOND_LATER));
+        monitor.received(frame(MAIN, PEER_IPV4, "eth0"), PEER, Origin.MAIN_LINK, SECOND_LATER);
+        assertTrue(conclude(true, SECOND_LATER));
         assertFalse(monitor.hasFailed());
     }
 
     @Test
     void aFailureEndsWhenNoOtherSpeakerIsHeardAnyMore() {
         follow();
-        monitor.received(frame(MAIN, PEER_IPV4, "eth1"), Origin.MAIN_LINK, 0);
-        assertTrue(monitor.conclude(() -> true, monitor.nextDue()));
-        monitor.received(frame(MAIN, PEER_IPV4, "eth1"), Origin.MAIN_LINK, 2 * SECOND_LATER);
+        monitor.received(frame(MAIN, PEER_IPV4, "eth1"), PEER, Origin.MAIN_LINK, 0);
+        assertTrue(conclude(true, monitor.nextDue(0)));
+        monitor.received(frame(MAIN, PEER_IPV4, "eth1"), PEER, Origin.MAIN_LINK, 2 * SECOND_LATER);
 
-        assertFalse(monitor.conclude(() -> true, 4 * SECOND_LATER));
-        assertTrue(monitor.conclude(() -> true, monitor.nextDue()));
+        assertFalse(conclude(true, 4 * SECOND_LATER));
+        assertTrue(conclude(true, monitor.nextDue(4 * SECOND_LATER)));
         assertFalse(monitor.hasFailed());
     }
 
@@ -137,6 +173,10 @@ class MainLinkMonitorTest {
         assertTrue(carries("198.51.100.77", Interfaces.ALL));
         assertFalse(carries("203.0.113.77", Interfaces.ALL));
         assertFalse(carries("192.0.2.77", new Interfaces.Named(Set.of("eth1"))));
+    }
+
+    private boolean conclude(boolean mayBeCutOff, long now) {
+        return monitor.conclude(() -> mayBeCutOff, _ -> true, now);
     }
 
     private boolean carries(String ip, Interfaces allowed) {
@@ -156,7 +196,7 @@ class MainLinkMonitorTest {
     private void follow(MemberMeta.Interface... remote) {
         int rules = MemberMeta.FIRST_RULE_SET_WITH_HOLDINGS;
         var meta = new MemberMeta(rules, rules, false, List.of(remote), false);
-        var peer = new GroupSnapshot.Peer(GroupSnapshot.Status.DEAD, Optional.of(meta), 0, 0);
+        var peer = new GroupSnapshot.Peer(peerStatus, Optional.of(meta), 0, 0);
         Links links = new Links(List.of(ETH0, ETH1), Map.of(IpAddress.parse("192.0.2.11"), "eth0"));
         segments.follow(
                 new GroupSnapshot(GroupSnapshot.Phase.JOINED, 0, Map.of(PEER, peer), 0, 0),
@@ -164,6 +204,12 @@ class MainLinkMonitorTest {
                 links,
                 Gateways.NONE);
         monitor.follow("eth0", links);
+    }
+
+    private static MemberMeta.Interface inSubnet(String name, MacAddress mac, String address) {
+        IpAddress ip = IpAddress.parse(address);
+        var reach = new MemberMeta.Reach(Set.of(IpFamily.IPV4), List.of(NetworkDigest.containing(ip, 24)));
+        return new MemberMeta.Interface(name, mac, Optional.of(reach), Optional.of(ip), false);
     }
 
     private static MemberMeta.Interface remote(String name, MacAddress mac, String address) {
