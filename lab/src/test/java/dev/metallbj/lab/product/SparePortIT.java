@@ -2,6 +2,8 @@ package dev.metallbj.lab.product;
 
 import static dev.metallbj.lab.product.ProductFixture.TIMEOUT;
 import static dev.metallbj.lab.product.ProductFixture.mac;
+import static dev.metallbj.lab.product.WebService.IP;
+import static dev.metallbj.lab.product.WebService.IPV6;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -26,7 +28,6 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -44,28 +45,10 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SparePortIT {
-    private static final String IP = "198.51.100.200";
-    private static final String IPV6 = "2001:db8:51::200";
     private static final String ROUTED_IP = "192.0.2.1";
     private static final String VLAN_IP = "203.0.113.200";
     private static final String VLAN = "eth0.20";
     private static final int CONNECTIONS = 24;
-
-    private static final String OBJECTS = """
-            apiVersion: metallb.io/v1beta1
-            kind: IPAddressPool
-            metadata: {name: first}
-            spec: {addresses: [198.51.100.200-198.51.100.220, "2001:db8:51::200/124"]}
-            ---
-            apiVersion: metallb.io/v1beta1
-            kind: L2Advertisement
-            metadata: {name: first}
-            ---
-            apiVersion: v1
-            kind: Service
-            metadata: {name: web, namespace: default}
-            spec: {type: LoadBalancer, ipFamilyPolicy: RequireDualStack, ports: [{port: 80}]}
-            """;
 
     @AutoClose
     private ProductFixture product;
@@ -85,8 +68,7 @@ class SparePortIT {
         }
         capture = PacketCapture.onBridge(lab.segment(), "arp");
         product = ProductFixture.startIn(lab);
-        apply(OBJECTS);
-        product.serveEverywhere("default", "web");
+        WebService.create(product);
         product.awaitMembers(3);
         owner = product.awaitAnnouncer(IP, lab.nodes());
     }
@@ -119,20 +101,7 @@ class SparePortIT {
     @Test
     @Order(3)
     void aPoolInNoSubnetGetsANote() {
-        apply("""
-                apiVersion: metallb.io/v1beta1
-                kind: IPAddressPool
-                metadata: {name: routed}
-                spec: {addresses: [192.0.2.1/32]}
-                ---
-                apiVersion: v1
-                kind: Service
-                metadata: {name: routed, namespace: default, annotations: {metallb.io/address-pool: routed}}
-                spec: {type: LoadBalancer, ports: [{port: 80}]}
-                """);
-        product.serveEverywhere("default", "routed");
-        product.awaitAddress("default", "routed", ROUTED_IP);
-        product.setHome("default", "routed", owner);
+        createServiceInOwnPool("routed", ROUTED_IP);
         awaitReplies(ROUTED_IP, mac(owner, "eth0"), mac(owner, SparePort.NAME));
 
         assertTrue(Await.until(TIMEOUT, () -> plugin("doctor").out().contains("eth1 has no IPv4 address")));
@@ -229,20 +198,7 @@ class SparePortIT {
     @Order(9)
     void aVlanWithoutAddressesOrAFilterWorksAlthoughALocalBridgeCoversThePool() throws IOException {
         addVlanAndLocalBridges();
-        apply("""
-                apiVersion: metallb.io/v1beta1
-                kind: IPAddressPool
-                metadata: {name: vlan}
-                spec: {addresses: [203.0.113.200/32]}
-                ---
-                apiVersion: v1
-                kind: Service
-                metadata: {name: vlan, namespace: default, annotations: {metallb.io/address-pool: vlan}}
-                spec: {type: LoadBalancer, ports: [{port: 80}]}
-                """);
-        product.serveEverywhere("default", "vlan");
-        product.awaitAddress("default", "vlan", VLAN_IP);
-        product.setHome("default", "vlan", owner);
+        createServiceInOwnPool("vlan", VLAN_IP);
 
         // The speaker's status updates are batched.
         String silent = "On " + owner.name() + ", " + VLAN + " and " + SparePort.NAME + " do not announce the IP";
@@ -305,8 +261,10 @@ class SparePortIT {
         return successor;
     }
 
-    private void apply(String objects) {
-        lab.apiServer().manifests().applyText(objects, lab.namespace(), Map.of());
+    private void createServiceInOwnPool(String name, String ip) {
+        WebService.createInOwnPool(product, name, ip, "Cluster");
+        product.serveEverywhere("default", name);
+        product.setHome("default", name, owner);
     }
 
     private Plugin.Result plugin(String arguments) {
