@@ -50,7 +50,7 @@ public final class CommonFlags {
             "tls-cipher-suites",
             ValueType.list("NAMES"),
             List.of(),
-            "IANA names of the TLS 1.2 cipher suites to allow. Requires --tls-min-version=VersionTLS12."
+            "IANA names of the TLS 1.2 cipher suites to allow. Ignored without --tls-min-version=VersionTLS12."
                     + " If empty, the JDK defaults apply.");
     public static final Flag<List<String>> TLS_CURVE_PREFERENCES = Flag.of(
             "tls-curve-preferences",

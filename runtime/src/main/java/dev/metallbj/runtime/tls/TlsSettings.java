@@ -32,7 +32,7 @@ public record TlsSettings(List<String> protocols, List<String> cipherSuites, Lis
     /**
      * Reads the flags.
      *
-     * @throws UsageException if a cipher suite or a curve is unknown to this JDK
+     * @throws UsageException if a curve is unknown to this JDK, or a cipher suite while TLS 1.2 is allowed
      */
     public static TlsSettings from(Arguments arguments) throws UsageException {
         TlsVersion oldest = arguments.get(CommonFlags.TLS_MIN_VERSION);
@@ -40,16 +40,8 @@ public record TlsSettings(List<String> protocols, List<String> cipherSuites, Lis
         if (oldest == TlsVersion.TLS12) {
             protocols.add(TlsVersion.TLS12.protocol());
         }
-        List<String> suites = arguments.get(CommonFlags.TLS_CIPHER_SUITES);
-        if (oldest == TlsVersion.TLS13 && !suites.isEmpty()) {
-            throw new UsageException("invalid value \""
-                    + String.join(",", suites)
-                    + "\" for --"
-                    + CommonFlags.TLS_CIPHER_SUITES.name()
-                    + ": TLS 1.3 cipher suites are not configurable; remove this flag, or set --"
-                    + CommonFlags.TLS_MIN_VERSION.name()
-                    + "=VersionTLS12");
-        }
+        // The flag names TLS 1.2 suites, so it has no effect without that version, as in MetalLB 0.16.2.
+        List<String> suites = oldest == TlsVersion.TLS12 ? arguments.get(CommonFlags.TLS_CIPHER_SUITES) : List.of();
         return new TlsSettings(
                 List.copyOf(protocols), suites(suites), groups(arguments.get(CommonFlags.TLS_CURVE_PREFERENCES)));
     }

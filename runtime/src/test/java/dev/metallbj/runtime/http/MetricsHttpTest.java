@@ -207,15 +207,16 @@ class MetricsHttpTest {
         assertEquals(message, wrong.getMessage());
     }
 
+    /** The second name is an alias that only Go knows. */
     @Test
-    void suitesNeedTls12() {
-        UsageException wrong = assertThrows(
-                UsageException.class,
-                () -> MetricsHttp.start(
-                        arguments("--tls-cipher-suites=TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256", "--port=0"),
-                        metrics,
-                        () -> ANYONE));
-        assertTrue(String.valueOf(wrong.getMessage()).contains("--tls-min-version=VersionTLS12"), wrong.getMessage());
+    void cipherSuitesAreIgnoredWithoutTls12() throws Exception {
+        Certificates.write(directory, "RSA", "pkcs8");
+        try (HttpPort port = https(
+                "--tls-cipher-suites=TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305")) {
+            assertEquals("TLSv1.3", session(port, new SSLParameters()).getProtocol());
+            SSLParameters old = new SSLParameters(null, new String[] {"TLSv1.2"});
+            assertThrows(SSLHandshakeException.class, () -> subject(port, old));
+        }
     }
 
     @Test
