@@ -18,7 +18,7 @@ final class RuleLevel {
     /** MetalLB 0.16.0 and 0.16.1. */
     static final int UP_TO_0_16_1 = -1;
 
-    /** All later MetalLB versions. */
+    /** MetalLB 0.16.2 and later. */
     static final int LATER = 0;
 
     private static final List<RuleSet> OLDEST_FIRST = List.of(RuleSet.values());
@@ -26,14 +26,11 @@ final class RuleLevel {
     /** The level of the last constant of {@link RuleSet}. */
     static final int NEWEST = OLDEST_FIRST.getLast().level;
 
-    /** The level of a tag without a version (empty, {@code latest} or a commit): the newest known release. */
-    static final int UNKNOWN = UP_TO_0_16_1;
+    /** The level of a tag without a version (empty, {@code main} or a commit): the newest known release. */
+    static final int UNKNOWN = LATER;
 
     /** Two or three numbers of at most six digits, followed by any distributor suffix. */
     private static final Pattern VERSION = Pattern.compile("v?(\\d{1,6})\\.(\\d{1,6})(?:\\.(\\d{1,6}))?(?:[-+._].*)?");
-
-    /** The tag of images built from MetalLB's main branch, which is later than every release named above. */
-    private static final String MAIN_BRANCH = "main";
 
     private RuleLevel() {}
 
@@ -54,7 +51,7 @@ final class RuleLevel {
     static int ofVersion(String text) {
         Matcher matcher = VERSION.matcher(text);
         if (!matcher.matches()) {
-            return text.equals(MAIN_BRANCH) ? LATER : UNKNOWN;
+            return UNKNOWN;
         }
         int major = Integer.parseInt(matcher.group(1));
         int minor = Integer.parseInt(matcher.group(2));

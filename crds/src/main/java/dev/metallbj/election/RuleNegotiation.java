@@ -38,7 +38,7 @@ public final class RuleNegotiation {
     /**
      * A MetalLB speaker.
      *
-     * @param version its Pod's version, for example {@code v0.16.1}. An empty or unparsable one counts as 0.16.1
+     * @param version its Pod's version, for example {@code v0.16.1}. An empty or unparsable one counts as 0.16.2
      */
     public record MetalLbSpeaker(String version) implements Peer {}
 

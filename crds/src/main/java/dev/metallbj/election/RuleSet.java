@@ -12,7 +12,7 @@ public enum RuleSet {
     CLASSIC_0_16(RuleLevel.UP_TO_0_16_1),
 
     /**
-     * The rules of MetalLB after 0.16.1: node preferences rank before the hash, and a shared IP is not announced if one
+     * The rules of MetalLB 0.16.2: node preferences rank before the hash, and a shared IP is not announced if one
      * of its advertisements has {@code serviceSelectors}. Also used if gossip is off.
      */
     CLASSIC(RuleLevel.LATER),

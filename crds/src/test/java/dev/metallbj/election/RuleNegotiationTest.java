@@ -71,12 +71,13 @@ final class RuleNegotiationTest {
 
     @Test
     void aLowerSetIsEnteredAtOnceAndLeftTenSecondsAfterItsLastMember() {
-        Map<String, Peer> mixed = Map.of("b", SAME, "c", new MetalLbSpeaker(""), "d", new MetalLbSpeaker(""));
+        Map<String, Peer> mixed =
+                Map.of("b", SAME, "c", new MetalLbSpeaker("0.16.1"), "d", new MetalLbSpeaker("0.16.1"));
         assertEquals(RuleSet.SET_6, at(NOW, Map.of("b", SAME)).rules());
         assertEquals(new NegotiatedRules(RuleSet.CLASSIC_0_16, 0, RuleNegotiation.NEVER), at(NOW + 1, mixed));
         assertEquals(
                 RuleSet.CLASSIC_0_16,
-                at(2 * SECOND, Map.of("d", new MetalLbSpeaker(""))).rules());
+                at(2 * SECOND, Map.of("d", new MetalLbSpeaker("0.16.1"))).rules());
         NegotiatedRules held = at(3 * SECOND, Map.of("b", SAME));
         assertEquals(new NegotiatedRules(RuleSet.CLASSIC_0_16, 0, 13 * SECOND), held);
         assertEquals(held, at(13 * SECOND - 1, Map.of("b", SAME)));
@@ -146,7 +147,7 @@ final class RuleNegotiationTest {
     @Test
     void aNewcomerUsesNothingHigherThanTheOthers() {
         Map<String, Peer> holding = Map.of("b", new JavaSpeaker(6, 0), "c", SAME);
-        assertEquals(new NegotiatedRules(RuleSet.CLASSIC_0_16, 0, 10 * SECOND), rules.decide(NOW, NOW, holding));
+        assertEquals(new NegotiatedRules(RuleSet.CLASSIC, 0, 10 * SECOND), rules.decide(NOW, NOW, holding));
         assertEquals(0, rules.decide(10 * SECOND - 1, NOW, holding).number());
         assertEquals(
                 new NegotiatedRules(RuleSet.SET_6, 6, RuleNegotiation.NEVER), rules.decide(10 * SECOND, NOW, holding));
