@@ -99,7 +99,8 @@ public final class VirtualAgent {
         }
 
         @Override
-        public Ports open(AgentSettings settings, Meter meter, LoopClock clock, StreamListener events) {
+        public Ports open(
+                AgentSettings settings, KeySelector keys, Meter meter, LoopClock clock, StreamListener events) {
             streams = new VirtualStreams(VirtualAgent.this, settings.endpoint(), meter, clock, events);
             return new Ports(new Udp(settings), streams);
         }

@@ -21,7 +21,8 @@ interface AgentHost {
      *
      * @throws IOException if the address is not on this machine or the port is taken
      */
-    Ports open(AgentSettings settings, Meter meter, LoopClock clock, StreamListener events) throws IOException;
+    Ports open(AgentSettings settings, KeySelector keys, Meter meter, LoopClock clock, StreamListener events)
+            throws IOException;
 
     /** Starts running the engine's steps. Called once. */
     void start(GossipEngine engine);

@@ -82,6 +82,11 @@ final class TestAgent implements AutoCloseable {
     }
 
     TestAgent(String node, InetAddress address, Encryption encryption, Parameters parameters, Peers peers) {
+        this(node, address, encryption, parameters, META, peers);
+    }
+
+    /** With empty metadata, the other agents take this one for another implementation. */
+    TestAgent(String node, InetAddress address, Encryption encryption, Parameters parameters, Bytes meta, Peers peers) {
         this.node = node;
         this.address = address;
         AgentSettings settings = new AgentSettings(
@@ -94,7 +99,7 @@ final class TestAgent implements AutoCloseable {
                 AgentSettings.HANDOFF_QUEUE_DEPTH,
                 Duration.ofMillis(100));
         agent = new MemberlistAgent(settings, new RecordingDelegate(peers));
-        agent.setMetadata(META);
+        agent.setMetadata(meta);
         agent.start();
     }
 

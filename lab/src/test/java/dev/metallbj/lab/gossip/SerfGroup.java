@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** A gossip group of this project's agents and Serf agents, which share one key or use none. Not thread-safe. */
+/** A gossip group of this project's agents and Serf agents, which by default share one key or use none. Not thread-safe. */
 final class SerfGroup implements AutoCloseable {
     static final Duration TIMEOUT = Duration.ofSeconds(15);
 
@@ -55,13 +55,23 @@ final class SerfGroup implements AutoCloseable {
     }
 
     GossipMember startAgent(String node, SpeakerPod... pods) {
-        GossipMember member = new GossipMember(node, addresses.next(), encryption(), () -> List.of(pods));
+        return startAgent(node, encryption(), pods);
+    }
+
+    /** Starts an agent with other keys than the group's. */
+    GossipMember startAgent(String node, Encryption encryption, SpeakerPod... pods) {
+        GossipMember member = new GossipMember(node, addresses.next(), encryption, () -> List.of(pods));
         agents.add(member);
         return member;
     }
 
     Serf startSerf(String node, IpAddress... join) {
-        Serf serf = new Serf(processes, node, addresses.next(), key, join);
+        return startSerf(node, key, join);
+    }
+
+    /** Starts a Serf agent with another key than the group's. */
+    Serf startSerf(String node, Optional<byte[]> serfKey, IpAddress... join) {
+        Serf serf = new Serf(processes, node, addresses.next(), serfKey, join);
         serfs.add(serf);
         return serf;
     }

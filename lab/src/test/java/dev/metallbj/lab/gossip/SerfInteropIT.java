@@ -6,12 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.memberlist.wire.Bytes;
+import dev.metallbj.memberlist.wire.Encryption;
 import dev.metallbj.memberlist.wire.Message;
 import dev.metallbj.memberlist.wire.Versions;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
+import dev.metallbj.speaker.membership.config.GossipKeyDerivation;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +69,33 @@ class SerfInteropIT {
             assertTrue(one.leave(), "the leave message was broadcast");
             // Serf reports a member as "failed" if it leaves without Serf's own leave message. Doing so before any
             // suspicion could expire shows that Serf understood the memberlist message.
+            assertTrue(
+                    Await.until(BEFORE_ANY_SUSPICION, () -> !alive(first, "ours-1")),
+                    () -> "Serf did not receive the leave message\n" + group);
+        }
+    }
+
+    /** Serf has only the key of MetalLB 0.16.2, and cannot decrypt the first request of the speaker that joins it. */
+    @Test
+    void aSpeakerGossipsWithMembersThatHashTheSecret() throws NoSuchAlgorithmException, InterruptedException {
+        byte[] secret = "content of the Secret".getBytes(StandardCharsets.UTF_8);
+        Optional<byte[]> hashed =
+                Optional.of(MessageDigest.getInstance("SHA-256").digest(secret));
+        Encryption speakerKeys = Encryption.with(GossipKeyDerivation.of(secret).orElseThrow());
+        try (SerfGroup group = new SerfGroup(ADDRESSES, true)) {
+            Serf first = group.startSerf("serf-1", hashed);
+            GossipMember one = group.startAgent("ours-1", speakerKeys, first.pod());
+            group.await("we join serf", () -> one.sees("serf-1", Status.ALIVE) && alive(first, "ours-1"));
+            Serf second = group.startSerf("serf-2", hashed, one.address());
+            group.await("serf joins us", () -> one.sees("serf-2", Status.ALIVE) && alive(second, "ours-1"));
+
+            double answers = one.metric("probe_rtt_seconds_count");
+            group.await("serf acks our probes", () -> one.metric("probe_rtt_seconds_count") >= answers + 4);
+            assertEquals(0, one.metric("suspicions_total"), one::toString);
+            assertEquals(List.of(), one.problems());
+
+            // The leave message is sent only over UDP.
+            assertTrue(one.leave(), "the leave message was broadcast");
             assertTrue(
                     Await.until(BEFORE_ANY_SUSPICION, () -> !alive(first, "ours-1")),
                     () -> "Serf did not receive the leave message\n" + group);

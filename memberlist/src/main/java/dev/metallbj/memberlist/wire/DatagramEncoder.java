@@ -35,7 +35,7 @@ public final class DatagramEncoder {
     }
 
     /**
-     * Builds one packet.
+     * Builds one packet, with the primary key.
      *
      * @param parts 1 to 255 encoded messages
      * @param crc whether to add a checksum, which requires a receiver that supports protocol version 5
@@ -43,6 +43,11 @@ public final class DatagramEncoder {
      * @throws IllegalArgumentException if there are no parts or too many
      */
     public byte[] encode(List<byte[]> parts, boolean crc, byte[] nonce) {
+        return encode(parts, crc, nonce, KeyChoice.PRIMARY);
+    }
+
+    /** Like {@link #encode(List, boolean, byte[])}, with the given key. */
+    public byte[] encode(List<byte[]> parts, boolean crc, byte[] nonce, KeyChoice key) {
         if (parts.isEmpty()) {
             throw new IllegalArgumentException("a packet needs a message");
         }
@@ -53,6 +58,6 @@ public final class DatagramEncoder {
         if (crc) {
             packet = Crc.wrap(packet);
         }
-        return cipher == null ? packet : cipher.seal(nonce, NO_ADDITIONAL_DATA, packet);
+        return cipher == null ? packet : cipher.seal(key, nonce, NO_ADDITIONAL_DATA, packet);
     }
 }

@@ -19,12 +19,17 @@ public final class StreamEncoder {
     }
 
     /**
-     * Returns the bytes to write to the stream.
+     * Returns the bytes to write to the stream, with the primary key.
      *
      * @param message a Ping, Ack, PushPull or Failure
      * @param nonce 12 bytes that were never used before; ignored without encryption
      */
     public byte[] encode(Message message, byte[] nonce) {
+        return encode(message, nonce, KeyChoice.PRIMARY);
+    }
+
+    /** Like {@link #encode(Message, byte[])}, with the given key. */
+    public byte[] encode(Message message, byte[] nonce, KeyChoice key) {
         byte[] content = MessageEncoder.encode(message);
         if (compress) {
             content = compression.wrapIfSmaller(content);
@@ -38,7 +43,7 @@ public final class StreamEncoder {
                 .toArray();
         return new ByteWriter()
                 .bytes(header)
-                .bytes(cipher.seal(nonce, header, content))
+                .bytes(cipher.seal(key, nonce, header, content))
                 .toArray();
     }
 }

@@ -95,7 +95,8 @@ final class DropReasonTest {
     }
 
     private static String seal(String plain) {
-        return hex(new PacketCipher(KEY.key().orElseThrow()).seal(Samples.nonce(1), new byte[0], bytes(plain)));
+        return hex(new PacketCipher(KEY.key().orElseThrow())
+                .seal(KeyChoice.PRIMARY, Samples.nonce(1), new byte[0], bytes(plain)));
     }
 
     private static Datagram dropped(DropReason reason) {

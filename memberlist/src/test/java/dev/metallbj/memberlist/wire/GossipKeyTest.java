@@ -30,7 +30,8 @@ final class GossipKeyTest {
     /** AES-GCM test case 2 of the GCM specification (McGrew, Viega): key, nonce and 16 plain bytes are all zero. */
     @Test
     void encryptionMatchesTheGcmTestVector() {
-        byte[] sealed = new PacketCipher(GossipKey.of(new byte[16])).seal(new byte[12], new byte[0], new byte[16]);
+        byte[] sealed = new PacketCipher(GossipKey.of(new byte[16]))
+                .seal(KeyChoice.PRIMARY, new byte[12], new byte[0], new byte[16]);
         byte[] expected = HexFormat.of()
                 .parseHex("01" + "00".repeat(12) + "0388dace60b6a392f328c2b971b2fe78"
                         + "ab6e47d42cec13bdf53a67b21257bddf");

@@ -86,7 +86,7 @@ record WireVector(JsonNode json) {
     private byte[] seal(JsonNode node, byte[] additionalData) {
         PacketCipher cipher = new PacketCipher(encryption().key().orElseThrow());
         byte[] nonce = HEX.parseHex(node.get("nonce").asText());
-        return cipher.seal(nonce, additionalData, encode(node.get("inner")));
+        return cipher.seal(KeyChoice.PRIMARY, nonce, additionalData, encode(node.get("inner")));
     }
 
     @Override
