@@ -6,13 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.NetworkDigest;
+import dev.metallbj.config.bgp.Advertisement;
 import dev.metallbj.controller.diagnosis.model.ClientNetworks;
+import dev.metallbj.controller.diagnosis.snapshot.BgpState;
 import dev.metallbj.controller.diagnosis.snapshot.OnDemandState;
 import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport.Severity;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Pins the lines that released plugins read. */
 class ClientTestPlanTest {
@@ -42,6 +48,74 @@ class ClientTestPlanTest {
 
         cluster.run("/test?address=198.18.0.1").assertHas(0, "ip 198.18.0.1 80/TCP,81/TCP a ");
         cluster.run("/test?service=shop/admin").assertHas(0, "ip 198.18.0.1 81/TCP - - failed not announced\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            false | a   | 1 | one-path node-local
+            false | b   | 1 | one-path
+            false | a   | 2 | node-local
+            false | b   | 2 | ''
+            false | a b | 1 | ''
+            true  | a b | 1 | one-path node-local
+            true  | a b | 2 | node-local
+            """)
+    void describesWhereTheConnectionsGo(boolean isLocal, String nodes, int podsPerNode, String kinds) {
+        web.isLocal = isLocal;
+        web.endpoints = Set.of(nodes.split(" "));
+        web.podsPerNode = podsPerNode;
+        web.ports = List.of("22/TCP", "2222/TCP");
+        assertEquals(
+                Stream.of(kinds.split(" "))
+                        .filter(kind -> !kind.isEmpty())
+                        .map(kind -> kind + " 198.18.0.1 22/TCP,2222/TCP")
+                        .toList(),
+                pathLines("service=shop/web"));
+    }
+
+    @Test
+    void withBgpSeveralNodesLeadToOnePod() {
+        cluster.advertisements = List.of();
+        cluster.peer("tor", IpFamily.IPV4);
+        cluster.bgpAdvertisements.add(
+                new Advertisement("all", Set.of("home"), List.of(), List.of(), Set.of(), 32, 128, 0, 0, List.of()));
+        for (String node : List.of("a", "b")) {
+            cluster.sessions.put(
+                    node,
+                    List.of(new BgpState.Session(node, "tor", "198.51.100.1", "Established", "", 1, cluster.now, "")));
+        }
+        web.announcements = List.of();
+        web.routedBy("a", "b");
+        web.endpoints = Set.of("a");
+        assertEquals(List.of("one-pod 198.18.0.1 80/TCP"), pathLines("service=shop/web"));
+
+        web.local("a", "b");
+        assertEquals(List.of("node-local 198.18.0.1 80/TCP"), pathLines("service=shop/web"));
+    }
+
+    @Test
+    void eachServiceOfASharedIpHasItsOwnPaths() {
+        TestCluster.TestService ssh = cluster.service("ssh").on("a");
+        ssh.addresses = web.addresses;
+        ssh.ports = List.of("22/TCP");
+        ssh.endpoints = Set.of("b");
+        assertEquals(List.of("one-path 198.18.0.1 22/TCP"), pathLines("address=198.18.0.1"));
+    }
+
+    @Test
+    void unknownEndpointsMayBeAnywhere() {
+        web.local("a");
+        cluster.isWatched = false;
+        assertEquals(List.of(), pathLines("service=shop/web"));
+    }
+
+    private List<String> pathLines(String target) {
+        TestCluster.Output plan = cluster.run("/test?" + target);
+        plan.assertHas(0, "ip 198.18.0.1 ");
+        return plan.text()
+                .lines()
+                .filter(line -> line.startsWith("one-") || line.startsWith("node-local"))
+                .toList();
     }
 
     @Test

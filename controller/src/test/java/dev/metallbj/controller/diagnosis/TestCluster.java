@@ -56,6 +56,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -154,6 +155,7 @@ public final class TestCluster implements StatusSource {
         List<String> awaitedFinalizers = List.of();
         Optional<ServiceInfo.AllocationFailure> shortfall = Optional.empty();
         Set<String> endpoints = Set.of("a", "b", "c");
+        int podsPerNode = 1;
         Set<String> unreadyEndpoints = Set.of();
         boolean hasPods = true;
         Set<String> endpointPorts = Set.of("");
@@ -366,7 +368,9 @@ public final class TestCluster implements StatusSource {
                             service.unreadyEndpoints,
                             service.hasPods,
                             service.endpointPorts,
-                            service.endpointFamilies));
+                            service.endpointFamilies,
+                            service.endpoints.stream()
+                                    .collect(Collectors.toMap(node -> node, _ -> service.podsPerNode))));
         });
         Map<String, SpeakerReport> built = new TreeMap<>();
         reports.forEach((node, report) -> built.put(node, report.build(node)));

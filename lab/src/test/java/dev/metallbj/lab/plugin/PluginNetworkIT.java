@@ -23,8 +23,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
@@ -46,6 +49,7 @@ class PluginNetworkIT {
     private static final String V4 = "192.0.2.1";
     private static final String V6 = "2001:db8:100::1";
     private static final String DNS_IP = "192.0.2.2";
+    private static final String ONE_POD_IP = "192.0.2.4";
 
     private static final String SUBNET_NOTE = "IPs of pool \"lan\" are in no node's subnet";
 
@@ -88,6 +92,18 @@ class PluginNetworkIT {
             kind: Service
             metadata: {name: pending, namespace: default, annotations: {metallb.io/address-pool: missing}}
             spec: {type: LoadBalancer, ports: [{port: 80}]}
+            ---
+            apiVersion: v1
+            kind: Service
+            metadata: {name: one-pod, namespace: default, annotations: {metallb.io/loadBalancerIPs: 192.0.2.4}}
+            spec: {type: LoadBalancer, ports: [{name: first, port: 22}, {name: second, port: 2222}]}
+            ---
+            apiVersion: discovery.k8s.io/v1
+            kind: EndpointSlice
+            metadata: {name: web-remote, namespace: default, labels: {kubernetes.io/service-name: web}}
+            addressType: IPv4
+            endpoints: [{addresses: [203.0.113.2], nodeName: remote}]
+            ports: [{name: quic, port: 443, protocol: UDP}, {name: http, port: 80}, {name: admin, port: 8080}]
             """;
 
     /** The script, and the shell and tools that run it. */
@@ -113,6 +129,7 @@ class PluginNetworkIT {
         lab.apiServer().manifests().applyText(OBJECTS, lab.namespace(), Map.of());
         lab.endpoints().setReady("default", "web", lab.nodes());
         lab.endpoints().setReady("default", "dns", lab.nodes());
+        lab.endpoints().setReady("default", "one-pod", lab.nodes());
         ComponentProcess controller = lab.startController();
         lab.startSpeaker(node).awaitReady(TIMEOUT);
         controller.awaitReady(TIMEOUT);
@@ -121,7 +138,7 @@ class PluginNetworkIT {
                 lab.segment().namespace(),
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), ComponentProcess.STATUS_PAGE_PORT));
         try (Plugin plugin = Plugin.forwardingTo(statusPage.port())) {
-            for (String ip : List.of(V4, V6, DNS_IP)) {
+            for (String ip : List.of(V4, V6, DNS_IP, ONE_POD_IP)) {
                 assertTrue(Await.until(TIMEOUT, () -> plugin.run("who " + ip).exit() == 0), ip + " is announced");
             }
         }
@@ -345,18 +362,95 @@ class PluginNetworkIT {
                 return null;
             });
             Thread.ofPlatform().daemon().start(acceptsAll);
-            host.nft("""
-                    table ip proxy {
-                      chain services { type nat hook prerouting priority dstnat; ip saddr %s tcp dport 80 dnat to %s:%d; }
-                    }
-                    """.formatted(client.addresses().v4(), node.addresses().v4(), server.getLocalPort()));
-            try {
+            try (AutoCloseable _ = forward(client, "80", server)) {
                 run(client, "test " + V4).expect(0, " 80/TCP         passed    connected");
                 acceptsAll.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-            } finally {
-                host.nft("delete table ip proxy");
             }
         }
+    }
+
+    /** The server is busy with another client throughout, so each connection stays in its backlog. */
+    @Test
+    void aBusyServerWithOnePodPassesTwice() throws Exception {
+        KernelFeature.require(KernelFeature.NFT_NAT);
+        Host client = newClient();
+        try (ServerSocket server = node.host().namespace().call(() -> new ServerSocket(0, 5));
+                AutoCloseable _ = forward(client, "22, 2222", server)) {
+            run(client, "test default/one-pod").expect(0, "No check failed.");
+            run(client, "test " + ONE_POD_IP).expect(0, "No check failed.");
+        }
+    }
+
+    @Test
+    void aPodOnTheAnnouncingNodeDoesNotDependOnThePodNetwork() throws IOException {
+        Host client = newClient();
+        Namespace firewall = node.host().namespace();
+        firewall.nft("""
+                table ip firewall {
+                  chain filter { type filter hook prerouting priority raw; ip saddr %s drop; }
+                }
+                """.formatted(client.addresses().v4()));
+        try {
+            String out = run(client, "test " + ONE_POD_IP)
+                    .expect(1, "breaks at 22/TCP: timed out.")
+                    .out();
+            assertFalse(out.contains("Pod network"), out);
+        } finally {
+            firewall.nft("delete table ip firewall");
+        }
+    }
+
+    /** If no penalty outlasts a run, repeated runs cannot lock users out either. */
+    @ParameterizedTest
+    @CsvSource({"CURRENT, 192.0.2.1, 80, 12, 1", "BUSYBOX, 192.0.2.4, '22, 2222', 2, 2"})
+    void thePenaltiesOfAnSshServerDoNotAddUp(Variant variant, String ip, String ports, int connections, int seconds)
+            throws Exception {
+        KernelFeature.require(KernelFeature.NFT_NAT);
+        Host client = newClient();
+        try (ServerSocket server = node.host().namespace().call(() -> new ServerSocket(0));
+                AutoCloseable _ = forward(client, ports, server)) {
+            FutureTask<List<Long>> accepts = new FutureTask<>(() -> acceptAsSshServer(server, connections));
+            Thread.ofPlatform().daemon().start(accepts);
+            run(variant, client.namespace(), "test " + ip, "bash", "ip").expect(0);
+            long end = System.nanoTime();
+
+            // sshd adds one second for each connection, and blocks the address above 15.
+            List<Long> times = accepts.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            long expiry = times.getFirst();
+            for (long time : times) {
+                expiry = Math.max(expiry, time) + TimeUnit.SECONDS.toNanos(1);
+                Duration penalty = Duration.ofNanos(expiry - time);
+                assertTrue(penalty.toSeconds() <= seconds, "penalty of " + penalty);
+            }
+            Duration remaining = Duration.ofNanos(expiry - end);
+            assertTrue(remaining.toMillis() < 500, "penalty after the run: " + remaining);
+        }
+    }
+
+    /** Sends an SSH banner on each connection, and returns the times at which they were accepted. */
+    private static List<Long> acceptAsSshServer(ServerSocket server, int connections) throws IOException {
+        List<Long> times = new ArrayList<>();
+        while (times.size() < connections) {
+            Socket connection = server.accept();
+            times.add(System.nanoTime());
+            try (connection) {
+                connection.getOutputStream().write("SSH-2.0-test\r\n".getBytes(StandardCharsets.US_ASCII));
+            } catch (IOException e) {
+                // The plugin has already closed the connection.
+            }
+        }
+        return times;
+    }
+
+    /** Forwards a client's connections to these ports to a server on the node, until the result is closed. */
+    private AutoCloseable forward(Host client, String ports, ServerSocket server) {
+        Namespace host = node.host().namespace();
+        host.nft("""
+                table ip proxy {
+                  chain services { type nat hook prerouting priority dstnat; ip saddr %s tcp dport { %s } dnat to %s:%d; }
+                }
+                """.formatted(client.addresses().v4(), ports, node.addresses().v4(), server.getLocalPort()));
+        return () -> host.nft("delete table ip proxy");
     }
 
     @Test

@@ -43,6 +43,7 @@ public final class SlimEndpointSlice extends BriefObject implements Namespaced {
     private Set<String> unreadyNodes = Set.of();
     private boolean hasPods;
     private Set<String> portNames = Set.of();
+    private Map<String, Integer> readyCounts = Map.of();
 
     @Override
     public void setMetadata(ObjectMeta metadata) {
@@ -63,6 +64,12 @@ public final class SlimEndpointSlice extends BriefObject implements Namespaced {
                 && endpoints.stream()
                         .anyMatch(endpoint ->
                                 !Boolean.TRUE.equals(endpoint.conditions().terminating()));
+        readyCounts = endpoints == null
+                ? Map.of()
+                : endpoints.stream()
+                        .filter(EndpointSlice.Endpoint::isReady)
+                        .collect(Collectors.toUnmodifiableMap(
+                                EndpointSlice.Endpoint::nodeName, _ -> 1, EndpointInfo::addCounts));
     }
 
     void setAddressType(@Nullable String type) {
@@ -94,6 +101,7 @@ public final class SlimEndpointSlice extends BriefObject implements Namespaced {
                 unreadyNodes,
                 hasPods,
                 slice.anyServing() ? portNames : Set.of(),
-                family.map(known -> Map.of(known, slice.anyServing())).orElse(Map.of()));
+                family.map(known -> Map.of(known, slice.anyServing())).orElse(Map.of()),
+                readyCounts);
     }
 }

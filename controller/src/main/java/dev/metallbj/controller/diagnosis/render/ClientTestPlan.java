@@ -10,13 +10,18 @@ import dev.metallbj.controller.diagnosis.problem.Level;
 import dev.metallbj.controller.diagnosis.problem.Phrases;
 import dev.metallbj.controller.diagnosis.problem.ProblemCode;
 import dev.metallbj.controller.diagnosis.row.ServiceRow;
+import dev.metallbj.controller.diagnosis.snapshot.EndpointInfo;
 import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
 import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport;
 import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport.NodeProblem;
 import dev.metallbj.controller.diagnosis.snapshot.UnmanagedService;
 import dev.metallbj.text.ProblemFormats;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -29,6 +34,9 @@ import java.util.stream.Collectors;
  * service NAMESPACE/NAME
  * mac MAC NODE                           (for each interface of each node)
  * ip IP PORTS NODE MACS RESULT DETAILS...  (NODE and MACS are those of the layer 2 announcement)
+ * one-path IP PORTS                      (for each Service whose connections all reach one Pod through one node)
+ * one-pod IP PORTS                       (for each Service whose connections reach one Pod through several nodes)
+ * node-local IP PORTS                    (for each Service whose connections stay on the node that receives them)
  * not-on-link IP NOTE...                 (for each IP that is in no node's subnet)
  * may-drop IP TEXT...                    (for each kernel setting of NODE that may drop the IP's packets)
  * silent-port IP TEXT...                 (for the spare ports of NODE that do not announce the IP)
@@ -49,7 +57,7 @@ public final class ClientTestPlan {
                 diagnosis,
                 key,
                 service.ips().stream()
-                        .flatMap(ip -> describe(diagnosis, ip, status.of(ip), service.ports()).stream())
+                        .flatMap(ip -> describe(diagnosis, ip, List.of(status.of(ip))).stream())
                         .toList());
     }
 
@@ -59,12 +67,7 @@ public final class ClientTestPlan {
         if (holders.isEmpty()) {
             throw RequestException.notFound(DetailsCommands.describeUnassigned(diagnosis.snapshot(), ip));
         }
-        ServiceStatus first = holders.getFirst();
-        List<String> ports = holders.stream()
-                .flatMap(status -> status.service().ports().stream())
-                .distinct()
-                .toList();
-        return plan(diagnosis, first.service().key(), describe(diagnosis, ip, first, ports));
+        return plan(diagnosis, holders.getFirst().service().key(), describe(diagnosis, ip, holders));
     }
 
     /** Reports that a Service has no IP from this installation. */
@@ -90,8 +93,14 @@ public final class ClientTestPlan {
         return new Response(isFailure, lines, out -> lines.forEach(out::line));
     }
 
-    private static List<String> describe(Diagnosis diagnosis, IpAddress ip, ServiceStatus status, List<String> ports) {
+    private static List<String> describe(Diagnosis diagnosis, IpAddress ip, List<ServiceStatus> holders) {
+        ServiceStatus status = holders.getFirst();
+        List<String> ports = holders.stream()
+                .flatMap(holder -> holder.service().ports().stream())
+                .distinct()
+                .toList();
         List<String> lines = new ArrayList<>(List.of(ipLine(diagnosis, ip, status, ports)));
+        holders.forEach(holder -> lines.addAll(pathLines(diagnosis, ip, holder)));
         status.causes().stream()
                 .filter(cause -> cause.code() == ProblemCode.NOT_ON_LINK)
                 .findFirst()
@@ -114,6 +123,30 @@ public final class ClientTestPlan {
             }
         }
         lines.addAll(silentPortLines(diagnosis, ip, status));
+        return lines;
+    }
+
+    /** Describes where a Service's connections can go. Without a line, the plugin assumes several Pods on any node. */
+    private static List<String> pathLines(Diagnosis diagnosis, IpAddress ip, ServiceStatus status) {
+        ServiceInfo service = status.service();
+        Optional<EndpointInfo> endpoints = diagnosis.snapshot().onDemand().endpoints().apply(service.key());
+        if (endpoints.isEmpty()) {
+            return List.of();
+        }
+        Set<String> receivers = new HashSet<>(status.routingNodes());
+        status.announcement().ifPresent(announcement -> receivers.add(announcement.node()));
+        Map<String, Integer> reachable = new HashMap<>(endpoints.get().readyCounts());
+        if (service.isLocal() && !receivers.isEmpty()) {
+            reachable.keySet().retainAll(receivers);
+        }
+        String target = " " + ip + " " + field(service.ports());
+        List<String> lines = new ArrayList<>();
+        if (reachable.values().stream().mapToInt(Integer::intValue).sum() <= 1) {
+            lines.add((receivers.size() > 1 ? "one-pod" : "one-path") + target);
+        }
+        if (service.isLocal() || (receivers.size() == 1 && receivers.equals(reachable.keySet()))) {
+            lines.add("node-local" + target);
+        }
         return lines;
     }
 

@@ -2,6 +2,7 @@ package dev.metallbj.controller.diagnosis.snapshot;
 
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.election.Endpoints;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -15,19 +16,36 @@ import java.util.Set;
  * @param hasPods whether any endpoint is not terminating, ready or not
  * @param ports the names of the ports that the serving endpoints have
  * @param families whether any endpoint serves, for each IP family that has an EndpointSlice
+ * @param readyCounts the number of ready endpoints by node, up to {@link #SEVERAL}; the key is empty without a node
  */
 public record EndpointInfo(
         Endpoints serving,
         Set<String> unreadyNodes,
         boolean hasPods,
         Set<String> ports,
-        Map<IpFamily, Boolean> families) {
-    public static final EndpointInfo NONE = new EndpointInfo(Endpoints.NONE, Set.of(), false, Set.of(), Map.of());
+        Map<IpFamily, Boolean> families,
+        Map<String, Integer> readyCounts) {
+    public static final EndpointInfo NONE =
+            new EndpointInfo(Endpoints.NONE, Set.of(), false, Set.of(), Map.of(), Map.of());
+
+    /** The highest count. With exact counts, fewer Services would share a summary. */
+    private static final int SEVERAL = 2;
+
+    /** Adds two values of {@link #readyCounts}. */
+    public static int addCounts(int first, int second) {
+        return Math.min(SEVERAL, first + second);
+    }
 
     /** Returns the summary of both sets of endpoints. */
     public EndpointInfo merge(EndpointInfo other) {
         Map<IpFamily, Boolean> merged = new HashMap<>(families);
         other.families.forEach((family, serves) -> merged.merge(family, serves, Boolean::logicalOr));
+        // A dual-stack Pod has an endpoint in a slice of each family.
+        boolean isOtherFamily =
+                !other.families.isEmpty() && Collections.disjoint(families.keySet(), other.families.keySet());
+        Map<String, Integer> counts = new HashMap<>(readyCounts);
+        other.readyCounts.forEach(
+                (node, count) -> counts.merge(node, count, isOtherFamily ? Math::max : EndpointInfo::addCounts));
         return new EndpointInfo(
                 new Endpoints(
                         serving.anyServing() || other.serving.anyServing(),
@@ -36,7 +54,8 @@ public record EndpointInfo(
                 union(unreadyNodes, other.unreadyNodes),
                 hasPods || other.hasPods,
                 union(ports, other.ports),
-                Map.copyOf(merged));
+                Map.copyOf(merged),
+                Map.copyOf(counts));
     }
 
     private static Set<String> union(Set<String> first, Set<String> second) {

@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class EndpointIndexTest {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -65,6 +68,33 @@ class EndpointIndexTest {
 
         assertEquals(Set.of("a"), nodes());
         assertEquals(Set.of("b", "c"), index.get(WEB).orElseThrow().unreadyNodes());
+    }
+
+    @Test
+    void countsUpToTwoReadyEndpointsForEachNode() {
+        SlimEndpointSlice first = slice("web", "web-1", "a");
+        first.setEndpoints(Stream.of("a", "a", "a", "b", "c", "", "")
+                .map(node -> new Endpoint(node, EndpointConditions.UNKNOWN))
+                .toList());
+        SlimEndpointSlice terminating = slice("web", "web-3", "c");
+        terminating.setEndpoints(List.of(new Endpoint("c", new EndpointConditions(false, true, true))));
+        list(first, slice("web", "web-2", "b"), terminating);
+
+        assertEquals(
+                Map.of("a", 2, "b", 2, "c", 1, "", 2),
+                index.get(WEB).orElseThrow().readyCounts());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"IPv6, 1", "IPv4, 2"})
+    void countsADualStackPodOnce(String secondFamily, int expected) {
+        SlimEndpointSlice first = slice("web", "web-1", "a");
+        first.setAddressType("IPv4");
+        SlimEndpointSlice second = slice("web", "web-2", "a");
+        second.setAddressType(secondFamily);
+        list(first, second);
+
+        assertEquals(Map.of("a", expected), index.get(WEB).orElseThrow().readyCounts());
     }
 
     @Test
