@@ -2,6 +2,7 @@ package dev.metallbj.lab.product;
 
 import static dev.metallbj.lab.product.ProductFixture.TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -246,6 +247,10 @@ class KernelSettingsIT {
         assertThrows(SocketTimeoutException.class, this::assertServed);
         assertThrows(SocketTimeoutException.class, this::assertServedOverIpv6);
 
+        routeRepliesThroughTheVlan();
+    }
+
+    private void routeRepliesThroughTheVlan() throws IOException {
         runDocumented("route IPv4 replies through the VLAN");
         runDocumented("route IPv6 replies through the VLAN");
         runDocumented("mark replies for the VLAN");
@@ -285,6 +290,19 @@ class KernelSettingsIT {
             assertThrows(IOException.class, () -> get(remote, address), address);
         }
         assertThrows(SocketTimeoutException.class, this::assertServed, "src_valid_mark needs the throw route");
+    }
+
+    @Test
+    @Order(8)
+    void theUndoLeavesNothingBehind() throws IOException {
+        runDocumented("undo the reply routing");
+        String state = node.call(
+                () -> Commands.run("sh", "-ec", "ip rule; ip -6 rule; ip route show table all; nft list tables"));
+        for (String part : List.of("fwmark", "table 20", "vlan20")) {
+            assertFalse(state.contains(part), state);
+        }
+
+        routeRepliesThroughTheVlan();
     }
 
     /** Adds another node in the VLAN, which sends from the addresses of one of its Pods, without a tunnel. */
