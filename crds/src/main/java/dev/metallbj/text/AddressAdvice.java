@@ -11,6 +11,11 @@ public final class AddressAdvice {
     public static final String RETURN_PATH = "Replies to clients in the nodes' own subnet bypass the router. If it is a"
             + " stateful firewall, those clients connect but get no data; give them IPs from their own subnet instead";
 
+    /** States the precondition of setting {@code all.rp_filter} to 0. Linux uses the higher of it and an interface's. */
+    public static final String BEFORE_LOWERING_ALL =
+            "First copy the value of all to default and to each other interface"
+                    + " with a lower rp_filter, or one may become strict and drop another pool's packets";
+
     private AddressAdvice() {}
 
     /**

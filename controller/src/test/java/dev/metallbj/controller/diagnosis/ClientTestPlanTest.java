@@ -157,6 +157,8 @@ class ClientTestPlanTest {
                         "silent-port 198.18.0.1 On a, eth1 does not announce the IP, because rp_filter would drop its"
                                 + " packets there and another interface is in its subnet. If clients reach the nodes through"
                                 + " eth1, set net.ipv4.conf.eth1.rp_filter and net.ipv4.conf.all.rp_filter to 0 on each node."
+                                + " First copy the value of all to default and to each other interface with a lower rp_filter,"
+                                + " or one may become strict and drop another pool's packets."
                                 + " If eBPF or Open vSwitch handles that interface, add an L2Advertisement that names it instead."),
                 silentPortLines());
 

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
 import dev.metallbj.lab.chart.DocumentedCommands;
+import dev.metallbj.lab.linux.CommandException;
 import dev.metallbj.lab.linux.Commands;
 import dev.metallbj.lab.network.AddressPlan;
 import dev.metallbj.lab.network.Host;
@@ -179,10 +180,28 @@ class KernelSettingsIT {
     void anInterfaceWithoutAnAddressNeedsOneOrNoFilter() throws IOException {
         awaitNote("eth0.20 has no IPv4 address and its rp_filter is 2");
         String loose = "net.ipv4.conf.eth0/20.rp_filter=2";
-        plugin("test web").expect(1, "timed out", "set " + loose, "net.ipv4.conf.all.rp_filter to 0");
+        plugin("test web")
+                .expect(
+                        1,
+                        "timed out",
+                        "set " + loose,
+                        "net.ipv4.conf.all.rp_filter to 0",
+                        "First copy the value of all");
 
+        // cni0 stands for another pool's VLAN, which is loose only because of all.
+        sysctl("net.ipv4.conf.cni0.rp_filter=1");
+        assertAcceptsTheClientOn("cni0");
+        sysctl("net.ipv4.conf.all.rp_filter=0");
+        assertThrows(CommandException.class, () -> assertAcceptsTheClientOn("cni0"), "the precondition is needed");
+        sysctl("net.ipv4.conf.all.rp_filter=2");
+
+        for (String other : List.of("default", "eth0", "cni0")) {
+            sysctl("net.ipv4.conf." + other + ".rp_filter=2");
+        }
+        sysctl("net.ipv4.conf.eth0/20.rp_filter=0");
         sysctl("net.ipv4.conf.all.rp_filter=0");
         assertServed();
+        assertAcceptsTheClientOn("cni0");
 
         node.ip("addr", "add", "203.0.113.11/24", "dev", VLAN);
         sysctl(loose);
@@ -326,6 +345,18 @@ class KernelSettingsIT {
     private static String get(Namespace from, String address) throws IOException {
         return Http.get(from, "http://" + address + "/", Duration.ofSeconds(2), Map.of())
                 .body();
+    }
+
+    /** The route lookup includes the reverse path check, and fails if the kernel would drop the packet. */
+    private void assertAcceptsTheClientOn(String link) {
+        node.ip(
+                "route",
+                "get",
+                "198.18.0.2",
+                "from",
+                lab.client().host().addresses().v4(),
+                "iif",
+                link);
     }
 
     private void runDocumented(String marker) {

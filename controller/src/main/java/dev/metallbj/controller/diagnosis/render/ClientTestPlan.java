@@ -15,6 +15,7 @@ import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
 import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport;
 import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport.NodeProblem;
 import dev.metallbj.controller.diagnosis.snapshot.UnmanagedService;
+import dev.metallbj.text.AddressAdvice;
 import dev.metallbj.text.ProblemFormats;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -129,7 +130,8 @@ public final class ClientTestPlan {
     /** Describes where a Service's connections can go. Without a line, the plugin assumes several Pods on any node. */
     private static List<String> pathLines(Diagnosis diagnosis, IpAddress ip, ServiceStatus status) {
         ServiceInfo service = status.service();
-        Optional<EndpointInfo> endpoints = diagnosis.snapshot().onDemand().endpoints().apply(service.key());
+        Optional<EndpointInfo> endpoints =
+                diagnosis.snapshot().onDemand().endpoints().apply(service.key());
         if (endpoints.isEmpty()) {
             return List.of();
         }
@@ -174,8 +176,11 @@ public final class ClientTestPlan {
         return "On " + node + ", " + Phrases.and(names, "does", "do")
                 + " not announce the IP, because rp_filter would drop its packets there and another interface is in its"
                 + " subnet. If clients reach the nodes through " + (isOne ? names.getFirst() : "one of them") + ", set "
-                + key + (hasSubnet ? "=2" : " and net.ipv4.conf.all.rp_filter to 0")
-                + " on each node. If eBPF or Open vSwitch handles that interface, add an L2Advertisement that names it"
+                + key
+                + (hasSubnet
+                        ? "=2 on each node"
+                        : " and net.ipv4.conf.all.rp_filter to 0 on each node. " + AddressAdvice.BEFORE_LOWERING_ALL)
+                + ". If eBPF or Open vSwitch handles that interface, add an L2Advertisement that names it"
                 + " instead.";
     }
 

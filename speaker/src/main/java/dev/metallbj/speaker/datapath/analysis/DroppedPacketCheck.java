@@ -114,15 +114,19 @@ final class DroppedPacketCheck {
                 ? "rp_filter is strict (1) on " + name
                 : name + " has no IPv4 address and its rp_filter is "
                         + snapshot.settings(name).rpFilter();
-        String fix = withIpv4.contains(name)
-                ? loose
-                : "give it an address and " + loose + ", or set both that and net.ipv4.conf.all.rp_filter to 0";
-        // A list of interfaces also applies to the advertisement's other pools, and to nodes with other names.
-        String remedy = !withIpv4.contains(name) && allowed.isImplicit(name)
-                ? "If connections fail and no client uses " + name + ", list the clients' interfaces in the"
-                        + " L2Advertisement, for all of its pools and nodes: an omitted one stops announcing."
-                        + " If clients use it, " + fix
-                : "If connections fail, " + fix;
+        String remedy;
+        if (withIpv4.contains(name)) {
+            remedy = "If connections fail, " + loose;
+        } else if (allowed.isImplicit(name)) {
+            // A list of interfaces also applies to the advertisement's other pools, and to nodes with other names.
+            // A node's report has no room for the fix without an address as well.
+            remedy = "If connections fail and no client uses " + name + ", list the clients' interfaces in the"
+                    + " L2Advertisement, for all of its pools and nodes: an omitted one stops announcing."
+                    + " If clients use it, give it an address and " + loose;
+        } else {
+            remedy = "If connections fail, give it an address and " + loose
+                    + ". Or set both that and net.ipv4.conf.all.rp_filter to 0. " + AddressAdvice.BEFORE_LOWERING_ALL;
+        }
         return new Finding(
                 Risk.REVERSE_PATH_RISK,
                 subject,

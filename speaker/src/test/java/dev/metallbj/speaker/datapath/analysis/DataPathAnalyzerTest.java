@@ -209,9 +209,13 @@ class DataPathAnalyzerTest {
         String remedy = analyze().getLast().remedy();
         assertTrue(remedy.contains("in the L2Advertisement, for all of its pools and nodes"), remedy);
         assertTrue(remedy.length() <= 500, "a node's report truncates a longer fix: " + remedy.length());
+        assertFalse(remedy.contains("all.rp_filter"), "that fix needs its precondition: " + remedy);
 
         advertised = Interfaces.named(Set.of(longestName));
-        assertTrue(analyze().getLast().remedy().startsWith("If connections fail, give it an address"));
+        String named = analyze().getLast().remedy();
+        assertTrue(named.startsWith("If connections fail, give it an address"), named);
+        assertTrue(named.contains("all.rp_filter to 0. First copy the value of all"), named);
+        assertTrue(named.length() <= 500, "a node's report truncates a longer fix: " + named.length());
     }
 
     @Test
