@@ -307,6 +307,21 @@ class AdviceTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"adress-pool, that IP must be in the pool", "loadBalancerIP, they must be in that pool"})
+    void aCorrectedAnnotationNeedsTheRequestedIpInTheRequestedPool(String typo, String condition) {
+        cluster.pools = List.of(pool("home", "198.18.0.0/28"), pool("other", "198.18.1.0/28"));
+        cluster.service("web").on("a").unknownAnnotations = List.of("metallb.io/" + typo);
+        cluster.run(WHY).assertHas(0, condition);
+
+        String pool = "metallb.io/address-pool";
+        String ips = "metallb.io/loadBalancerIPs";
+        allocate(svc("shop", "web").has(IP).annotated(Map.of(pool, "other", ips, IP)));
+        assertEquals(1, cluster.problems().size(), "the condition is needed");
+        allocate(svc("shop", "web").has(IP).annotated(Map.of(pool, "other", ips, "198.18.1.1")));
+        assertNoProblem();
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"ReversePathRisk", "ForwardingDisabled"})
     void aNoteAboutAKernelSettingNamesEachNodesOwnInterface(String kind) {
         cluster.service("web").on("a");

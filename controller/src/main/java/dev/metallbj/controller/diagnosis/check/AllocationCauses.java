@@ -176,12 +176,14 @@ final class AllocationCauses {
     private static String correction(String key) {
         return switch (UnknownAnnotation.suggestion(key)) {
             case ServiceAnnotations.ADDRESSES ->
-                "Correct it only if the Service may use the requested IPs, and no other Service has them. A"
+                "Correct it only if the Service may use the requested IPs, and no other Service has them. If it"
+                        + " requests a pool, they must be in that pool. A"
                         + " dual-stack Service must request one IP of each family. The Service"
                         + " gives up its current IP even if it then stays pending. To list the assigned IPs, run "
                         + SuggestedCommand.PLUGIN_SERVICES.format();
             case ServiceAnnotations.POOL ->
-                "Correct it only if the requested pool exists, allows the Service, and has its IP or a free one. A"
+                "Correct it only if the requested pool exists, allows the Service, and has its IP or a free one. If"
+                        + " the Service requests an IP, that IP must be in the pool. A"
                         + " dual-stack Service needs one IP of each family from that pool. The"
                         + " Service gives up an IP of another pool even if it then stays pending. To list the pools, run "
                         + SuggestedCommand.PLUGIN_POOLS.format();
