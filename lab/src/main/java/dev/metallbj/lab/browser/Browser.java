@@ -184,6 +184,14 @@ public final class Browser implements AutoCloseable {
         return Base64.getDecoder().decode(data);
     }
 
+    /** Presses the key of each character, as a user does. Unlike a script's event, that edits the focused field. */
+    public void type(String text) {
+        text.codePoints().mapToObj(Character::toString).forEach(key -> {
+            send("Input.dispatchKeyEvent", Map.of("type", "keyDown", "key", key, "text", key));
+            send("Input.dispatchKeyEvent", Map.of("type", "keyUp", "key", key));
+        });
+    }
+
     /** Lets pages read and write the clipboard, which otherwise needs a focused window and a real click. */
     public void allowClipboard() {
         devTools.send(

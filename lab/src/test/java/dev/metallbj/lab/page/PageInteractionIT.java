@@ -142,6 +142,21 @@ class PageInteractionIT {
         assertEquals("shop/grafana #service=shop/grafana", search("grafana   LoadBalancer   192.0.2.8   <pending>"));
     }
 
+    @Test
+    void theSlashKeyStartsANewSearch() {
+        controller.addService("monitoring/grafana", "198.51.100.1");
+        controller.addService("mail/smtp", "198.51.100.2");
+        open(DESKTOP, "");
+        browser.type("/grafana");
+        page.awaitRows(List.of("monitoring/grafana"));
+
+        page.submitSearch();
+        await("!document.querySelector('#details').hidden");
+        browser.type("/mail/smtp");
+        assertEquals("mail/smtp", text("document.querySelector('#search').value"));
+        page.awaitRows(List.of("mail/smtp"));
+    }
+
     private void assertSearches(String fragment, String... texts) {
         assertAll(
                 Stream.of(texts).map(text -> () -> assertEquals("monitoring/grafana " + fragment, search(text), text)));

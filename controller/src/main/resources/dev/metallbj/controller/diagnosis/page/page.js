@@ -82,6 +82,7 @@ addEventListener("keydown", event => {
   if (event.key === "/" && !event.target.matches("input, select")) {
     event.preventDefault();
     byId("search").focus();
+    byId("search").select();
   } else if (event.key === "Escape") {
     closeDetails();
   }
