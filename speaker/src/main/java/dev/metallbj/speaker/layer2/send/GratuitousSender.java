@@ -106,9 +106,9 @@ public final class GratuitousSender {
         forgetClosedLinks();
     }
 
-    private boolean sharesSegment(Link link, Link other) {
-        return !Collections.disjoint(link.networks(), other.networks())
-                || heardOwn.getOrDefault(link.name(), Set.of()).contains(other.mac());
+    private boolean sharesSegment(Link working, Link lost) {
+        return !Collections.disjoint(working.networks(), lost.networks())
+                || heardOwn.getOrDefault(working.name(), Set.of()).contains(lost.mac());
     }
 
     /** A cable may return to another switch. */
