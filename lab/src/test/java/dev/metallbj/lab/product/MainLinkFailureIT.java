@@ -164,7 +164,9 @@ class MainLinkFailureIT {
             announceFrom(owner);
             long moves = countLogEvents("leaderChanged");
 
-            for (int i = 0; i < 6; i++) {
+            for (int i = 0; i < 4; i++) {
+                // Losses that follow each other within the failover time add up.
+                Thread.sleep(Duration.ofSeconds(5));
                 owner.host().unplug();
                 Thread.sleep(Duration.ofSeconds(2));
                 owner.host().plugIn();

@@ -60,6 +60,20 @@ class PulledCableTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"'', eth0", "TWO_NETWORKS NAMED_INTERFACE, eth1"})
+    void aLinkThatKeepsFlappingLosesItsIps(String options, String network) {
+        Script script = new Script("nodes=3 services=12 SLOW_FAILOVER " + options);
+        script.settle(15_000);
+
+        for (int i = 0; i < 2; i++) {
+            script.during(3_000, "CABLE n1 " + network);
+            script.run(2_000);
+        }
+
+        assertTrue(script.recorder().moveCount() > 0, script.cluster().timeline()::toString);
+    }
+
+    @ParameterizedTest
     @CsvSource({"'', 100", "SLOW_FAILOVER, 4000"})
     void aLastingLossOfCarrierOnTheClientsNetworkMovesTheIpsWithinTheFailoverTime(String option, long limit) {
         Script script = new Script("nodes=3 services=12 TWO_NETWORKS NAMED_INTERFACE " + option);

@@ -20,6 +20,8 @@ import java.util.Map;
  * announcer's loop thread. Times are monotonic nanoseconds.
  */
 public final class CarrierLossFilter {
+    private record Remainder(long unused, long endedAt) {}
+
     private final GossipCarrier carrier;
     private final long gossipGracePeriod;
 
@@ -28,6 +30,9 @@ public final class CarrierLossFilter {
 
     /** When the grace period of each interface ends, by index. */
     private Map<Integer, Long> deadlines = Map.of();
+
+    /** The grace periods that ended less than a failover time ago. A link that keeps flapping gets no new one. */
+    private final Map<Integer, Remainder> remainders = new HashMap<>();
 
     /** @param failoverTime {@code --failover-time} */
     public CarrierLossFilter(GossipCarrier carrier, Duration failoverTime) {
@@ -43,6 +48,7 @@ public final class CarrierLossFilter {
      * @param open those on which the speaker can reply now
      */
     public OpenInterfaces apply(OpenInterfaces before, OpenInterfaces open, Links links, long now) {
+        remainders.values().removeIf(remainder -> now - remainder.endedAt() >= gossipGracePeriod);
         Map<Integer, Long> running = new HashMap<>();
         Map<IpFamily, List<Link>> counted = new EnumMap<>(IpFamily.class);
         for (IpFamily family : IpFamily.values()) {
@@ -59,11 +65,20 @@ public final class CarrierLossFilter {
             all.sort(Comparator.comparingInt(Link::index));
             counted.put(family, List.copyOf(all));
         }
+        deadlines.forEach((index, deadline) -> {
+            if (!running.containsKey(index)) {
+                remainders.put(index, new Remainder(deadline - now, now));
+            }
+        });
         deadlines = running;
         return counted.equals(before.byFamily()) ? before : new OpenInterfaces(counted);
     }
 
     private long gracePeriod(Link link) {
+        Remainder remainder = remainders.get(link.index());
+        if (remainder != null) {
+            return remainder.unused();
+        }
         return link.name().equals(carrier.interfaceName()) ? gossipGracePeriod : otherGracePeriod;
     }
 
