@@ -73,11 +73,34 @@ class MainLinkFailureTest {
     @Test
     void theNodeFallsSilentAlthoughTheNetworkDropsClaims() {
         Script script = start("nodes=3 services=12 IDLE STORAGE_PORT");
+        IpAddress local = script.poolAddress(12);
+        script.api().apply("local", local, TrafficPolicy.LOCAL, false, List.of("n1"));
+        script.runIdle(5_000);
 
         script.begin("DROP eth0 announcement", "CABLE n1 eth0");
         script.runIdle(16_000);
-
         assertTrue(script.ips().stream().noneMatch(ip -> announces(script, ip)));
+        assertTrue(announces(script, local));
+
+        script.api().setPods("local", List.of("n2"), List.of("n2"));
+        script.runIdle(2 * FAILOVER_LIMIT);
+        assertFalse(announces(script, local), script.cluster().timeline()::toString);
+    }
+
+    /** The search for the other node keeps the main link busy with proof frames, which delays its failure. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6})
+    void aClaimCountsThatArrivesBeforeTheNodeNoticesItsFailure(int seed) {
+        Script script = start("nodes=4 services=12 IDLE SECOND_NIC seed=" + seed);
+        script.begin("REBOOT n4 1000");
+        script.runIdle(15_000);
+
+        script.begin("CABLE n1 eth0");
+        script.runIdle(2 * FAILOVER_LIMIT);
+
+        assertTrue(
+                script.ips().stream().noneMatch(ip -> announces(script, ip)),
+                script.cluster().timeline()::toString);
     }
 
     @ParameterizedTest

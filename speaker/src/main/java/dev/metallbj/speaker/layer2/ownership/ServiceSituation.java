@@ -135,12 +135,14 @@ final class ServiceSituation implements Situation {
             return false;
         }
         // This node's view of the API may be outdated, so a claim counts even if it knows no other candidate.
-        if (mainLink.hasFailed() && service.claimedAt >= mainLink.changedAt()) {
+        if (mainLink.hasFailedBy(service.claimedAt)) {
             return true;
         }
-        // Some networks drop claims, so the wait for one is limited.
-        boolean keeps = service.isHeld() && (!mainLink.hasFailed() || mainLink.awaitsTakeover());
-        return !keeps && !isOnlyCandidate();
+        if (service.isHeld() && (!mainLink.hasFailed() || mainLink.awaitsTakeover())) {
+            return false;
+        }
+        // Some networks drop claims, so in the end the other speakers' frames have to show that they can take over.
+        return !isOnlyCandidate() || context.proofs.isServedByLostSpeaker(view.rankingIp(), now);
     }
 
     /** Returns whether this node would rank first if gossip alone decided. */

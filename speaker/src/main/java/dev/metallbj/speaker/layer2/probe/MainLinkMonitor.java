@@ -43,6 +43,9 @@ public final class MainLinkMonitor {
     /** The other speakers take over within this time, even with the longest failover time. */
     private static final long TAKEOVER_LIMIT = Duration.ofSeconds(15).toNanos();
 
+    /** A main link that has just received other frames counts as failed only some time after a takeover. */
+    private static final long MAX_DETECTION_DELAY = Duration.ofSeconds(2).toNanos();
+
     /** What the frames show about the main link. */
     public enum State {
         WORKING,
@@ -228,9 +231,9 @@ public final class MainLinkMonitor {
         return awaitsTakeover;
     }
 
-    /** Returns when the {@link #state} last changed. */
-    public long changedAt() {
-        return changedAt;
+    /** Returns whether the main link has failed, and may already have been down at the given time. */
+    public boolean hasFailedBy(long time) {
+        return hasFailed() && time >= changedAt - MAX_DETECTION_DELAY;
     }
 
     /** Returns whether the frames from the node's main link arrive only on a second port. */

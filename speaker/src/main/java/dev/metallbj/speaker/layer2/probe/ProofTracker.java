@@ -1,5 +1,6 @@
 package dev.metallbj.speaker.layer2.probe;
 
+import dev.metallbj.config.IpAddress;
 import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.ProofFrame;
 import dev.metallbj.speaker.layer2.packet.Reach;
@@ -435,6 +436,11 @@ public final class ProofTracker {
     /** Returns what a {@link #proven} speaker has last reported about its side. */
     public Reach reach(String node) {
         return Objects.requireNonNull(lost.get(node)).reach;
+    }
+
+    /** Returns whether an audible speaker that gossip has lost reports that its side can serve the Service with this IP. */
+    public boolean isServedByLostSpeaker(IpAddress ip, long now) {
+        return audible(now).stream().anyMatch(node -> reach(node).serves(ip));
     }
 
     /** Returns whether gossip has lost the node's speaker, and nothing shows that only gossip is blocked. */
