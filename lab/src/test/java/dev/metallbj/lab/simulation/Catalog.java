@@ -45,7 +45,9 @@ final class Catalog {
             "nodes=2 SECOND_NIC IDLE; 15..30 CABLE n1 eth0; 20..120 REBOOT n2 5000",
             "nodes=2 local=2 SECOND_NIC IDLE; 15..25 DEAD_PORT n1 eth0; 20..50 KILL n2",
             "nodes=3 local=3 SECOND_NIC SECOND_PORT_ROUTES IDLE; 15..85 CABLE n1 eth0",
-            "nodes=2 local=2 SECOND_NIC SECOND_PORT_ROUTES; 15..27 DEAD_PORT n1 eth0");
+            "nodes=2 local=2 SECOND_NIC SECOND_PORT_ROUTES; 15..27 DEAD_PORT n1 eth0",
+            "nodes=5 TWO_NETWORKS NAMED_INTERFACE SLOW_FAILOVER; 15..15.5 SWITCH_OFF eth1",
+            "nodes=3 TWO_NETWORKS SLOW_FAILOVER; 15..45 SWITCH_OFF eth1");
 
     private static final List<Plan> SINGLE_LAYOUTS = plans(
             "nodes=2 local=2 SHARED_IP",

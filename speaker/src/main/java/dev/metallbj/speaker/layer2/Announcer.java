@@ -299,9 +299,10 @@ public final class Announcer {
                                     .filter(link -> !link.name().equals(closed))
                                     .toList());
         }
-        OpenInterfaces present = carrierLosses.apply(inputs.open(), new OpenInterfaces(open), links, now);
+        OpenInterfaces usable = open.equals(inputs.usable().byFamily()) ? inputs.usable() : new OpenInterfaces(open);
+        OpenInterfaces present = carrierLosses.apply(inputs.open(), usable, links, now);
         retryAt = Math.min(retryAt, carrierLosses.nextDue());
-        return new IterationInputs(now, group, carrier.mayTakeOver(group), links, present, closed, retryAt);
+        return new IterationInputs(now, group, carrier.mayTakeOver(group), links, usable, present, closed, retryAt);
     }
 
     /** Applies the changes since the previous snapshot. */
@@ -317,7 +318,12 @@ public final class Announcer {
         planner.follow(
                 inputs.group(),
                 new AnnouncementPlanner.Network(
-                        inputs.links(), inputs.open(), inputs.closedInterface(), carrier.interfaceName(), gateways),
+                        inputs.links(),
+                        inputs.usable(),
+                        inputs.open(),
+                        inputs.closedInterface(),
+                        carrier.interfaceName(),
+                        gateways),
                 inputs.mayTakeOver(),
                 inputs.now());
         if (inputs.mayTakeOver() != before.mayTakeOver()) {
@@ -378,7 +384,7 @@ public final class Announcer {
                 log.postpone(inputs.now() + TAKEOVER_PERIOD);
             }
         }
-        if (!inputs.open().equals(before.open())) {
+        if (!inputs.open().equals(before.open()) || !inputs.usable().equals(before.usable())) {
             planner.forEachInvolving(thisNode, due::addUrgent, due::add);
             due.requestFullSync(inputs.now());
         }

@@ -11,7 +11,8 @@ import dev.metallbj.speaker.netlink.Links;
  * @param group the speakers, according to gossip
  * @param mayTakeOver whether this speaker may take over IPs; it keeps those that it has either way
  * @param links all interfaces of this node
- * @param open the interfaces on which the speaker can reply, and those that have only just lost carrier
+ * @param usable the interfaces on which the speaker can reply
+ * @param open the same, and those that have only just lost carrier
  * @param closedInterface an interface on which it must not reply even if it is up; empty if there is none
  * @param retryAt when to check again an interface that is not open
  */
@@ -20,10 +21,11 @@ record IterationInputs(
         GroupSnapshot group,
         boolean mayTakeOver,
         Links links,
+        OpenInterfaces usable,
         OpenInterfaces open,
         String closedInterface,
         long retryAt) {
     /** The value before the first iteration. */
-    static final IterationInputs NOTHING =
-            new IterationInputs(0, GroupSnapshot.OFF, false, Links.NONE, OpenInterfaces.NONE, "", 0);
+    static final IterationInputs NOTHING = new IterationInputs(
+            0, GroupSnapshot.OFF, false, Links.NONE, OpenInterfaces.NONE, OpenInterfaces.NONE, "", 0);
 }

@@ -45,13 +45,21 @@ public final class AnnouncementPlanner {
     /**
      * This node's network, as the planner needs it.
      *
+     * @param usable the interfaces on which the speaker can reply
+     * @param open the same, and those that have only just lost carrier
      * @param closedInterface the gossip interface while it is down or this speaker rejoins; otherwise empty
      * @param gossipInterface the interface that has the gossip address; empty if it is not known
      */
     public record Network(
-            Links links, OpenInterfaces open, String closedInterface, String gossipInterface, Gateways gateways) {
+            Links links,
+            OpenInterfaces usable,
+            OpenInterfaces open,
+            String closedInterface,
+            String gossipInterface,
+            Gateways gateways) {
         /** The value before the interfaces have been read. */
-        public static final Network NONE = new Network(Links.NONE, OpenInterfaces.NONE, "", "", Gateways.NONE);
+        public static final Network NONE =
+                new Network(Links.NONE, OpenInterfaces.NONE, OpenInterfaces.NONE, "", "", Gateways.NONE);
     }
 
     /** Everything on which the probes depend. */
@@ -134,7 +142,8 @@ public final class AnnouncementPlanner {
             network = current;
             context.group = group;
             context.isGossipInterfaceClosed = !current.closedInterface().isEmpty();
-            context.reconnects.follow(context.open, current.open(), current.links(), now);
+            context.reconnects.follow(context.usable, current.usable(), current.links(), now);
+            context.usable = current.usable();
             context.open = current.open();
             context.segments.follow(group, current.open(), current.links(), current.gateways());
             boolean isCutOff =

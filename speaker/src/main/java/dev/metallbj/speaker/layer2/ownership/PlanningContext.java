@@ -36,6 +36,8 @@ public final class PlanningContext {
 
     GroupSnapshot group = GroupSnapshot.OFF;
     OpenInterfaces open = OpenInterfaces.NONE;
+    /** The open interfaces, without those that have only just lost carrier. */
+    OpenInterfaces usable = OpenInterfaces.NONE;
     /** False while this speaker is joining the group. It then takes no IPs. */
     boolean mayTakeOver = true;
 

@@ -15,6 +15,7 @@ import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import dev.metallbj.speaker.membership.meta.Holding.Tenure;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -192,7 +193,13 @@ final class ServiceSituation implements Situation {
     @Override
     public boolean canAnnounce() {
         return !lacksMainLink()
-                && service.decidedIps.stream().anyMatch(ip -> context.open.hasAny(ip.family(), service.allowed));
+                && service.decidedIps.stream().anyMatch(ip -> context.open.hasAny(ip.family(), service.allowed))
+                && (service.isHeld() || !hasJustLostClients());
+    }
+
+    /** An interface that has just lost carrier keeps its IPs, but must take no others. */
+    private boolean hasJustLostClients() {
+        return !context.usable.equals(context.open) && Collections.disjoint(clientInterfaces(), context.usable.names());
     }
 
     @Override
