@@ -64,6 +64,8 @@ class PageInteractionIT {
     void reset() {
         browser.setHidden(false);
         browser.open("about:blank");
+        // Navigation is asynchronous, and the old page's requests must not reach the next test's controller.
+        await("location.href === 'about:blank'");
         controller.hang();
         controller = new ScriptedController();
     }
@@ -192,6 +194,7 @@ class PageInteractionIT {
     void backAndForwardShowTheDetailsAndFiltersOfTheUrl() {
         controller.addService("shop/web", "198.51.100.1");
         open(DESKTOP, "");
+        int earlier = controller.requests(DETAILS);
         page.filter("search", "198.51.100.1");
         // A scripted view has the title that was set when it was loaded, so an outdated view is recognizable.
         navigate("document.querySelector('tbody a[href^=\"#service\"]').click()", "service=shop%2Fweb");
@@ -203,7 +206,7 @@ class PageInteractionIT {
         assertEquals("198.51.100.1", text("document.querySelector('#search').value"));
         navigate("history.forward()", "node=node-a");
         assertEquals("", text("document.querySelector('#search').value"));
-        assertEquals(4, controller.requests(DETAILS), "each view is loaded once");
+        assertEquals(earlier + 4, controller.requests(DETAILS), "each view is loaded once");
 
         browser.evaluate("history.go(-2)");
         await("location.hash === '' && document.querySelector('#details').hidden");
