@@ -48,6 +48,9 @@ public final class CarrierLossFilter {
      * @param open those on which the speaker can reply now
      */
     public OpenInterfaces apply(OpenInterfaces before, OpenInterfaces open, Links links, long now) {
+        if (deadlines.isEmpty() && open.equals(before)) {
+            return before;
+        }
         remainders.values().removeIf(remainder -> now - remainder.endedAt() >= gossipGracePeriod);
         Map<Integer, Long> running = new HashMap<>();
         Map<IpFamily, List<Link>> counted = new EnumMap<>(IpFamily.class);
