@@ -78,7 +78,6 @@ public final class MainLinkMonitor {
     private final Map<String, Miss> misses = new HashMap<>();
 
     private String name = "";
-    private Optional<Link> link = Optional.empty();
     private long askedAt = LostSpeaker.LONG_AGO;
     private long gatewayCheckedAt = LostSpeaker.LONG_AGO;
     private State state = State.WORKING;
@@ -94,7 +93,7 @@ public final class MainLinkMonitor {
 
     /** Applies a change of the interfaces. */
     public void follow(String gossipInterface, Links links) {
-        link = links.byName(gossipInterface);
+        Optional<Link> link = links.byName(gossipInterface);
         boolean isConfigured = mainAddress(self)
                 .filter(ip -> gossipInterface.equals(links.local().get(ip)))
                 .isPresent();
