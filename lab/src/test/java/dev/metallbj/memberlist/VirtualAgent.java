@@ -4,6 +4,7 @@ import dev.metallbj.memberlist.VirtualNetwork.Channel;
 import dev.metallbj.memberlist.VirtualNetwork.Protocol;
 import dev.metallbj.memberlist.state.Endpoint;
 import dev.metallbj.memberlist.wire.DatagramEncoder;
+import dev.metallbj.memberlist.wire.KeyChoice;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -163,7 +164,8 @@ public final class VirtualAgent {
                     Protocol.UDP,
                     local.address(),
                     to.address(),
-                    () -> byDelay.forEach((delay, some) -> deliver(to, encoder.encode(some, crc, nonce), delay)));
+                    () -> byDelay.forEach(
+                            (delay, some) -> deliver(to, encoder.encode(some, crc, nonce, KeyChoice.PRIMARY), delay)));
         }
 
         private void deliver(Endpoint to, byte[] bytes, long delay) {

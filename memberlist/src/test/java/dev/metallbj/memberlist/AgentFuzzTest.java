@@ -7,6 +7,7 @@ import dev.metallbj.memberlist.state.Endpoint;
 import dev.metallbj.memberlist.wire.DatagramDecoder;
 import dev.metallbj.memberlist.wire.DatagramEncoder;
 import dev.metallbj.memberlist.wire.Encryption;
+import dev.metallbj.memberlist.wire.KeyChoice;
 import dev.metallbj.memberlist.wire.MemberStatus;
 import dev.metallbj.memberlist.wire.Message;
 import dev.metallbj.memberlist.wire.MessageEncoder;
@@ -92,7 +93,8 @@ class AgentFuzzTest {
                 .encode(
                         List.of(MessageEncoder.encode(new Message.Ping(0xabcdef, agent.node, ReplyTo.SENDER))),
                         false,
-                        new byte[12]);
+                        new byte[12],
+                        KeyChoice.PRIMARY);
         try (DatagramSocket socket = new DatagramSocket(0)) {
             socket.setSoTimeout(5_000);
             socket.send(packet(agent, ping));

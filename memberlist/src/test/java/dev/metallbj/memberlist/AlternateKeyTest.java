@@ -148,9 +148,10 @@ final class AlternateKeyTest {
             socket.send(new DatagramPacket(packet, packet.length, agent.address, AgentSettings.PORT));
             DatagramPacket ack = new DatagramPacket(new byte[2000], 2000);
             socket.receive(ack);
-            DatagramDecoder decoder = new DatagramDecoder(BOTH);
-            decoder.decode(ack.getData(), 0, ack.getLength());
-            return decoder.usedKey().orElseThrow();
+            return new DatagramDecoder(BOTH)
+                    .decode(ack.getData(), 0, ack.getLength())
+                    .key()
+                    .orElseThrow();
         }
     }
 
@@ -164,9 +165,10 @@ final class AlternateKeyTest {
                 int length = socket.getInputStream().read(bytes);
                 outcome = length < 0 ? decoder.end() : decoder.receive(bytes, 0, length);
             } while (outcome instanceof StreamDecoder.Outcome.Incomplete);
-            assertInstanceOf(StreamDecoder.Outcome.Complete.class, outcome);
-            KeyChoice other =
-                    decoder.usedKey().orElseThrow() == KeyChoice.PRIMARY ? KeyChoice.ALTERNATE : KeyChoice.PRIMARY;
+            KeyChoice used = assertInstanceOf(StreamDecoder.Outcome.Complete.class, outcome)
+                    .key()
+                    .orElseThrow();
+            KeyChoice other = used == KeyChoice.PRIMARY ? KeyChoice.ALTERNATE : KeyChoice.PRIMARY;
             socket.getOutputStream()
                     .write(new StreamEncoder(BOTH, false).encode(new Message.Failure("no key"), nonces.next(), other));
         }

@@ -2,6 +2,7 @@ package dev.metallbj.memberlist;
 
 import dev.metallbj.memberlist.state.Endpoint;
 import dev.metallbj.memberlist.wire.Encryption;
+import dev.metallbj.memberlist.wire.KeyChoice;
 import dev.metallbj.memberlist.wire.Message;
 import dev.metallbj.memberlist.wire.StreamDecoder;
 import dev.metallbj.memberlist.wire.StreamEncoder;
@@ -18,10 +19,11 @@ final class StreamClient {
         try (Socket socket = new Socket(agent.address(), agent.port())) {
             socket.setSoTimeout((int) TestGroup.SOON.toMillis());
             socket.getOutputStream()
-                    .write(new StreamEncoder(Encryption.OFF, false).encode(request, new NonceGenerator().next()));
+                    .write(new StreamEncoder(Encryption.OFF, false)
+                            .encode(request, new NonceGenerator().next(), KeyChoice.PRIMARY));
             byte[] response = socket.getInputStream().readAllBytes();
             return new StreamDecoder(Encryption.OFF).receive(response, 0, response.length)
-                            instanceof StreamDecoder.Outcome.Complete(Message message)
+                            instanceof StreamDecoder.Outcome.Complete(Message message, var _)
                     ? Optional.of(message)
                     : Optional.empty();
         }

@@ -7,6 +7,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.lab.run.Await;
 import dev.metallbj.memberlist.wire.Bytes;
 import dev.metallbj.memberlist.wire.Encryption;
+import dev.metallbj.memberlist.wire.KeyChoice;
 import dev.metallbj.memberlist.wire.MemberStatus;
 import dev.metallbj.memberlist.wire.Message;
 import dev.metallbj.memberlist.wire.MessageEncoder;
@@ -183,7 +184,8 @@ class FakeMemberFloodIT {
             List<NodeState> nodes = IntStream.range(from, from + MEMBERS_PER_SYNC)
                     .mapToObj(i -> state(fakeMember(i)))
                     .toList();
-            byte[] stream = encoder.encode(new Message.PushPull(true, nodes, Bytes.EMPTY), new byte[0]);
+            byte[] stream =
+                    encoder.encode(new Message.PushPull(true, nodes, Bytes.EMPTY), new byte[0], KeyChoice.PRIMARY);
             try (Socket socket = new Socket()) {
                 socket.connect(port);
                 socket.getOutputStream().write(stream);

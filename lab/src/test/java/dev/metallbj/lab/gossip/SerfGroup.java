@@ -10,6 +10,7 @@ import dev.metallbj.lab.run.Run;
 import dev.metallbj.memberlist.wire.DatagramEncoder;
 import dev.metallbj.memberlist.wire.Encryption;
 import dev.metallbj.memberlist.wire.GossipKey;
+import dev.metallbj.memberlist.wire.KeyChoice;
 import dev.metallbj.memberlist.wire.Message;
 import dev.metallbj.memberlist.wire.MessageEncoder;
 import dev.metallbj.speaker.membership.SpeakerPod;
@@ -85,7 +86,7 @@ final class SerfGroup implements AutoCloseable {
         byte[] nonce = new byte[12];
         new SecureRandom().nextBytes(nonce);
         byte[] packet = new DatagramEncoder(encryption(), true)
-                .encode(messages.stream().map(MessageEncoder::encode).toList(), true, nonce);
+                .encode(messages.stream().map(MessageEncoder::encode).toList(), true, nonce, KeyChoice.PRIMARY);
         try (DatagramSocket socket = new DatagramSocket()) {
             InetSocketAddress target = new InetSocketAddress(InetAddress.getByAddress(to.toBytes()), GossipMember.PORT);
             socket.send(new DatagramPacket(packet, packet.length, target));

@@ -35,18 +35,13 @@ public final class DatagramEncoder {
     }
 
     /**
-     * Builds one packet, with the primary key.
+     * Builds one packet.
      *
      * @param parts 1 to 255 encoded messages
      * @param crc whether to add a checksum, which requires a receiver that supports protocol version 5
      * @param nonce 12 bytes that were never used before; ignored without encryption
      * @throws IllegalArgumentException if there are no parts or too many
      */
-    public byte[] encode(List<byte[]> parts, boolean crc, byte[] nonce) {
-        return encode(parts, crc, nonce, KeyChoice.PRIMARY);
-    }
-
-    /** Like {@link #encode(List, boolean, byte[])}, with the given key. */
     public byte[] encode(List<byte[]> parts, boolean crc, byte[] nonce, KeyChoice key) {
         if (parts.isEmpty()) {
             throw new IllegalArgumentException("a packet needs a message");

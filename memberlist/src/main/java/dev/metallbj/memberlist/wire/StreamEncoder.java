@@ -19,16 +19,11 @@ public final class StreamEncoder {
     }
 
     /**
-     * Returns the bytes to write to the stream, with the primary key.
+     * Returns the bytes to write to the stream.
      *
      * @param message a Ping, Ack, PushPull or Failure
      * @param nonce 12 bytes that were never used before; ignored without encryption
      */
-    public byte[] encode(Message message, byte[] nonce) {
-        return encode(message, nonce, KeyChoice.PRIMARY);
-    }
-
-    /** Like {@link #encode(Message, byte[])}, with the given key. */
     public byte[] encode(Message message, byte[] nonce, KeyChoice key) {
         byte[] content = MessageEncoder.encode(message);
         if (compress) {

@@ -8,6 +8,7 @@ import dev.metallbj.memberlist.wire.Datagram;
 import dev.metallbj.memberlist.wire.DatagramDecoder;
 import dev.metallbj.memberlist.wire.DatagramEncoder;
 import dev.metallbj.memberlist.wire.Encryption;
+import dev.metallbj.memberlist.wire.KeyChoice;
 import dev.metallbj.memberlist.wire.Message;
 import java.util.ArrayDeque;
 import java.util.BitSet;
@@ -195,7 +196,7 @@ final class Host {
     private void perform(Output output) {
         switch (output) {
             case Output.Send(Endpoint to, List<byte[]> parts, boolean crc) -> {
-                byte[] packet = encoder.encode(parts, crc, NO_NONCE);
+                byte[] packet = encoder.encode(parts, crc, NO_NONCE, KeyChoice.PRIMARY);
                 simulation
                         .host(to)
                         .ifPresent(other -> simulation

@@ -130,7 +130,7 @@ final class PacketFuzzTest {
     private void exchanged(byte[] stream) {
         StreamDecoder reader = new StreamDecoder(Encryption.OFF);
         reader.receive(stream, 0, stream.length);
-        if (reader.end() instanceof Outcome.Complete(Message.PushPull remote)) {
+        if (reader.end() instanceof Outcome.Complete(Message.PushPull remote, var _)) {
             membership.step(now, new Input.Exchanged(remote, Optional.empty()));
         }
     }

@@ -36,7 +36,7 @@ final class DatagramTest {
             for (boolean compress : new boolean[] {false, true}) {
                 DatagramEncoder encoder = new DatagramEncoder(encryption, compress);
                 for (boolean crc : new boolean[] {false, true}) {
-                    byte[] packet = encoder.encode(parts, crc, Samples.nonce(nonce++));
+                    byte[] packet = encoder.encode(parts, crc, Samples.nonce(nonce++), KeyChoice.PRIMARY);
                     Datagram datagram = decoder.decode(packet, 0, packet.length);
                     assertEquals(Samples.GOSSIP, datagram.messages());
                     assertEquals(List.of(), datagram.drops());
@@ -177,7 +177,8 @@ final class DatagramTest {
     @Test
     void everyFlippedBitIsNoticed() {
         DatagramEncoder encoder = new DatagramEncoder(Samples.encryption(), true);
-        byte[] packet = encoder.encode(List.of(MessageEncoder.encode(Samples.PING)), true, Samples.nonce(1));
+        byte[] packet =
+                encoder.encode(List.of(MessageEncoder.encode(Samples.PING)), true, Samples.nonce(1), KeyChoice.PRIMARY);
         DatagramDecoder decoder = new DatagramDecoder(Samples.encryption());
         for (int bit = 0; bit < 8 * packet.length; bit++) {
             byte[] changed = packet.clone();
@@ -189,6 +190,8 @@ final class DatagramTest {
     @Test
     void anEmptyPacketIsNotWritten() {
         DatagramEncoder encoder = new DatagramEncoder(Encryption.OFF, false);
-        assertThrows(IllegalArgumentException.class, () -> encoder.encode(List.of(), false, Samples.nonce(0)));
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> encoder.encode(List.of(), false, Samples.nonce(0), KeyChoice.PRIMARY));
     }
 }

@@ -6,6 +6,7 @@ import static dev.metallbj.memberlist.wire.WireHex.map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,7 +65,8 @@ final class DropReasonTest {
     @Test
     void completePartsOfATruncatedCompoundAreDelivered() {
         assertEquals(
-                new Datagram(List.of(new Message.Ack(33, Bytes.EMPTY)), List.of(DropReason.TRUNCATED)),
+                new Datagram(
+                        List.of(new Message.Ack(33, Bytes.EMPTY)), List.of(DropReason.TRUNCATED), Optional.empty()),
                 decode(Encryption.OFF, "07 02 0009 0009" + ACK + "0281"));
     }
 
@@ -74,13 +76,15 @@ final class DropReasonTest {
         assertEquals(dropped(DropReason.WRONG_KEY), decode(Encryption.with(GossipKey.of(new byte[16])), sealed));
         assertEquals(dropped(DropReason.NOT_ENCRYPTED), decode(KEY, "03" + sealed.substring(2)));
         assertEquals(dropped(DropReason.TOO_SHORT_TO_DECRYPT), decode(KEY, sealed.substring(0, 2 * 28)));
-        assertEquals(dropped(DropReason.EMPTY), decode(KEY, seal("")));
+        assertEquals(
+                new Datagram(List.of(), List.of(DropReason.EMPTY), Optional.of(KeyChoice.PRIMARY)),
+                decode(KEY, seal("")));
         assertEquals(List.of(), decode(Encryption.OFF, sealed).messages());
     }
 
     @Test
     void undecryptableStreams() {
-        String sealed = hex(new StreamEncoder(KEY, false).encode(Samples.PING, Samples.nonce(1)));
+        String sealed = hex(new StreamEncoder(KEY, false).encode(Samples.PING, Samples.nonce(1), KeyChoice.PRIMARY));
         assertStreamDropped(DropReason.ENCRYPTED, Encryption.OFF, sealed);
         assertStreamDropped(DropReason.NOT_ENCRYPTED, KEY, ACK);
         assertStreamDropped(DropReason.TRUNCATED, KEY, sealed.substring(0, sealed.length() - 2));
@@ -100,7 +104,7 @@ final class DropReasonTest {
     }
 
     private static Datagram dropped(DropReason reason) {
-        return new Datagram(List.of(), List.of(reason));
+        return new Datagram(List.of(), List.of(reason), Optional.empty());
     }
 
     private static Datagram decode(Encryption encryption, String hex) {

@@ -81,11 +81,11 @@ public final class Mutations {
         List<byte[]> seeds = new ArrayList<>(parts);
         DatagramEncoder plain = new DatagramEncoder(Encryption.OFF, false);
         DatagramEncoder compressed = new DatagramEncoder(Encryption.OFF, true);
-        seeds.add(plain.encode(parts, false, new byte[12]));
-        seeds.add(plain.encode(List.of(parts.get(0), Compound.wrap(parts)), false, new byte[12]));
-        seeds.add(plain.encode(parts, true, new byte[12]));
-        seeds.add(compressed.encode(parts, false, new byte[12]));
-        seeds.add(compressed.encode(parts, true, new byte[12]));
+        seeds.add(plain.encode(parts, false, new byte[12], KeyChoice.PRIMARY));
+        seeds.add(plain.encode(List.of(parts.get(0), Compound.wrap(parts)), false, new byte[12], KeyChoice.PRIMARY));
+        seeds.add(plain.encode(parts, true, new byte[12], KeyChoice.PRIMARY));
+        seeds.add(compressed.encode(parts, false, new byte[12], KeyChoice.PRIMARY));
+        seeds.add(compressed.encode(parts, true, new byte[12], KeyChoice.PRIMARY));
         seeds.add(new Compression().wrap(new Compression().wrap(parts.get(0))));
         seeds.addAll(captured("udp"));
         return seeds;
@@ -97,8 +97,8 @@ public final class Mutations {
         StreamEncoder compressed = new StreamEncoder(Encryption.OFF, true);
         List<byte[]> seeds = new ArrayList<>();
         for (Message message : Samples.STREAMED) {
-            seeds.add(plain.encode(message, new byte[12]));
-            seeds.add(compressed.encode(message, new byte[12]));
+            seeds.add(plain.encode(message, new byte[12], KeyChoice.PRIMARY));
+            seeds.add(compressed.encode(message, new byte[12], KeyChoice.PRIMARY));
         }
         seeds.addAll(captured("tcp"));
         return seeds;

@@ -9,6 +9,7 @@ import dev.metallbj.memberlist.wire.StreamDecoder.Outcome;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests the incremental decoding of TCP messages, and the rejection of invalid ones. */
@@ -22,9 +23,11 @@ final class StreamTest {
             for (boolean compress : new boolean[] {false, true}) {
                 StreamEncoder encoder = new StreamEncoder(encryption, compress);
                 for (Message message : Samples.STREAMED) {
-                    byte[] bytes = encoder.encode(message, Samples.nonce(nonce++));
+                    byte[] bytes = encoder.encode(message, Samples.nonce(nonce++), KeyChoice.PRIMARY);
                     for (int piece : new int[] {1, 7, 1448, bytes.length}) {
-                        assertEquals(new Outcome.Complete(message), inPieces(encryption, bytes, piece));
+                        assertEquals(
+                                new Outcome.Complete(message, encryption.key().map(_ -> KeyChoice.PRIMARY)),
+                                inPieces(encryption, bytes, piece));
                     }
                 }
             }
@@ -44,9 +47,9 @@ final class StreamTest {
         byte[] ping = MessageEncoder.encode(Samples.PING);
         byte[] more = Arrays.copyOf(ping, ping.length + 100);
         StreamDecoder decoder = new StreamDecoder(Encryption.OFF);
-        assertEquals(new Outcome.Complete(Samples.PING), decoder.receive(more, 0, more.length));
-        assertEquals(new Outcome.Complete(Samples.PING), decoder.receive(more, 0, more.length));
-        assertEquals(new Outcome.Complete(Samples.PING), decoder.end());
+        assertEquals(new Outcome.Complete(Samples.PING, Optional.empty()), decoder.receive(more, 0, more.length));
+        assertEquals(new Outcome.Complete(Samples.PING, Optional.empty()), decoder.receive(more, 0, more.length));
+        assertEquals(new Outcome.Complete(Samples.PING, Optional.empty()), decoder.end());
     }
 
     @Test

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.security.GeneralSecurityException;
 import java.util.List;
+import java.util.Optional;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
@@ -188,9 +189,9 @@ final class WireFormatTest {
     @Test
     void compoundIsACountThenLengthsThenParts() {
         byte[] packet = new DatagramEncoder(Encryption.OFF, false)
-                .encode(List.of(bytes(NACK_HEX), bytes("08 ff")), false, NONCE);
+                .encode(List.of(bytes(NACK_HEX), bytes("08 ff")), false, NONCE, KeyChoice.PRIMARY);
         assertArrayEquals(bytes("07 02 0009 0002" + NACK_HEX + "08ff"), packet);
-        assertEquals(new Datagram(List.of(), List.of()), decode(Encryption.OFF, bytes("07 00")));
+        assertEquals(new Datagram(List.of(), List.of(), Optional.empty()), decode(Encryption.OFF, bytes("07 00")));
     }
 
     /** 0xcbf43926 is the standard check value of CRC-32 (IEEE). */
@@ -215,7 +216,8 @@ final class WireFormatTest {
 
         byte[] expected = bytes("01" + seal(key, "", Crc.wrap(new Compression().wrap(plain))));
 
-        assertArrayEquals(expected, new DatagramEncoder(encryption, true).encode(List.of(plain), true, NONCE));
+        assertArrayEquals(
+                expected, new DatagramEncoder(encryption, true).encode(List.of(plain), true, NONCE, KeyChoice.PRIMARY));
         assertEquals(List.of(message), decode(encryption, expected).messages());
     }
 
@@ -228,7 +230,7 @@ final class WireFormatTest {
         assertArrayEquals(
                 bytes(header + "01" + seal(key, header, plain)),
                 new StreamEncoder(Encryption.with(GossipKey.of(key)), false)
-                        .encode(new Message.Failure("busy"), NONCE));
+                        .encode(new Message.Failure("busy"), NONCE, KeyChoice.PRIMARY));
     }
 
     @Test
@@ -241,7 +243,7 @@ final class WireFormatTest {
         String header = "0a 0000002d";
         byte[] stream = bytes(header + "00" + seal(key, header, bytes("0d" + map("Error", string("busy")) + "030303")));
         assertEquals(
-                new StreamDecoder.Outcome.Complete(new Message.Failure("busy")),
+                new StreamDecoder.Outcome.Complete(new Message.Failure("busy"), Optional.of(KeyChoice.PRIMARY)),
                 new StreamDecoder(encryption).receive(stream, 0, stream.length));
     }
 
@@ -280,14 +282,17 @@ final class WireFormatTest {
     }
 
     private static void assertDecodes(Message expected, String packet) {
-        assertEquals(new Datagram(List.of(expected), List.of()), decode(Encryption.OFF, bytes(packet)), packet);
+        assertEquals(
+                new Datagram(List.of(expected), List.of(), Optional.empty()),
+                decode(Encryption.OFF, bytes(packet)),
+                packet);
     }
 
     private static void assertStream(String expected, Message message) {
         byte[] stream = bytes(expected);
-        assertArrayEquals(stream, new StreamEncoder(Encryption.OFF, false).encode(message, NONCE));
+        assertArrayEquals(stream, new StreamEncoder(Encryption.OFF, false).encode(message, NONCE, KeyChoice.PRIMARY));
         assertEquals(
-                new StreamDecoder.Outcome.Complete(message),
+                new StreamDecoder.Outcome.Complete(message, Optional.empty()),
                 new StreamDecoder(Encryption.OFF).receive(stream, 0, stream.length));
     }
 

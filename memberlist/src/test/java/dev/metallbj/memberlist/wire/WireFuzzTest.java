@@ -7,6 +7,7 @@ import com.sun.management.ThreadMXBean;
 import dev.metallbj.memberlist.wire.StreamDecoder.Outcome;
 import java.lang.management.ManagementFactory;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -60,7 +61,7 @@ final class WireFuzzTest {
             byte[] bytes = mutations.of(seeds);
             Outcome atOnce = read(bytes, bytes.length);
             assertEquals(atOnce, read(bytes, 1 + random.nextInt(bytes.length)), "pieces must not matter");
-            if (atOnce instanceof Outcome.Complete(Message message)) {
+            if (atOnce instanceof Outcome.Complete(Message message, var _)) {
                 assertRoundTrips(message);
                 complete++;
             }
@@ -73,7 +74,7 @@ final class WireFuzzTest {
     private void assertRoundTrips(Message message) {
         byte[] bytes = MessageEncoder.encode(message);
         if (message instanceof Message.PushPull || message instanceof Message.Failure) {
-            assertEquals(new Outcome.Complete(message), read(bytes, bytes.length));
+            assertEquals(new Outcome.Complete(message, Optional.empty()), read(bytes, bytes.length));
         } else {
             Datagram again = new DatagramDecoder(Encryption.OFF).decode(bytes, 0, bytes.length);
             assertEquals(List.of(message), again.messages());

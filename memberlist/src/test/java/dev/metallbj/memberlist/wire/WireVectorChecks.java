@@ -77,7 +77,7 @@ final class WireVectorChecks {
             outcome = decoder.end();
         }
         switch (outcome) {
-            case StreamDecoder.Outcome.Complete(Message message) -> {
+            case StreamDecoder.Outcome.Complete(Message message, var _) -> {
                 assertFalse(vector.isRefused(), vector::toString);
                 assertEquals(vector.messages(), List.of(message), vector::toString);
             }

@@ -10,6 +10,7 @@ import dev.metallbj.memberlist.state.Parameters;
 import dev.metallbj.memberlist.wire.DatagramDecoder;
 import dev.metallbj.memberlist.wire.DatagramEncoder;
 import dev.metallbj.memberlist.wire.Encryption;
+import dev.metallbj.memberlist.wire.KeyChoice;
 import dev.metallbj.memberlist.wire.Message;
 import dev.metallbj.memberlist.wire.MessageEncoder;
 import dev.metallbj.runtime.cli.StartupException;
@@ -314,7 +315,8 @@ final class GossipSettingsTest {
 
     private static boolean canDecode(Encryption sender, Encryption receiver) {
         byte[] message = MessageEncoder.encode(new Message.Nack(7));
-        byte[] packet = new DatagramEncoder(sender, false).encode(List.of(message), false, new byte[12]);
+        byte[] packet =
+                new DatagramEncoder(sender, false).encode(List.of(message), false, new byte[12], KeyChoice.PRIMARY);
         return !new DatagramDecoder(receiver)
                 .decode(packet, 0, packet.length)
                 .messages()
