@@ -73,9 +73,8 @@ final class EndpointIndex implements ResourceFeed.Sink<SlimEndpointSlice> {
 
     /** Returns the summary of all of a Service's slices, or empty until the first list is complete. */
     Optional<EndpointInfo> get(ServiceKey service) {
-        return published.map(slices -> slices.getOrDefault(service, List.of()).stream()
+        return published.map(slices -> EndpointInfo.sum(slices.getOrDefault(service, List.of()).stream()
                 .map(Slice::info)
-                .reduce(EndpointInfo::merge)
-                .orElse(EndpointInfo.NONE));
+                .toList()));
     }
 }

@@ -2,11 +2,12 @@ package dev.metallbj.controller.diagnosis.snapshot;
 
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.election.Endpoints;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 
 /**
  * A summary of a Service's EndpointSlices.
@@ -36,16 +37,22 @@ public record EndpointInfo(
         return Math.min(SEVERAL, first + second);
     }
 
-    /** Returns the summary of both sets of endpoints. */
-    public EndpointInfo merge(EndpointInfo other) {
+    /** Returns the summary of all of a Service's slices. */
+    public static EndpointInfo sum(List<EndpointInfo> slices) {
+        Map<Set<IpFamily>, EndpointInfo> byFamily = new HashMap<>();
+        slices.forEach(slice -> byFamily.merge(
+                slice.families.keySet(), slice, (first, second) -> first.merge(second, EndpointInfo::addCounts)));
+        // A dual-stack Pod has an endpoint in a slice of each family.
+        return byFamily.values().stream()
+                .reduce((first, second) -> first.merge(second, Math::max))
+                .orElse(NONE);
+    }
+
+    private EndpointInfo merge(EndpointInfo other, BinaryOperator<Integer> mergeCounts) {
         Map<IpFamily, Boolean> merged = new HashMap<>(families);
         other.families.forEach((family, serves) -> merged.merge(family, serves, Boolean::logicalOr));
-        // A dual-stack Pod has an endpoint in a slice of each family.
-        boolean isOtherFamily =
-                !other.families.isEmpty() && Collections.disjoint(families.keySet(), other.families.keySet());
         Map<String, Integer> counts = new HashMap<>(readyCounts);
-        other.readyCounts.forEach(
-                (node, count) -> counts.merge(node, count, isOtherFamily ? Math::max : EndpointInfo::addCounts));
+        other.readyCounts.forEach((node, count) -> counts.merge(node, count, mergeCounts));
         return new EndpointInfo(
                 new Endpoints(
                         serving.anyServing() || other.serving.anyServing(),

@@ -86,15 +86,17 @@ class EndpointIndexTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"IPv6, 1", "IPv4, 2"})
-    void countsADualStackPodOnce(String secondFamily, int expected) {
-        SlimEndpointSlice first = slice("web", "web-1", "a");
-        first.setAddressType("IPv4");
-        SlimEndpointSlice second = slice("web", "web-2", "a");
-        second.setAddressType(secondFamily);
-        list(first, second);
+    @CsvSource({"IPv4/a IPv6/a, 1", "IPv4/a IPv4/a, 2", "IPv4/a IPv6/b IPv6/a, 1", "IPv4/a IPv6/a IPv4/a, 2"})
+    void countsADualStackPodOnce(String familiesAndNodes, int expected) {
+        String[] specs = familiesAndNodes.split(" ");
+        SlimEndpointSlice[] slices = new SlimEndpointSlice[specs.length];
+        for (int i = 0; i < specs.length; i++) {
+            slices[i] = slice("web", "web-" + i, specs[i].split("/")[1]);
+            slices[i].setAddressType(specs[i].split("/")[0]);
+        }
+        list(slices);
 
-        assertEquals(Map.of("a", expected), index.get(WEB).orElseThrow().readyCounts());
+        assertEquals(expected, index.get(WEB).orElseThrow().readyCounts().get("a"));
     }
 
     @Test
