@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -42,8 +43,9 @@ class PageInteractionIT {
     private static final String HEALTHY_TITLE = "6 of 6 IPs announced · metallb-java";
     private static final String UNKNOWN_TITLE = "Status unknown · metallb-java";
 
-    private volatile ScriptedController controller = new ScriptedController();
+    private ScriptedController controller;
     private Run run;
+    private NetworkSegment segment;
     private HttpPort port;
     private Relay relay;
     private Browser browser;
@@ -52,29 +54,34 @@ class PageInteractionIT {
     @BeforeAll
     void start() throws Exception {
         run = Run.begin();
-        port = HttpPort.openOnLoopback(Flag.of("port", ValueType.port(), 0, ""), 0, path -> controller.at(path));
-        NetworkSegment segment = NetworkSegment.create(run);
-        relay = Relay.startInside(segment.namespace(), port.port());
+        segment = NetworkSegment.create(run);
         browser = Browser.start(new Processes(run), segment.namespace());
         browser.setTimeZone("Asia/Tokyo");
         page = new PageDriver(browser);
     }
 
-    @AfterEach
-    void reset() {
-        browser.setHidden(false);
-        browser.open("about:blank");
-        // Navigation is asynchronous, and the old page's requests must not reach the next test's controller.
-        await("location.href === 'about:blank'");
-        controller.hang();
+    /** Each test has its own port, so that no late request of the previous page reaches its controller. */
+    @BeforeEach
+    void serve() throws Exception {
         controller = new ScriptedController();
+        port = HttpPort.openOnLoopback(Flag.of("port", ValueType.port(), 0, ""), 0, controller::at);
+        relay = Relay.startInside(segment.namespace(), port.port());
+    }
+
+    @AfterEach
+    void reset() throws IOException {
+        try (HttpPort _ = port;
+                Relay _ = relay) {
+            browser.setHidden(false);
+            browser.open("about:blank");
+            await("location.href === 'about:blank'");
+            controller.hang();
+        }
     }
 
     @AfterAll
     void stop() throws IOException {
-        try (Run _ = run;
-                HttpPort _ = port;
-                Relay _ = relay) {
+        try (Run _ = run) {
             browser.close();
         }
     }
@@ -194,7 +201,6 @@ class PageInteractionIT {
     void backAndForwardShowTheDetailsAndFiltersOfTheUrl() {
         controller.addService("shop/web", "198.51.100.1");
         open(DESKTOP, "");
-        int earlier = controller.requests(DETAILS);
         page.filter("search", "198.51.100.1");
         // A scripted view has the title that was set when it was loaded, so an outdated view is recognizable.
         navigate("document.querySelector('tbody a[href^=\"#service\"]').click()", "service=shop%2Fweb");
@@ -206,7 +212,7 @@ class PageInteractionIT {
         assertEquals("198.51.100.1", text("document.querySelector('#search').value"));
         navigate("history.forward()", "node=node-a");
         assertEquals("", text("document.querySelector('#search').value"));
-        assertEquals(earlier + 4, controller.requests(DETAILS), "each view is loaded once");
+        assertEquals(4, controller.requests(DETAILS), "each view is loaded once");
 
         browser.evaluate("history.go(-2)");
         await("location.hash === '' && document.querySelector('#details').hidden");
