@@ -2023,6 +2023,7 @@ spec:
         - --port=7472
         - --log-level=info
         - --health-probe-bind-address=127.0.0.1
+        - --stand-in=2m
         env:
         - name: METALLB_NAMESPACE
           valueFrom:

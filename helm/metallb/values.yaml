@@ -98,8 +98,9 @@ speaker:
     extraPatterns: []
   ignoreExcludeLB: false
   wanConfig: false
-  # How long a node may be silent before its IPs move, from 100ms to 10s. Raise it for virtual machines and Wi-Fi.
-  failoverTime: 300ms
+  # How long a node may be silent before its IPs move, from 100ms to 10s. If empty, each speaker chooses: 3s on a
+  # virtual machine or if gossip uses Wi-Fi, and 300ms otherwise.
+  failoverTime: ""
   standIn: 2m
   # Interval in seconds for repeating gratuitous ARP for every announced IP. 0 disables the repetition.
   gratuitousARPInterval: 0

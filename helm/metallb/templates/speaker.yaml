@@ -68,16 +68,11 @@ spec:
         {{- if .Values.speaker.ignoreExcludeLB }}
         - --ignore-exclude-lb
         {{- end }}
-        {{- /*
-        Omit the flag at its default value, so that these arguments also work with the previous version's image.
-        */}}
-        {{- $standIn := toString .Values.speaker.standIn }}
-        {{- if not (has $standIn (list "2m" "" "<nil>")) }}
-        - --stand-in={{ $standIn }}
+        {{- with .Values.speaker.standIn }}
+        - --stand-in={{ . }}
         {{- end }}
-        {{- $failoverTime := toString .Values.speaker.failoverTime }}
-        {{- if not (has $failoverTime (list "300ms" "" "<nil>")) }}
-        - --failover-time={{ $failoverTime }}
+        {{- with .Values.speaker.failoverTime }}
+        - --failover-time={{ . }}
         {{- end }}
         {{- with int .Values.speaker.gratuitousARPInterval }}
         - --garp-interval={{ . }}s

@@ -135,10 +135,13 @@ class ChartIT {
             {gratuitousARPInterval: 30}                        | --garp-interval=30s
             {gratuitousARPInterval: 2147483647}                | --garp-interval=2147483647s
             {failoverTime: 5s}                                 | --failover-time=5s
+            {failoverTime: 300ms}                              | --failover-time=300ms
+            {failoverTime: null}                               | ''
+            {standIn: 0}                                       | --stand-in=0
             {layer2: {probes: false}}                          | --layer2-probes=false
             {gratuitousARPInterval: 0, layer2: {probes: true}} | ''
             """)
-    void layer2HasFlagsOnlyWhereItDiffersFromTheDefaults(String values, String flag) {
+    void layer2ValuesBecomeFlags(String values, String flag) {
         List<String> added = args(Charts.render(helm, directory, "speaker: " + values), DAEMON_SET);
         added.removeAll(args(plain, DAEMON_SET));
         assertEquals(flag, String.join(" ", added));
