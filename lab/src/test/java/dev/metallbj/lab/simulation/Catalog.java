@@ -74,6 +74,24 @@ final class Catalog {
             "nodes=2 local=2 IPV6 SPARE_PORT",
             "nodes=3 local=3 STORAGE_PORT ONE_SECOND_PORT FEW_PODS API_ON_NODE");
 
+    /** Layouts in which n1 is a virtual machine, so its default failover time is 3 s. */
+    private static final List<Plan> VIRTUAL_LAYOUTS = plans(
+            "nodes=2 local=2 HALF_VIRTUAL",
+            "nodes=4 local=4 TWO_NETWORKS FEW_PODS HALF_VIRTUAL",
+            "nodes=3 local=3 IPV6 SHARED_IP VIRTUAL");
+
+    /** The node n1 pauses, also while its speaker is down, and while a node of the other kind fails. */
+    private static final List<String> VIRTUAL_MACHINE_PAUSES = List.of(
+            "15..16 FREEZE n1",
+            "15..17.5 FREEZE n1",
+            "15..30 REPLACE n1; 20..21 FREEZE n1",
+            "15..30 REPLACE n1; 20..22.5 FREEZE n1",
+            "15..30 KILL n1; 20..22.5 FREEZE n1",
+            "15..19 PAUSE n1; 16.4..18.9 FREEZE n1",
+            "15..40 REPLACE n1; 20..35 FREEZE n1",
+            "15..30 REPLACE n2; 20..22.5 FREEZE n1",
+            "15..17.5 FREEZE n1; 16..28 REBOOT n2 4000");
+
     private static final List<Fault> GOSSIP_DELAYS = Plan.parse(
                     "nodes=1; always LATE_BROADCASTS 100; always LATE_MESSAGES 100")
             .faults();
@@ -123,7 +141,10 @@ final class Catalog {
                         halfIdle(cleanPairs()),
                         halfIdle(reordered()),
                         halfIdle(singleFaults(SECOND_PORT_LAYOUTS, MEDIUM)),
-                        halfIdle(singleFaults(SECOND_PORT_LAYOUTS, LONG)))
+                        halfIdle(singleFaults(SECOND_PORT_LAYOUTS, LONG)),
+                        halfIdle(singleFaults(VIRTUAL_LAYOUTS, MEDIUM)),
+                        halfIdle(singleFaults(VIRTUAL_LAYOUTS, LONG)),
+                        halfIdle(virtualMachinePauses()))
                 .flatMap(List::stream)
                 .distinct()
                 .toList();
@@ -131,7 +152,14 @@ final class Catalog {
 
     /** The plans that CI runs, in about a minute. */
     static List<Plan> sample() {
-        return Stream.concat(REGRESSIONS.stream(), halfIdle(singleFaults(LONG)).stream())
+        return Stream.of(REGRESSIONS, halfIdle(singleFaults(LONG)), halfIdle(virtualMachinePauses()))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<Plan> virtualMachinePauses() {
+        return VIRTUAL_LAYOUTS.stream()
+                .flatMap(base -> VIRTUAL_MACHINE_PAUSES.stream().map(faults -> Plan.parse(base + "; " + faults)))
                 .toList();
     }
 

@@ -24,6 +24,9 @@ record MoveLimit(int extraMoves, Optional<String> reasonToStay) {
 
     private static final long MAX_STALL = 4 * Scheduler.SECOND;
 
+    /** The part of the failover time that a node needs to be heard again after a pause. */
+    private static final long PAUSE_MARGIN = 300 * Scheduler.MILLISECOND;
+
     /** Away and back. */
     private static final int MOVES_PER_FAULT = 2;
 
@@ -37,7 +40,17 @@ record MoveLimit(int extraMoves, Optional<String> reasonToStay) {
         if (isStall(plan)) {
             return new MoveLimit(0, Optional.of("the cluster network only stalled"));
         }
-        if (faults.size() == 1 && SPEAKER_FAULTS.contains(faults.getFirst().kind()) && hasStandIns(plan.layout())) {
+        List<Fault> besidesPauses = faults.stream()
+                .filter(fault -> !isToleratedPause(fault, plan.layout()))
+                .toList();
+        if (faults.size() == 1 && besidesPauses.isEmpty()) {
+            return new MoveLimit(0, Optional.of("the pause was shorter than the node's failover time"));
+        }
+        if (besidesPauses.size() == 1
+                && faults.size() <= 2
+                && SPEAKER_FAULTS.contains(besidesPauses.getFirst().kind())
+                && faults.getFirst().node() == faults.getLast().node()
+                && hasStandIns(plan.layout())) {
             return new MoveLimit(0, Optional.of("a stand-in should have replied"));
         }
         if (!faults.stream().allMatch(Catalog::isClean)) {
@@ -65,6 +78,12 @@ record MoveLimit(int extraMoves, Optional<String> reasonToStay) {
                         .allMatch(fault -> fault.impairsGossip()
                                 && !fault.impairs(layout.serviceNetwork())
                                 && fault.end() - fault.start() <= MAX_STALL);
+    }
+
+    private static boolean isToleratedPause(Fault fault, Layout layout) {
+        return fault.kind() == FaultKind.FREEZE
+                && fault.end() - fault.start()
+                        <= layout.failoverTime(fault.node()).toNanos() - PAUSE_MARGIN;
     }
 
     static boolean hasStandIns(Layout layout) {

@@ -26,8 +26,14 @@ public final class FailoverTime {
     /** The shortest time that a user can set. */
     public static final Duration MIN = Duration.ofMillis(100);
 
-    /** The default, which the {@code fast} gossip profile achieves unchanged. */
+    /**
+     * The default of most nodes, which the {@code fast} gossip profile achieves unchanged. It applies to every speaker
+     * that gossips no time, whichever default the reader has.
+     */
     public static final Duration DEFAULT = Duration.ofMillis(300);
+
+    /** The default of a node that falls silent in normal operation: a virtual machine, or a node on Wi-Fi. */
+    public static final Duration TOLERANT_DEFAULT = Duration.ofSeconds(3);
 
     /** The longest time that a user can set, or another speaker can ask for. */
     public static final Duration MAX = Duration.ofSeconds(10);
@@ -60,7 +66,7 @@ public final class FailoverTime {
         this.joiningAt = now;
     }
 
-    /** Returns the time that a speaker asks for; empty for the default. */
+    /** Returns the time that a speaker asks for; empty for {@link #DEFAULT}. */
     public static Optional<Duration> of(MemberMeta meta) {
         long millis = meta.takeovers().failoverMillis();
         return millis <= 0

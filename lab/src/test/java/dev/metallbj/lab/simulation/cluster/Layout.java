@@ -74,7 +74,11 @@ public record Layout(
         /** Only n1 has eth3. */
         ONE_SECOND_PORT,
         /** The routes prefer eth3, so a node sends its gossip and its replies to clients there. It receives gossip on eth0. */
-        SECOND_PORT_ROUTES
+        SECOND_PORT_ROUTES,
+        /** All nodes are virtual machines, whose default failover time is 3 s. */
+        VIRTUAL,
+        /** Only the nodes with odd numbers are virtual machines. */
+        HALF_VIRTUAL
     }
 
     /** Whether the node with this number has eth3. */
@@ -97,9 +101,12 @@ public record Layout(
     }
 
     /** The {@code --failover-time} of the node with this number. */
-    Duration failoverTime(int node) {
+    public Duration failoverTime(int node) {
         if (has(Option.SLOW_FAILOVER) && node % 2 == 1) {
             return Duration.ofSeconds(4);
+        }
+        if (has(Option.VIRTUAL) || has(Option.HALF_VIRTUAL) && node % 2 == 1) {
+            return FailoverTime.TOLERANT_DEFAULT;
         }
         return has(Option.FAST_FAILOVER) && node > 1 ? FailoverTime.MIN : FailoverTime.DEFAULT;
     }

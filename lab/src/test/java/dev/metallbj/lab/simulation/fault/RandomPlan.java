@@ -101,7 +101,9 @@ public final class RandomPlan {
                         SPARE_PORT,
                         STORAGE_PORT,
                         ONE_SECOND_PORT,
-                        SECOND_PORT_ROUTES -> 0;
+                        SECOND_PORT_ROUTES,
+                        VIRTUAL,
+                        HALF_VIRTUAL -> 0;
                 case STORAGE_NETWORK, OVERLAY, LOCAL_BRIDGE, SECOND_NIC -> isLarge ? 0 : 0.1;
                 case SHARED_MAC -> 0.5;
                 case NO_ADDRESS -> options.contains(Option.TWO_NETWORKS) ? 0.2 : 0;

@@ -66,7 +66,7 @@ final class NodeCheck {
         return new NodeCheck(pace, pace, Duration.ofMillis(500), expectsResponse, () -> false, now);
     }
 
-    /** A user raises the failover time because nodes pause, so a shorter silence must not end a stand-in either. */
+    /** A node has a long failover time because it pauses, so a shorter silence must not end a stand-in either. */
     private static ProbeRound.Pace lasting(Duration failoverTime, int intervalMillis) {
         long extraMillis = FailoverTime.excess(failoverTime).toMillis();
         return new ProbeRound.Pace(MIN_PROBES + (int) (extraMillis / intervalMillis), intervalMillis);

@@ -9,6 +9,7 @@ import dev.metallbj.speaker.layer2.probe.ProbeRequest;
 import dev.metallbj.speaker.layer2.probe.Segments;
 import dev.metallbj.speaker.layer2.probe.Target;
 import dev.metallbj.speaker.layer2.standin.SpoofChecker.Result;
+import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.membership.GossipHealth;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
@@ -87,7 +88,6 @@ public final class StandIns {
     }
 
     private final long limit;
-    private final Duration failoverTime;
     private final Segments segments;
     private final KubeletView kubelets;
     private final GossipHealth gossip;
@@ -97,15 +97,10 @@ public final class StandIns {
     private final Set<String> changed = new HashSet<>();
     private final List<StandInChange> changes = new ArrayList<>();
 
-    /**
-     * @param limit how long to stand in for a speaker; zero turns the feature off
-     * @param failoverTime {@code --failover-time}
-     */
-    public StandIns(
-            Duration limit, Duration failoverTime, Segments segments, KubeletView kubelets, GossipHealth gossip) {
+    /** @param limit how long to stand in for a speaker; zero turns the feature off */
+    public StandIns(Duration limit, Segments segments, KubeletView kubelets, GossipHealth gossip) {
         this.gossip = gossip;
         this.spoofChecker = new SpoofChecker(gossip);
-        this.failoverTime = failoverTime;
         this.limit = limit.toNanos();
         this.segments = segments;
         this.kubelets = kubelets;
@@ -168,9 +163,14 @@ public final class StandIns {
     /** Returns the check of the node's kernel, and starts one if necessary. */
     private NodeCheck checkKernel(String name, AbsentNode node, long now) {
         NodeCheck check = node.kernel.orElseGet(
-                () -> NodeCheck.ofKernel(failoverTime, () -> gossip.isKernelCheckQueued(name), now));
+                () -> NodeCheck.ofKernel(failoverTime(name), () -> gossip.isKernelCheckQueued(name), now));
         node.kernel = Optional.of(check);
         return check;
+    }
+
+    /** Returns the time that the node's speaker has asked for, which may differ from this speaker's. */
+    private Duration failoverTime(String name) {
+        return segments.group().meta(name).flatMap(FailoverTime::of).orElse(FailoverTime.DEFAULT);
     }
 
     private void removeReturned(long now) {
@@ -293,7 +293,7 @@ public final class StandIns {
         inSubnet.or(() -> segments.addressWithoutSubnet(name, interfaceName))
                 .ifPresent(address -> node.interfaces.put(
                         new Target(address, interfaceName),
-                        NodeCheck.ofInterface(failoverTime, inSubnet.isPresent(), now)));
+                        NodeCheck.ofInterface(failoverTime(name), inSubnet.isPresent(), now)));
     }
 
     /** Records a request to which this stand-in has not replied. If clients depend on the interface, it is checked. */

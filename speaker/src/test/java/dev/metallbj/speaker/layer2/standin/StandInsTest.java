@@ -7,7 +7,6 @@ import dev.metallbj.election.Interfaces;
 import dev.metallbj.speaker.layer2.FakeCluster;
 import dev.metallbj.speaker.layer2.probe.OpenInterfaces;
 import dev.metallbj.speaker.layer2.probe.Segments;
-import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.membership.Gossip;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
@@ -30,8 +29,7 @@ final class StandInsTest {
     private static final String SERVICE = "default/web";
 
     private final Segments segments = new Segments("node-1", _ -> List.of());
-    private final StandIns standIns =
-            new StandIns(Duration.ofMinutes(2), FailoverTime.DEFAULT, segments, new FakeCluster(), Gossip.OFF);
+    private final StandIns standIns = new StandIns(Duration.ofMinutes(2), segments, new FakeCluster(), Gossip.OFF);
 
     @Test
     void aSpeakerThatIsReplacedRightAfterASuspicionCanGetAStandIn() {
