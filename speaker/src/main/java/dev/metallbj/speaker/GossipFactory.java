@@ -36,13 +36,14 @@ final class GossipFactory {
     /**
      * Reads the files. If the secret is neither mounted nor in the API, waits for the controller to create it.
      *
+     * @param failoverTime {@code --failover-time}, or this node's default
      * @param client reads the Secret
      * @throws StartupException if the configured secret cannot be read
      */
-    GossipFactory(Arguments flags, KubernetesClient client, String namespace) throws StartupException {
+    GossipFactory(Arguments flags, Duration failoverTime, KubernetesClient client, String namespace)
+            throws StartupException {
         Path file = Path.of(flags.get(SpeakerFlags.ML_CONFIG_FILE));
         boolean wan = flags.get(SpeakerFlags.ML_WAN_CONFIG);
-        Duration failoverTime = flags.get(SpeakerFlags.FAILOVER_TIME);
         String directory = flags.get(SpeakerFlags.ML_SECRET_KEY_PATH);
         String secret = flags.get(SpeakerFlags.ML_SECRET_NAME);
         if (directory.isEmpty() || secret.isEmpty() || Files.exists(GossipSettings.secretFile(directory))) {
@@ -51,7 +52,9 @@ final class GossipFactory {
             byte[] key = GossipSecretReader.await(client, namespace, secret);
             settings = GossipSettings.read(file, wan, failoverTime, key, fileProblems::add);
         }
-        settings.contradiction().ifPresent(fileProblems::add);
+        flags.get(SpeakerFlags.FAILOVER_TIME)
+                .flatMap(_ -> settings.contradiction())
+                .ifPresent(fileProblems::add);
     }
 
     /** Returns the gossip, not yet started. It is notified of the speaker Pods and nodes in {@code cluster}. */

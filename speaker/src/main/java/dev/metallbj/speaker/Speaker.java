@@ -43,6 +43,7 @@ import dev.metallbj.speaker.layer2.probe.ProofPreloader;
 import dev.metallbj.speaker.layer2.table.Announcements;
 import dev.metallbj.speaker.layer2.telemetry.AnnounceMetrics;
 import dev.metallbj.speaker.layer2.telemetry.OwnershipMetrics;
+import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.membership.Gossip;
 import dev.metallbj.speaker.membership.agent.MemberlistGossip;
 import dev.metallbj.speaker.netlink.Carrier;
@@ -54,6 +55,7 @@ import dev.metallbj.speaker.status.GossipReporter;
 import dev.metallbj.speaker.status.StatusReporter;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -98,6 +100,7 @@ public final class Speaker {
     private final String node;
     private final String namespace;
     private final Optional<IpAddress> gossipAddress;
+    private final Duration failoverTime;
     private final Metrics metrics = new Metrics();
     private final Health health = new Health();
     private final Health.Condition ready = health.condition("announcer", "not started");
@@ -128,6 +131,9 @@ public final class Speaker {
         metrics.withProcess("speaker", version());
         // Health checks start first. With a low CPU limit, the rest of startup takes longer than the kubelet waits.
         HealthHttp.start(flags, health);
+        failoverTime = flags.get(SpeakerFlags.FAILOVER_TIME)
+                .or(() -> gossipAddress.map(DefaultFailoverTime::choose))
+                .orElse(FailoverTime.DEFAULT);
 
         client = Clients.connect(COMPONENT);
         Clients.exportMetrics(client, metrics);
@@ -150,7 +156,7 @@ public final class Speaker {
 
         agent = gossipAddress.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new GossipFactory(flags, client, namespace)
+                : Optional.of(new GossipFactory(flags, failoverTime, client, namespace)
                         .create(flags, gossipAddress.get(), cluster, reports, inbox, metrics, health));
         GossipReporter election = reports.reportElection(
                 flags.get(SpeakerFlags.IGNORE_EXCLUDE_LB),
@@ -254,7 +260,7 @@ public final class Speaker {
                         flags.get(SpeakerFlags.ON_CONFLICT) == OnConflict.REFUSE,
                         flags.get(SpeakerFlags.STAND_IN),
                         flags.get(SpeakerFlags.LAYER2_PROBES),
-                        flags.get(SpeakerFlags.FAILOVER_TIME),
+                        failoverTime,
                         SpeakerFlags.bootDelay(flags),
                         RuleNegotiation.NEWEST),
                 new AnnouncerDependencies(

@@ -127,12 +127,12 @@ final class SpeakerFlags {
             "What to do when another host already uses a Service's IP: announce the IP anyway, or refuse"
                     + " to announce it.");
 
-    static final Flag<Duration> FAILOVER_TIME = Flag.of(
+    static final Flag<Optional<Duration>> FAILOVER_TIME = Flag.of(
             "failover-time",
-            ValueType.duration(FailoverTime.MIN, FailoverTime.MAX),
-            FailoverTime.DEFAULT,
-            "How long this node may be silent before other nodes take over its IPs, from 100ms to 10s. Raise it if"
-                    + " nodes pause, as virtual machines do during snapshots.");
+            ValueType.duration(FailoverTime.MIN, FailoverTime.MAX).optional(),
+            Optional.empty(),
+            "How long this node may be silent before other nodes take over its IPs, from 100ms to 10s. The default is"
+                    + " 3s on a virtual machine or if gossip uses Wi-Fi, and 300ms otherwise.");
 
     static final Flag<Duration> STAND_IN = Flag.of(
             "stand-in",

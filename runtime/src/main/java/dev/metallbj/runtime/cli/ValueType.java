@@ -84,6 +84,16 @@ public record ValueType<T>(
                 placeholder, "a comma-separated list", ValueType::readList, list -> String.join(",", list), false);
     }
 
+    /** Returns the same type for a flag whose default is to have no value. */
+    public ValueType<Optional<T>> optional() {
+        return new ValueType<>(
+                placeholder,
+                expected,
+                text -> Optional.of(reader.apply(text)),
+                value -> value.map(printer).orElse(""),
+                standsAlone);
+    }
+
     private static int readInteger(String text, int min, int max) {
         int value = Integer.parseInt(text);
         if (value < min || value > max) {

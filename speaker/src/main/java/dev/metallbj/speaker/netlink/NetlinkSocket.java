@@ -1,9 +1,14 @@
 package dev.metallbj.speaker.netlink;
 
+import dev.metallbj.speaker.netlink.wire.RouteMessage;
+import dev.metallbj.speaker.netlink.wire.RouteMessageDecoder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
 
 /**
  * An rtnetlink socket (netlink(7), rtnetlink(7)) in the network namespace of the thread that opens it.
@@ -39,6 +44,9 @@ final class NetlinkSocket implements AutoCloseable {
     /** The maximum size of one read. A notification has a few hundred bytes. */
     private static final int BUFFER_BYTES = 16 * 1024;
 
+    private static final Duration DUMP_TIMEOUT = Duration.ofMillis(100);
+    private static final int DUMP_BUFFER_BYTES = 64 * 1024;
+
     private final ByteBuffer buffer = allocate(BUFFER_BYTES);
     private final ByteBuffer sender = allocate(ADDRESS_LENGTH);
     private final ByteBuffer senderLength = allocate(Integer.BYTES);
@@ -65,6 +73,30 @@ final class NetlinkSocket implements AutoCloseable {
      */
     static NetlinkSocket open(int groups, Duration timeout, int receiveBufferBytes) throws IOException {
         return new NetlinkSocket(groups, timeout, receiveBufferBytes);
+    }
+
+    /**
+     * Lists a kernel table on a socket of its own.
+     *
+     * @param request encodes the dump request for a sequence number
+     * @throws IOException if a system call fails, or the listing does not end
+     */
+    static List<RouteMessage> dump(IntFunction<byte[]> request) throws IOException {
+        List<RouteMessage> messages = new ArrayList<>();
+        try (NetlinkSocket socket = open(NO_GROUPS, DUMP_TIMEOUT, DUMP_BUFFER_BYTES)) {
+            boolean isSent = socket.send(request.apply(1));
+            while (messages.isEmpty() || !endsDump(messages.getLast())) {
+                if (!isSent || socket.receive(true) <= 0) {
+                    throw new IOException("the kernel did not respond to the netlink request");
+                }
+                RouteMessageDecoder.read(socket.received(), messages::add);
+            }
+        }
+        return messages;
+    }
+
+    private static boolean endsDump(RouteMessage message) {
+        return message instanceof RouteMessage.EndOfDump || message instanceof RouteMessage.Acknowledgement;
     }
 
     private void setUp(int groups, Duration timeout, int receiveBufferBytes) throws IOException {

@@ -63,6 +63,12 @@ class FailoverTimeTest {
         assertEquals(Map.of(), sent);
     }
 
+    /** A speaker that gossips no time gets 300 ms from every reader, so the other default has to be sent. */
+    @Test
+    void theDefaultOfAVirtualMachineIsGossiped() {
+        assertEquals(3_000, started(FailoverTime.TOLERANT_DEFAULT).gossiped());
+    }
+
     @Test
     void theTimeGrowsToTwiceThePauseButStaysBelowMetalLbs() {
         assertEquals(0, time.gossiped());

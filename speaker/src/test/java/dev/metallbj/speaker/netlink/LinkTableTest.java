@@ -50,7 +50,7 @@ class LinkTableTest {
 
     @Test
     void omitsAnInterfaceWithoutASixByteAddress() {
-        table.put(new LinkState(5, "ib0", 32, UP_BROADCAST, Optional.empty(), OPER_UP, true, 0, 0, ""));
+        table.put(new LinkState(5, "ib0", 32, UP_BROADCAST, Optional.empty(), OPER_UP, true, 0, 0, "", ""));
         assertEquals(List.of(), table.snapshot().links().all());
     }
 
@@ -122,7 +122,7 @@ class LinkTableTest {
 
     @Test
     void localAddressesIncludeExcludedInterfaces() {
-        table.put(new LinkState(1, "lo", 772, 0x9, Optional.of(MacAddress.ZERO), 0, true, 0, 0, ""));
+        table.put(new LinkState(1, "lo", 772, 0x9, Optional.of(MacAddress.ZERO), 0, true, 0, 0, "", ""));
         table.put(eth(7, "eth0"));
         table.put(address(7, "198.51.100.7", 0));
         table.put(address(7, "2001:db8::7", DADFAILED));
@@ -237,7 +237,7 @@ class LinkTableTest {
 
     private static LinkState device(int index, String name, String kind, int mac, boolean carrier, int master) {
         return new LinkState(
-                index, name, ETHER, UP_BROADCAST, Optional.of(new MacAddress(mac)), 0, carrier, 0, master, kind);
+                index, name, ETHER, UP_BROADCAST, Optional.of(new MacAddress(mac)), 0, carrier, 0, master, kind, "");
     }
 
     private Optional<IpAddress> linkLocal() {
@@ -250,7 +250,7 @@ class LinkTableTest {
 
     private static LinkState state(int index, String name, int flags, int type, int operstate, int master) {
         MacAddress mac = new MacAddress(0x0200_5e10_0000L + index);
-        return new LinkState(index, name, type, flags, Optional.of(mac), operstate, true, 0, master, "");
+        return new LinkState(index, name, type, flags, Optional.of(mac), operstate, true, 0, master, "", "");
     }
 
     private static AddressState address(int index, String ip, int flags) {

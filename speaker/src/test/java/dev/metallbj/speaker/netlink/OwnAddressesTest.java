@@ -36,7 +36,7 @@ class OwnAddressesTest {
             String addresses, @Nullable String node, @Nullable String sender, @Nullable String target) {
         LinkTable table = new LinkTable(InterfaceExcludes.defaults());
         table.put(new LinkState(
-                2, "eth0", 1, 0x3, Optional.of(MacAddress.parse("02:00:00:00:00:02")), 6, true, 0, 0, ""));
+                2, "eth0", 1, 0x3, Optional.of(MacAddress.parse("02:00:00:00:00:02")), 6, true, 0, 0, "", ""));
         for (String address : addresses.split(", ", -1)) {
             String[] words = address.split("[/ ]", -1);
             int flags = FLAGS.getOrDefault(words[words.length - 1], 0);

@@ -49,6 +49,7 @@ final class NodeLinks {
                     port.hasCarrier(),
                     0,
                     0,
+                    "",
                     ""));
             port.segment().floatingIps().forEach(ip -> table.put(new AddressState(index, ip, ip.isV4() ? 32 : 128, 0)));
             table.put(new AddressState(index, port.linkLocal(), 64, 0));

@@ -79,10 +79,10 @@ public record GossipSettings(
                 file, wan ? Profile.WAN : Profile.FAST, failoverTime, GossipKeyDerivation.of(secret), problems);
     }
 
-    /** Returns a message if these settings cannot detect a failure within a {@code --failover-time} that a user has set. */
+    /** Returns a message if these settings cannot detect a failure within the failover time. */
     public Optional<String> contradiction() {
         Duration detection = Duration.ofNanos(parameters.shortestDetection(1));
-        return failoverTime.equals(FailoverTime.DEFAULT) || detection.compareTo(failoverTime) <= 0
+        return detection.compareTo(failoverTime) <= 0
                 ? Optional.empty()
                 : Optional.of("--failover-time is " + failoverTime.toMillis() + "ms, but the gossip settings (profile "
                         + profile + ") need " + detection.toMillis()

@@ -20,6 +20,7 @@ public sealed interface RouteMessage {
      * @param carrierChanges the unsigned number of carrier changes
      * @param master the index of the bridge, bond or similar device that it is a port of, or 0 for none
      * @param kind the type of a virtual device, such as {@code veth}; empty for a NIC
+     * @param bus the bus of a NIC, such as {@code pci} or {@code virtio}; empty if the kernel does not report one
      */
     record LinkState(
             int index,
@@ -31,7 +32,8 @@ public sealed interface RouteMessage {
             boolean carrier,
             int carrierChanges,
             int master,
-            String kind)
+            String kind,
+            String bus)
             implements RouteMessage {
         private static final int ARPHRD_ETHER = 1;
         private static final int NOT_PRESENT = 1;

@@ -42,6 +42,7 @@ public final class RouteMessageDecoder {
     private static final int IFLA_INFO_KIND = 1;
     private static final int IFLA_CARRIER = 33;
     private static final int IFLA_CARRIER_CHANGES = 35;
+    private static final int IFLA_PARENT_DEV_BUS_NAME = 57;
     static final int MAX_NAME_LENGTH = 15;
 
     private static final int IFA_ADDRESS = 1;
@@ -138,6 +139,7 @@ public final class RouteMessageDecoder {
         int changes = 0;
         int master = 0;
         String kind = "";
+        String bus = "";
         AttributeReader attributes = new AttributeReader(bytes, body + LINK_LENGTH, end);
         while (attributes.next()) {
             switch (attributes.type()) {
@@ -148,6 +150,7 @@ public final class RouteMessageDecoder {
                 case IFLA_CARRIER_CHANGES -> changes = attributes.u32();
                 case IFLA_MASTER -> master = attributes.u32();
                 case IFLA_LINKINFO -> kind = readKind(attributes.nested());
+                case IFLA_PARENT_DEV_BUS_NAME -> bus = readName(attributes);
                 default -> {
                     // Ignore statistics, other kinds of addresses and so on.
                 }
@@ -160,7 +163,7 @@ public final class RouteMessageDecoder {
             int type = bytes.getShort(body + 2) & 0xffff;
             int flags = bytes.getInt(body + 8);
             sink.accept(new RouteMessage.LinkState(
-                    index, name, type, flags, mac, operstate, carrier, changes, master, kind));
+                    index, name, type, flags, mac, operstate, carrier, changes, master, kind, bus));
         }
         return true;
     }

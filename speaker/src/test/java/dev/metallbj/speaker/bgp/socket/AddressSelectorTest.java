@@ -41,8 +41,8 @@ class AddressSelectorTest {
     void prefersAnAddressThatStays(
             String link, String addresses, @Nullable String node, String nextHop, @Nullable String routerId) {
         LinkTable table = new LinkTable(InterfaceExcludes.defaults());
-        table.put(
-                new LinkState(2, link, 1, 0x3, Optional.of(MacAddress.parse("02:00:00:00:00:02")), 6, true, 0, 0, ""));
+        table.put(new LinkState(
+                2, link, 1, 0x3, Optional.of(MacAddress.parse("02:00:00:00:00:02")), 6, true, 0, 0, "", ""));
         List<IpAddress> present = new ArrayList<>();
         for (String address : addresses.split(", ", -1)) {
             String[] words = address.split("[/ ]", -1);

@@ -63,7 +63,8 @@ final class GossipSettingsTest {
     @Test
     void aFailoverTimeThatTheProfileCannotMeetIsReported() throws StartupException {
         Path none = directory.resolve("none.json");
-        assertEquals(Optional.empty(), read(none, true, FailoverTime.DEFAULT).contradiction());
+        assertEquals(Optional.empty(), read(none, false, FailoverTime.DEFAULT).contradiction());
+        assertTrue(read(none, true, FailoverTime.DEFAULT).contradiction().isPresent());
         assertEquals(Optional.empty(), read(none, false, Duration.ofSeconds(2)).contradiction());
         assertEquals(Optional.empty(), read(none, false, FailoverTime.MIN).contradiction());
         assertTrue(read(none, true, Duration.ofSeconds(2))

@@ -50,7 +50,7 @@ class RouteMessageDecoderTest {
                 + attribute(18 | 0x8000, "0c0001006d")
                 + MAC;
         assertEquals(
-                List.of(new LinkState(7, "eth0", 1, 0x1043, Optional.of(MAC_7), 6, true, 5, 9, "")),
+                List.of(new LinkState(7, "eth0", 1, 0x1043, Optional.of(MAC_7), 6, true, 5, 9, "", "")),
                 read(message(NEWLINK, 0, 0, ETH0 + attributes)));
     }
 
