@@ -103,8 +103,7 @@ public final class CertificateDirectory implements Supplier<Optional<TlsIdentity
 
     private TlsIdentity.PemText pem(String name) throws IOException {
         Path file = directory.resolve(name);
-        // ISO 8859-1 accepts any byte, so an invalid file is reported as a PEM error and not as an encoding error.
-        return new TlsIdentity.PemText(file.toString(), Files.readString(file, StandardCharsets.ISO_8859_1));
+        return new TlsIdentity.PemText(file.toString(), new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
     }
 
     private List<FileTime> stamps() throws IOException {

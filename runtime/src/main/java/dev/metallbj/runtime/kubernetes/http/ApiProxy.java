@@ -99,7 +99,7 @@ public final class ApiProxy {
 
     private static String basicAuthorization(String userInfo) {
         String credentials = userInfo.contains(":") ? userInfo : userInfo + ":";
-        // In ISO 8859-1, each character is one byte. URLDecoder would read a plus sign as a space.
+        // Go sends escaped bytes as they are, even if they are not UTF-8. URLDecoder would read a plus sign as a space.
         String bytes = new String(credentials.replace("+", "%2B").getBytes(UTF_8), ISO_8859_1);
         return "Basic "
                 + Base64.getEncoder()

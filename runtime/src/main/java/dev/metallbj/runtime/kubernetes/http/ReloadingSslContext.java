@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.client.internal.SSLUtils;
 import io.fabric8.kubernetes.client.utils.Utils;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -44,7 +44,7 @@ final class ReloadingSslContext extends SSLContextSpi {
     private final KeyExchangeOffer offer;
     private final CertificateAddresses certificateAddresses;
     private final List<String> files;
-    private List<String> contents;
+    private List<ByteBuffer> contents;
     private SSLContext delegate;
 
     private ReloadingSslContext(
@@ -85,27 +85,27 @@ final class ReloadingSslContext extends SSLContextSpi {
     }
 
     /** A file that is missing or unreadable counts as empty. */
-    private List<String> readFiles() {
-        List<String> read = new ArrayList<>();
+    private List<ByteBuffer> readFiles() {
+        List<ByteBuffer> read = new ArrayList<>();
         for (String file : files) {
             try {
-                read.add(Files.readString(Path.of(file), StandardCharsets.ISO_8859_1));
+                read.add(ByteBuffer.wrap(Files.readAllBytes(Path.of(file))));
             } catch (IOException e) {
-                read.add("");
+                read.add(ByteBuffer.allocate(0));
             }
         }
         return read;
     }
 
     private synchronized void reloadIfChanged() {
-        List<String> read = readFiles();
+        List<ByteBuffer> read = readFiles();
         if (read.equals(contents)) {
             return;
         }
         contents = read;
         try {
             if (config.getCaCertData() == null && Utils.isNotNullOrEmpty(config.getCaCertFile())) {
-                requireCertificate(read.getFirst());
+                requireCertificate(read.getFirst().array());
             }
             delegate = load();
             LOG.atInfo()
@@ -123,9 +123,8 @@ final class ReloadingSslContext extends SSLContextSpi {
     }
 
     /** For a CA file without a certificate, fabric8 would create a context that trusts no server. */
-    private static void requireCertificate(String content) throws CertificateException {
-        CertificateFactory.getInstance("X.509")
-                .generateCertificate(new ByteArrayInputStream(content.getBytes(StandardCharsets.ISO_8859_1)));
+    private static void requireCertificate(byte[] content) throws CertificateException {
+        CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(content));
     }
 
     private synchronized SSLContext current() {

@@ -87,6 +87,13 @@ class ApiProxyTest {
         assertEquals(DIRECT, select(Map.of("HTTPS_PROXY", PROXY, "no_proxy", "*"), SERVER));
     }
 
+    @Test
+    void escapedBytesNeedNotBeUtf8() throws StartupException {
+        assertEquals(
+                Optional.of("Basic " + Base64.getEncoder().encodeToString(new byte[] {'u', ':', (byte) 0xE4})),
+                ApiProxy.parse("test", "http://u:%E4@" + PROXY).flatMap(ApiProxy::authorization));
+    }
+
     @ParameterizedTest
     @CsvSource({"user:p%40ss+%C3%A4, user:p@ss+ä", "user:p@ssä, user:p@ssä", "token, token:"})
     void credentialsArePercentDecoded(String userInfo, String credentials) throws StartupException {
