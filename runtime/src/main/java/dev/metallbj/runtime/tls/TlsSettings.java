@@ -6,6 +6,7 @@ import dev.metallbj.runtime.cli.TlsVersion;
 import dev.metallbj.runtime.cli.UsageException;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +29,25 @@ public record TlsSettings(List<String> protocols, List<String> cipherSuites, Lis
     /** As in Go, the TLS 1.3 cipher suites are not configurable. */
     private static final List<String> TLS13_SUITES =
             List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
+
+    /** Kubernetes accepts these two names without the suffix {@code _SHA256}. */
+    private static final Set<String> SHORT_NAMES =
+            Set.of("TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305", "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305");
+
+    /** The weak suites that Kubernetes accepts. The JDK does not list a suite that it has disabled. */
+    private static final Set<String> WEAK_SUITES = Set.of(
+            "TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA256",
+            "TLS_ECDHE_ECDSA_WITH_RC4_128_SHA",
+            "TLS_ECDHE_RSA_WITH_3DES_EDE_CBC_SHA",
+            "TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA256",
+            "TLS_ECDHE_RSA_WITH_RC4_128_SHA",
+            "TLS_RSA_WITH_3DES_EDE_CBC_SHA",
+            "TLS_RSA_WITH_AES_128_CBC_SHA",
+            "TLS_RSA_WITH_AES_128_CBC_SHA256",
+            "TLS_RSA_WITH_AES_128_GCM_SHA256",
+            "TLS_RSA_WITH_AES_256_CBC_SHA",
+            "TLS_RSA_WITH_AES_256_GCM_SHA384",
+            "TLS_RSA_WITH_RC4_128_SHA");
 
     /**
      * Reads the flags.
@@ -58,23 +78,34 @@ public record TlsSettings(List<String> protocols, List<String> cipherSuites, Lis
         return parameters;
     }
 
+    /** Skips the suites that this JDK has disabled. If that leaves none, only TLS 1.3 is available. */
     private static List<String> suites(List<String> names) throws UsageException {
         if (names.isEmpty()) {
             return names;
         }
         Set<String> known = Set.of(supported().getCipherSuites());
-        List<String> suites = new ArrayList<>(TLS13_SUITES);
+        Set<String> suites = new LinkedHashSet<>(TLS13_SUITES);
+        List<String> disabled = new ArrayList<>();
         for (String name : names) {
-            if (!known.contains(name)) {
+            String suite = SHORT_NAMES.contains(name) ? name + "_SHA256" : name;
+            if (known.contains(suite)) {
+                suites.add(suite);
+            } else if (WEAK_SUITES.contains(suite)) {
+                disabled.add(suite);
+            } else {
                 throw new UsageException("invalid value \""
                         + name
                         + "\" for --"
                         + CommonFlags.TLS_CIPHER_SUITES.name()
                         + ": must be IANA names such as TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256");
             }
-            if (!suites.contains(name)) {
-                suites.add(name);
-            }
+        }
+        if (!disabled.isEmpty()) {
+            LOG.atWarn()
+                    .addKeyValue("suites", disabled)
+                    .log("this JDK has disabled some cipher suites in --"
+                            + CommonFlags.TLS_CIPHER_SUITES.name()
+                            + "; only the others and TLS 1.3 are offered");
         }
         return List.copyOf(suites);
     }

@@ -207,12 +207,45 @@ class MetricsHttpTest {
         assertEquals(message, wrong.getMessage());
     }
 
-    /** The second name is an alias that only Go knows. */
+    /** Each row has the names that Kubernetes accepts for one key exchange. */
+    @ParameterizedTest
+    @CsvSource({
+        "TLS_, AES_128_GCM_SHA256 AES_256_GCM_SHA384 CHACHA20_POLY1305_SHA256",
+        "TLS_RSA_WITH_, RC4_128_SHA 3DES_EDE_CBC_SHA AES_128_CBC_SHA AES_256_CBC_SHA AES_128_CBC_SHA256"
+                + " AES_128_GCM_SHA256 AES_256_GCM_SHA384",
+        "TLS_ECDHE_RSA_WITH_, RC4_128_SHA 3DES_EDE_CBC_SHA AES_128_CBC_SHA AES_256_CBC_SHA AES_128_CBC_SHA256"
+                + " AES_128_GCM_SHA256 AES_256_GCM_SHA384 CHACHA20_POLY1305 CHACHA20_POLY1305_SHA256",
+        "TLS_ECDHE_ECDSA_WITH_, RC4_128_SHA AES_128_CBC_SHA AES_256_CBC_SHA AES_128_CBC_SHA256"
+                + " AES_128_GCM_SHA256 AES_256_GCM_SHA384 CHACHA20_POLY1305 CHACHA20_POLY1305_SHA256"
+    })
+    void everyCipherSuiteOfKubernetesIsAccepted(String prefix, String ciphers) throws Exception {
+        Certificates.write(directory, "EC", "pkcs8");
+        String names = prefix + ciphers.replace(" ", "," + prefix);
+        try (HttpPort port = https("--tls-min-version=VersionTLS12", "--tls-cipher-suites=" + names)) {
+            assertEquals("TLSv1.3", session(port, new SSLParameters()).getProtocol());
+        }
+    }
+
+    @Test
+    void aShortNameSelectsItsSuiteAndADisabledSuiteEnablesNoOther() throws Exception {
+        Certificates.write(directory, "RSA", "pkcs8");
+        SSLParameters old = new SSLParameters(null, new String[] {"TLSv1.2"});
+        String disabled = "--tls-cipher-suites=TLS_RSA_WITH_RC4_128_SHA";
+        try (HttpPort port =
+                https("--tls-min-version=VersionTLS12", disabled + ",TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305")) {
+            assertEquals(
+                    "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256",
+                    session(port, old).getCipherSuite());
+        }
+        try (HttpPort port = https("--tls-min-version=VersionTLS12", disabled)) {
+            assertThrows(SSLHandshakeException.class, () -> subject(port, old));
+        }
+    }
+
     @Test
     void cipherSuitesAreIgnoredWithoutTls12() throws Exception {
         Certificates.write(directory, "RSA", "pkcs8");
-        try (HttpPort port = https(
-                "--tls-cipher-suites=TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305")) {
+        try (HttpPort port = https("--tls-cipher-suites=TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256,TLS_NONSENSE")) {
             assertEquals("TLSv1.3", session(port, new SSLParameters()).getProtocol());
             SSLParameters old = new SSLParameters(null, new String[] {"TLSv1.2"});
             assertThrows(SSLHandshakeException.class, () -> subject(port, old));
