@@ -171,7 +171,8 @@ networkpolicies:
 prometheus:
   scrapeAnnotations: false
   metricsPort: 7472
-  # Set to true to serve metrics over HTTPS. If unset, metrics use plain HTTP unless other values imply HTTPS.
+  # Set to true to serve metrics over HTTPS. If unset, metrics use plain HTTP unless other values imply HTTPS or the
+  # release has replaced a MetalLB that served HTTPS.
   secureMetrics:
   rbacPrometheus: true
   serviceAccount: ""

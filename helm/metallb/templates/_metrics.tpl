@@ -22,6 +22,45 @@ such a copy, because no older chart uses both.
 {{- if or $asked (include "metallb.metricsSecret" .) }}yes{{ end -}}
 {{- end -}}
 
+{{/*
+Takes the root. Returns the port on which the MetalLB that this release replaces required a token, unless the values
+turn that off. MetalLB's workloads have the names of its chart or of its manifests. Once they are replaced, an annotation
+on ours keeps the port for later upgrades.
+*/}}
+{{- define "metallb.inheritedMetricsPort" -}}
+{{- $port := "" -}}
+{{- if ne (toString .Values.prometheus.secureMetrics) "false" -}}
+{{- range $kind, $component := dict "Deployment" "controller" "DaemonSet" "speaker" -}}
+{{- $own := lookup "apps/v1" $kind $.Release.Namespace (printf "%s-%s" (include "metallb.fullname" $) $component) -}}
+{{- with $own | default (lookup "apps/v1" $kind $.Release.Namespace $component) -}}
+{{- $port = dig "metadata" "annotations" "metallb.io/inherited-metrics-port" $port . -}}
+{{- if and (include "metallb.runsMetalLb" .spec.template) (or $own (eq (dig "metadata" "labels" "app" "" .spec.template) "metallb")) -}}
+{{- range .spec.template.spec.containers }}{{ range .ports -}}
+{{- if eq (toString .name) "metricshttps" }}{{ $port = .containerPort }}{{ end -}}
+{{- end }}{{ end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- $port -}}
+{{- end -}}
+
+{{/* Takes the root, and applies the inherited port to .Values. A port other than the default wins. */}}
+{{- define "metallb.inheritMetrics" -}}
+{{- $prometheus := .Values.prometheus -}}
+{{- with include "metallb.inheritedMetricsPort" . -}}
+{{- $_ := set $prometheus "secureMetrics" true -}}
+{{- if eq (int $prometheus.metricsPort) 7472 }}{{ $_ := set $prometheus "metricsPort" (int .) }}{{ end -}}
+{{- end -}}
+{{- end -}}
+
+{{- define "metallb.workloadAnnotations" -}}
+{{- with include "metallb.inheritedMetricsPort" . -}}
+annotations:
+  metallb.io/inherited-metrics-port: {{ quote . }}
+{{- end -}}
+{{- end -}}
+
 {{- define "metallb.metricsPort" -}}
 {{- $prometheus := .root.Values.prometheus -}}
 {{- $secure := and (include "metallb.metricsOverHttps" .) $prometheus.secureMetricsPort -}}

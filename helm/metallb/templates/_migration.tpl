@@ -1,10 +1,14 @@
 {{/* Detects a migration from MetalLB. Without access to a cluster, as in Argo CD, only migration.enabled decides. */}}
 
 {{/*
-Lists the images of this release's Pods and Pod templates that still run MetalLB, one per line. Names and labels do not
-change in a migration, and images can be mirrored, but only metallb-java's Pods have METALLB_NAMESPACE or a port named
-"health".
+Takes a Pod or a Pod template. Names and labels do not change in a migration, and images can be mirrored, but only
+metallb-java's Pods have METALLB_NAMESPACE or a port named "health".
 */}}
+{{- define "metallb.runsMetalLb" -}}
+{{- if not (regexMatch `"name":"(METALLB_NAMESPACE|health)"` (toJson .spec.containers)) }}yes{{ end -}}
+{{- end -}}
+
+{{/* Lists the images of this release's Pods and Pod templates that still run MetalLB, one per line. */}}
 {{- define "metallb.remainingImages" -}}
 {{- $fullname := include "metallb.fullname" . -}}
 {{- $pods := (lookup "v1" "Pod" .Release.Namespace "").items | default list -}}
@@ -19,7 +23,7 @@ change in a migration, and images can be mirrored, but only metallb-java's Pods 
   (eq (get $labels "app.kubernetes.io/instance") $.Release.Name)
   (has (get $labels "app.kubernetes.io/component") (list "controller" "speaker"))
   (not (has (dig "status" "phase" "" .) (list "Succeeded" "Failed")))
-  (not (regexMatch `"name":"(METALLB_NAMESPACE|health)"` (toJson .spec.containers))) -}}
+  (include "metallb.runsMetalLb" .) -}}
 {{- range .spec.containers }}{{ printf "%s\n" .image }}{{ end -}}
 {{- end -}}
 {{- end -}}

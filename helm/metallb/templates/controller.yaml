@@ -10,6 +10,7 @@ metadata:
     {{- include "metallb.labels" . | nindent 4 }}
     app.kubernetes.io/component: controller
     {{- with include "metallb.userLabels" $pod | trim }}{{ . | nindent 4 }}{{ end }}
+  {{- with include "metallb.workloadAnnotations" . }}{{ . | nindent 2 }}{{ end }}
 spec:
   replicas: {{ $replicas }}
   revisionHistoryLimit: {{ int .Values.controller.revisionHistoryLimit }}

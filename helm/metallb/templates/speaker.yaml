@@ -19,6 +19,7 @@ metadata:
     {{- include "metallb.labels" . | nindent 4 }}
     app.kubernetes.io/component: speaker
     {{- with include "metallb.userLabels" $pod | trim }}{{ . | nindent 4 }}{{ end }}
+  {{- with include "metallb.workloadAnnotations" . }}{{ . | nindent 2 }}{{ end }}
 spec:
   revisionHistoryLimit: {{ int .Values.speaker.revisionHistoryLimit }}
   {{- with .Values.speaker.updateStrategy }}

@@ -3,4 +3,5 @@ Produces no output. Normalizes and validates the values before the other templat
 directories first, in reverse alphabetical order.
 */ -}}
 {{- include "metallb.defaults" . -}}
+{{- include "metallb.inheritMetrics" . -}}
 {{- include "metallb.validate" . -}}
