@@ -47,7 +47,7 @@ final class Candidates {
         }
         // A speaker that is known only from its frames has published no metadata, and has received none from this
         // speaker. The two elect the same winner only if neither uses the metadata.
-        boolean allReported = snapshot.rules().includes(RuleSet.SET_6)
+        boolean allReported = !snapshot.rules().isClassic()
                 && nodes.keySet().stream().allMatch(name -> snapshot.reach(name).isPresent());
         nodes.forEach(
                 (name, node) -> scores.put(name, score(node, allReported ? snapshot.reach(name) : Optional.empty())));
@@ -108,7 +108,7 @@ final class Candidates {
                 preference += advertisement.preference(node.labels());
             }
         }
-        boolean isCordoned = rules.includes(RuleSet.SET_1) && node.unschedulable();
+        boolean isCordoned = !rules.isClassic() && node.unschedulable();
         Forwarding forwarding = snapshot.forwarding(node, reach);
         if (reach.isEmpty()) {
             return new Score(false, forwarding, 0, isCordoned, preference);

@@ -62,12 +62,12 @@ public final class Election {
      * what that means for one Service.
      *
      * @param all the Services that have one of the IPs, including this one, sorted by namespace and name
-     * @return the unchanged view if the rule set is older, the IPs are not shared, or the advertisements do not allow
+     * @return the unchanged view under the classic rules, if the IPs are not shared, or the advertisements do not allow
      *     announcing the Service
      */
     public static ServiceView withSharers(
             ServiceView service, List<ServiceView> all, Placement placement, RuleSet rules) {
-        if (all.size() < 2 || !rules.includes(RuleSet.SET_6) || !isAdvertised(service, placement, rules)) {
+        if (all.size() < 2 || rules.isClassic() || !isAdvertised(service, placement, rules)) {
             return service;
         }
         return service.withSharedIp(new SharedIp(all.stream()

@@ -12,7 +12,7 @@ public enum Exclusion {
     NETWORK_UNAVAILABLE(
             "condition NetworkUnavailable is True",
             "",
-            (node, scope) -> node.networkUnavailable() && !scope.nodes.rules().ranksByForwarding()),
+            (node, scope) -> node.networkUnavailable() && scope.nodes.rules().isClassic()),
     EXCLUDED_BY_LABEL(
             "label " + NodeView.EXCLUDE_LABEL,
             "to use them anyway, remove the label or start the speakers with --ignore-exclude-lb",
@@ -32,7 +32,7 @@ public enum Exclusion {
     NO_INTERFACE(
             "none of the allowed interfaces is up",
             "",
-            (node, scope) -> scope.nodes.rules().includes(RuleSet.SET_1)
+            (node, scope) -> !scope.nodes.rules().isClassic()
                     && !scope.nodes.isAnyUp(node.name(), Candidates.interfacesOf(node, scope.advertisements)));
 
     /**

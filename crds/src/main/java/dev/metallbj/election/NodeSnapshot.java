@@ -140,8 +140,7 @@ public final class NodeSnapshot {
     public Optional<NodeSnapshot> withoutSoftDemotions(Set<String> lastinglyNotReady) {
         Map<String, NodeReachability> started = new HashMap<>(metadata.reach);
         started.replaceAll((_, reach) -> reach.started());
-        return !rules.ranksByForwarding()
-                        || (started.equals(metadata.reach) && lastinglyNotReady.equals(nodes.notReady))
+        return rules.isClassic() || (started.equals(metadata.reach) && lastinglyNotReady.equals(nodes.notReady))
                 ? Optional.empty()
                 : Optional.of(withNotReady(lastinglyNotReady).withReach(started));
     }
@@ -156,7 +155,7 @@ public final class NodeSnapshot {
         if (node.networkUnavailable()) {
             return Forwarding.NETWORK_UNAVAILABLE;
         }
-        if (rules.ranksByForwarding() && nodes.notReady.contains(node.name())) {
+        if (!rules.isClassic() && nodes.notReady.contains(node.name())) {
             return Forwarding.NOT_READY;
         }
         return report.filter(NodeReachability::isStarting).isPresent() ? Forwarding.STARTING : Forwarding.EXPECTED;
@@ -188,7 +187,7 @@ public final class NodeSnapshot {
      * Returns the node that owns the address and alone may announce it; empty if none does or the rule set ignores it.
      */
     public Optional<String> ownerOf(IpAddress address) {
-        String owner = rules.includes(RuleSet.SET_6) ? nodes.owners.get(address) : null;
+        String owner = rules.isClassic() ? null : nodes.owners.get(address);
         boolean isServiceIp = owner != null
                 && !servicesFirst.isEmpty()
                 && servicesFirst.contains(NetworkDigest.of(address).digest());
@@ -212,9 +211,9 @@ public final class NodeSnapshot {
 
     /** Returns the candidates for Services with these advertisements and IPs. */
     Candidates candidates(List<Layer2Advertisement> advertisements, List<IpAddress> addresses) {
-        List<AddressKind> kinds = rules.includes(RuleSet.SET_6)
-                ? addresses.stream().map(metadata.networks::of).toList()
-                : List.of();
+        List<AddressKind> kinds = rules.isClassic()
+                ? List.of()
+                : addresses.stream().map(metadata.networks::of).toList();
         List<Candidates> present = candidatesCache;
         for (Candidates one : present) {
             if (one.appliesTo(advertisements, kinds)) {

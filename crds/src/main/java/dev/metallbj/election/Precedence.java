@@ -19,8 +19,8 @@ final class Precedence {
     Precedence(ServiceView service, NodeSnapshot snapshot) {
         RuleSet rules = snapshot.rules();
         this.service = service;
-        this.readyEndpointsFirst = rules.includes(RuleSet.SET_6) && service.trafficPolicy() == TrafficPolicy.LOCAL;
-        this.home = rules.includes(RuleSet.SET_6) ? service.home() : Optional.empty();
+        this.readyEndpointsFirst = !rules.isClassic() && service.trafficPolicy() == TrafficPolicy.LOCAL;
+        this.home = rules.isClassic() ? Optional.empty() : service.home();
     }
 
     /** Returns the names with the home node added. */

@@ -66,7 +66,7 @@ public final class RuleNegotiation {
     }
 
     /** Creates the negotiation of another speaker version, for mixed-version tests. */
-    public RuleNegotiation(int newest) {
+    RuleNegotiation(int newest) {
         this.newest = newest;
     }
 

@@ -18,18 +18,9 @@ public enum RuleSet {
     CLASSIC(RuleLevel.LATER),
 
     /**
-     * The rules of the first release. Cordoned nodes rank last, nodes without a usable interface are excluded, the
-     * first Service of a shared IP decides its node, and speakers probe for address conflicts.
+     * The rules of a group without MetalLB. Nodes also rank by their interfaces, subnets, ability to forward, ready
+     * endpoints, home nodes and all Services of a shared IP. Stand-ins and tenures keep IPs from moving.
      */
-    SET_1(1),
-
-    /**
-     * Ranks nodes by their subnets, ready endpoints, home nodes and all Services of a shared IP, and ties a Node's
-     * address to that node. Stand-ins and tenures keep IPs from moving. Also used if the group negotiates 2 to 5.
-     */
-    SET_6(6),
-
-    /** Ranks nodes by their ability to forward traffic. */
     SET_7(7);
 
     /** The position on the scale of {@link RuleLevel}. */
@@ -54,8 +45,8 @@ public enum RuleSet {
         return level >= other.level;
     }
 
-    /** All values of {@link Forwarding} rank a node, and {@code NetworkUnavailable} no longer excludes it. */
-    public boolean ranksByForwarding() {
-        return includes(SET_7);
+    /** Returns whether these are MetalLB's rules, under which no gossip metadata or home node counts. */
+    public boolean isClassic() {
+        return level <= RuleLevel.LATER;
     }
 }

@@ -221,8 +221,8 @@ final class ElectionInvariantsTest {
                         .findFirst()
                         .orElseThrow();
                 assertTrue(cluster.live().contains(name));
-                assertTrue(!cluster.rules().includes(RuleSet.SET_1) || cluster.hasInterface(name));
-                assertTrue(!node.networkUnavailable() || cluster.rules().ranksByForwarding());
+                assertTrue(cluster.rules().isClassic() || cluster.hasInterface(name));
+                assertTrue(!node.networkUnavailable() || !cluster.rules().isClassic());
                 assertTrue(!node.labels().containsKey(NodeView.EXCLUDE_LABEL));
                 if (cluster.service().trafficPolicy() == TrafficPolicy.LOCAL) {
                     assertTrue(cluster.service().endpoints().servingNodes().contains(name));
@@ -233,30 +233,24 @@ final class ElectionInvariantsTest {
     }
 
     @Test
-    void setOneOnlyMovesCordonedNodesToTheEndAndLeavesOutThoseWithoutAnInterface() {
+    void setSevenRanksByReadyEndpointsReachabilityAndCordonsAndBreaksTiesByHomeNode() {
         forEachCluster((cluster, random) -> {
-            List<String> classic = ranking(cluster.under(RuleSet.CLASSIC).decide()).stream()
-                    .filter(cluster::hasInterface)
-                    .toList();
+            List<String> before = ranking(cluster.under(RuleSet.CLASSIC).decide());
             List<String> expected = new ArrayList<>(
-                    classic.stream().filter(n -> !cluster.isCordoned(n)).toList());
-            expected.addAll(classic.stream().filter(cluster::isCordoned).toList());
-            assertEquals(expected, ranking(cluster.under(RuleSet.SET_1).decide()));
-            return !expected.equals(classic);
-        });
-    }
-
-    @Test
-    void setSixRanksByReadyEndpointsAndReachabilityAndBreaksTiesByHomeNode() {
-        forEachCluster((cluster, random) -> {
-            List<String> before = ranking(cluster.under(RuleSet.SET_1).decide());
-            List<String> expected = new ArrayList<>(before);
+                    before.stream().filter(cluster::hasInterface).toList());
             expected.sort(Comparator.comparing(cluster::isEnding)
                     .thenComparing(Comparator.comparingInt(cluster::rank).reversed())
                     .thenComparing(cluster::isCordoned)
                     .thenComparing(Comparator.comparingInt(cluster::preference).reversed())
                     .thenComparing(Comparator.comparing(cluster::isHome).reversed()));
-            assertEquals(expected, ranking(cluster.under(RuleSet.SET_6).decide()));
+            // The classic rules exclude these nodes. ElectionTest shows where they rank.
+            List<String> actual =
+                    new ArrayList<>(ranking(cluster.under(RuleSet.SET_7).decide()));
+            cluster.nodes().stream()
+                    .filter(NodeView::networkUnavailable)
+                    .map(NodeView::name)
+                    .forEach(actual::remove);
+            assertEquals(expected, actual);
             return !expected.equals(before);
         });
     }

@@ -161,15 +161,14 @@ final class ElectionTest {
         notReady = Set.of(SECOND);
         change(new NodeView(THIRD, node(THIRD).labels(), false, true));
         Layer2Advertisement preferFirst = advertisement().prefer(100, FIRST).build();
-        rules = RuleSet.SET_6;
         assertEquals(List.of(SECOND, THIRD), announce(preferFirst).ranking());
         rules = RuleSet.SET_7;
         assertEquals(List.of(THIRD, SECOND, FIRST), announce(preferFirst).ranking());
     }
 
     @Test
-    void underSetOneACordonedNodeRanksLastEvenIfPreferred() {
-        rules = RuleSet.SET_1;
+    void underSetSevenACordonedNodeRanksLastEvenIfPreferred() {
+        rules = RuleSet.SET_7;
         change(new NodeView(FIRST, node(FIRST).labels(), false, true));
         assertEquals(List.of(SECOND, THIRD, FIRST), announce(EVERYWHERE).ranking());
         Layer2Advertisement preferFirst = advertisement().prefer(100, FIRST).build();
@@ -215,13 +214,13 @@ final class ElectionTest {
     }
 
     @Test
-    void underSetOneANodeWithoutAnAllowedInterfaceIsNoCandidate() {
+    void underSetSevenANodeWithoutAnAllowedInterfaceIsNoCandidate() {
         Layer2Advertisement eth0 = advertisement().interfaces("eth0").build();
         Layer2Advertisement onFirst =
                 advertisement().on(FIRST).interfaces("eth1").build();
         interfacesUp = Map.of(FIRST, Interfaces.named(Set.of("eth1")), SECOND, Interfaces.named(Set.of("eth1")));
         assertEquals(ORDER.nodes(), announce(eth0).ranking(), "classic rules ignore interface state");
-        rules = RuleSet.SET_1;
+        rules = RuleSet.SET_7;
         assertEquals(List.of(THIRD), announce(eth0).ranking());
         assertEquals(List.of(FIRST, THIRD), announce(eth0, onFirst).ranking(), "the union of its advertisements");
         assertEquals(ORDER.nodes(), announce(EVERYWHERE).ranking());
@@ -232,7 +231,7 @@ final class ElectionTest {
 
     @Test
     void theInterfaceRuleIsCheckedLast() {
-        rules = RuleSet.SET_1;
+        rules = RuleSet.SET_7;
         interfacesUp = Map.of(
                 FIRST,
                 Interfaces.named(Set.of()),
@@ -251,7 +250,7 @@ final class ElectionTest {
 
     @Test
     void otherMembersKeepTheirInterfaces() {
-        rules = RuleSet.SET_1;
+        rules = RuleSet.SET_7;
         members = Members.of(Set.of(THIRD));
         interfacesUp = Map.of(FIRST, Interfaces.named(Set.of()), THIRD, Interfaces.named(Set.of()));
         Decision decision = Election.decide(
@@ -263,14 +262,14 @@ final class ElectionTest {
     }
 
     @Test
-    void underSetSixNodesInTheNetworkOfTheAddressComeFirst() {
+    void underSetSevenNodesInTheNetworkOfTheAddressComeFirst() {
         reach = Map.of(
                 FIRST, on("eth0", BOTH, "198.51.100.0/24"),
                 SECOND, on("eth1", BOTH, "192.0.2.0/24", "203.0.113.0/24"),
                 THIRD, on("eth0", BOTH, "192.0.2.0/25"));
-        rules = RuleSet.SET_1;
+        rules = RuleSet.CLASSIC;
         assertEquals(ORDER.nodes(), announce(EVERYWHERE).ranking());
-        rules = RuleSet.SET_6;
+        rules = RuleSet.SET_7;
         assertEquals(List.of(SECOND, THIRD, FIRST), announce(EVERYWHERE).ranking());
         Layer2Advertisement eth0 = advertisement().interfaces("eth0").build();
         assertEquals(List.of(THIRD, FIRST, SECOND), announce(eth0).ranking(), "only where it may be announced");
@@ -283,8 +282,8 @@ final class ElectionTest {
     }
 
     @Test
-    void underSetSixNodesThatReplyInAllFamiliesRankFirst() {
-        rules = RuleSet.SET_6;
+    void underSetSevenNodesThatReplyInAllFamiliesRankFirst() {
+        rules = RuleSet.SET_7;
         reach = Map.of(FIRST, on("eth0", IPV4), SECOND, on("eth0", BOTH), THIRD, on("eth0", BOTH));
         assertEquals(ORDER.nodes(), announce(EVERYWHERE).ranking(), "the service has IPv4 only");
         service = new ServiceView(
@@ -301,8 +300,8 @@ final class ElectionTest {
     }
 
     @Test
-    void underSetSixAStartingNodeRanksLastUnlessOnlyItIsInTheSubnet() {
-        rules = RuleSet.SET_6;
+    void underSetSevenAStartingNodeRanksLastUnlessOnlyItIsInTheSubnet() {
+        rules = RuleSet.SET_7;
         NodeReachability there = on("eth0", BOTH, "192.0.2.0/24");
         NodeReachability starting = new NodeReachability(true, true, there.interfaces());
         reach = Map.of(FIRST, starting, SECOND, there, THIRD, there);
@@ -315,8 +314,8 @@ final class ElectionTest {
      * A speaker that is not in gossip has no reports from the others either, and both sides must elect the same node.
      */
     @Test
-    void underSetSixReportsAreIgnoredWhileOneIsMissing() {
-        rules = RuleSet.SET_6;
+    void underSetSevenReportsAreIgnoredWhileOneIsMissing() {
+        rules = RuleSet.SET_7;
         reach = Map.of(SECOND, on("eth0", BOTH, "192.0.2.0/24"), THIRD, on("eth0", BOTH));
         assertEquals(ORDER.nodes(), announce(EVERYWHERE).ranking());
         members = Members.of(Set.of(SECOND, THIRD));
@@ -325,11 +324,11 @@ final class ElectionTest {
     }
 
     @Test
-    void underSetSixAnAddressOfANodeIsAnnouncedByItAlone() {
+    void underSetSevenAnAddressOfANodeIsAnnouncedByItAlone() {
         change(new NodeView(THIRD, node(THIRD).labels(), false, false, List.of(IP)));
-        rules = RuleSet.SET_1;
+        rules = RuleSet.CLASSIC;
         assertEquals(ORDER.nodes(), announce(EVERYWHERE).ranking());
-        rules = RuleSet.SET_6;
+        rules = RuleSet.SET_7;
         assertEquals(List.of(THIRD), announce(EVERYWHERE).ranking());
         members = Members.of(Set.of(FIRST, SECOND));
         assertEquals(

@@ -18,9 +18,9 @@ final class RuleNegotiationTest {
     private static final long NOW = 0;
 
     private static final Map<String, Peer> ALONE = Map.of();
-    private static final Peer SAME = new JavaSpeaker(6, 6);
+    private static final Peer SAME = new JavaSpeaker(7, 7);
 
-    private final RuleNegotiation rules = new RuleNegotiation(6);
+    private final RuleNegotiation rules = new RuleNegotiation();
 
     @Test
     void aSpeakerSupportsTheLastRuleSetByDefault() {
@@ -34,17 +34,17 @@ final class RuleNegotiationTest {
     @Test
     void equalSpeakersUseTheirNewestSet() {
         assertEquals(
-                new NegotiatedRules(RuleSet.SET_6, 6, RuleNegotiation.NEVER), at(NOW, Map.of("b", SAME, "c", SAME)));
+                new NegotiatedRules(RuleSet.SET_7, 7, RuleNegotiation.NEVER), at(NOW, Map.of("b", SAME, "c", SAME)));
     }
 
     @Test
     void aSingleSpeakerUsesItsNewestSetImmediately() {
-        assertEquals(new NegotiatedRules(RuleSet.SET_6, 6, RuleNegotiation.NEVER), rules.decide(NOW, NOW, ALONE));
+        assertEquals(new NegotiatedRules(RuleSet.SET_7, 7, RuleNegotiation.NEVER), rules.decide(NOW, NOW, ALONE));
     }
 
     @Test
     void speakersThatStartTogetherUseTheNewestAtOnce() {
-        assertEquals(RuleSet.SET_6, rules.decide(NOW, NOW, Map.of("b", SAME)).rules());
+        assertEquals(RuleSet.SET_7, rules.decide(NOW, NOW, Map.of("b", SAME)).rules());
     }
 
     @Test
@@ -73,7 +73,7 @@ final class RuleNegotiationTest {
     void aLowerSetIsEnteredAtOnceAndLeftTenSecondsAfterItsLastMember() {
         Map<String, Peer> mixed =
                 Map.of("b", SAME, "c", new MetalLbSpeaker("0.16.1"), "d", new MetalLbSpeaker("0.16.1"));
-        assertEquals(RuleSet.SET_6, at(NOW, Map.of("b", SAME)).rules());
+        assertEquals(RuleSet.SET_7, at(NOW, Map.of("b", SAME)).rules());
         assertEquals(new NegotiatedRules(RuleSet.CLASSIC_0_16, 0, RuleNegotiation.NEVER), at(NOW + 1, mixed));
         assertEquals(
                 RuleSet.CLASSIC_0_16,
@@ -81,7 +81,7 @@ final class RuleNegotiationTest {
         NegotiatedRules held = at(3 * SECOND, Map.of("b", SAME));
         assertEquals(new NegotiatedRules(RuleSet.CLASSIC_0_16, 0, 13 * SECOND), held);
         assertEquals(held, at(13 * SECOND - 1, Map.of("b", SAME)));
-        assertEquals(new NegotiatedRules(RuleSet.SET_6, 6, RuleNegotiation.NEVER), at(13 * SECOND, Map.of("b", SAME)));
+        assertEquals(new NegotiatedRules(RuleSet.SET_7, 7, RuleNegotiation.NEVER), at(13 * SECOND, Map.of("b", SAME)));
     }
 
     @Test
@@ -103,81 +103,54 @@ final class RuleNegotiationTest {
                 at(5 * SECOND, Map.of("c", new MetalLbSpeaker("0.16"))));
         assertEquals(new NegotiatedRules(RuleSet.CLASSIC_0_15, 0, 11 * SECOND), at(6 * SECOND, ALONE));
         assertEquals(new NegotiatedRules(RuleSet.CLASSIC_0_16, 0, 16 * SECOND), at(11 * SECOND, ALONE));
-        assertEquals(new NegotiatedRules(RuleSet.SET_6, 6, RuleNegotiation.NEVER), at(16 * SECOND, ALONE));
-    }
-
-    /** A rolling update from version 0.1.0. */
-    @Test
-    void setOneAppliesWhileASpeakerSupportsOnlySetOne() {
-        Peer old = new JavaSpeaker(1, 1);
-        assertEquals(
-                new NegotiatedRules(RuleSet.SET_1, 1, RuleNegotiation.NEVER), at(NOW, Map.of("b", old, "c", SAME)));
-        assertEquals(new NegotiatedRules(RuleSet.SET_1, 1, 11 * SECOND), at(SECOND, Map.of("c", SAME)));
-        assertEquals(new NegotiatedRules(RuleSet.SET_6, 6, RuleNegotiation.NEVER), at(11 * SECOND, Map.of("c", SAME)));
-        RuleNegotiation ofTheOld = new RuleNegotiation(1);
-        assertEquals(
-                new NegotiatedRules(RuleSet.SET_1, 1, RuleNegotiation.NEVER),
-                ofTheOld.decide(NOW, JOINED, Map.of("b", SAME, "c", SAME)));
-    }
-
-    @Test
-    void numbersTwoToFiveAreGossipedUnchangedAndSelectSetSix() {
-        for (int number = 2; number <= 5; number++) {
-            assertEquals(
-                    new NegotiatedRules(RuleSet.SET_6, number, RuleNegotiation.NEVER),
-                    new RuleNegotiation().decide(NOW, JOINED, Map.of("b", new JavaSpeaker(number, number))));
-        }
+        assertEquals(new NegotiatedRules(RuleSet.SET_7, 7, RuleNegotiation.NEVER), at(16 * SECOND, ALONE));
     }
 
     @Test
     void mixturesWithLaterVersionsTakeTheLowest() {
-        assertEquals(
-                2,
-                at(NOW, Map.of("b", new JavaSpeaker(6, 1), "c", new JavaSpeaker(2, 1)))
-                        .number());
-        RuleNegotiation third = new RuleNegotiation(3);
-        assertEquals(
-                3, third.decide(NOW, JOINED, Map.of("b", new JavaSpeaker(5, 3))).number());
-        assertEquals(
-                2,
-                third.decide(NOW, JOINED, Map.of("b", new JavaSpeaker(5, 3), "c", new JavaSpeaker(2, 2)))
-                        .number());
+        Peer later = new JavaSpeaker(9, 7);
+        assertEquals(new NegotiatedRules(RuleSet.SET_7, 7, RuleNegotiation.NEVER), at(NOW, Map.of("b", later)));
+        RuleNegotiation next = new RuleNegotiation(8);
+        assertEquals(8, next.decide(NOW, JOINED, Map.of("b", later)).number());
+        assertEquals(7, next.decide(NOW, JOINED, Map.of("b", later, "c", SAME)).number());
+        assertEquals(7, next.decide(SECOND, JOINED, Map.of("b", later)).number());
+        assertEquals(8, next.decide(11 * SECOND, JOINED, Map.of("b", later)).number());
     }
 
     @Test
     void aNewcomerUsesNothingHigherThanTheOthers() {
-        Map<String, Peer> holding = Map.of("b", new JavaSpeaker(6, 0), "c", SAME);
+        Map<String, Peer> holding = Map.of("b", new JavaSpeaker(7, 0), "c", SAME);
         assertEquals(new NegotiatedRules(RuleSet.CLASSIC, 0, 10 * SECOND), rules.decide(NOW, NOW, holding));
         assertEquals(0, rules.decide(10 * SECOND - 1, NOW, holding).number());
         assertEquals(
-                new NegotiatedRules(RuleSet.SET_6, 6, RuleNegotiation.NEVER), rules.decide(10 * SECOND, NOW, holding));
+                new NegotiatedRules(RuleSet.SET_7, 7, RuleNegotiation.NEVER), rules.decide(10 * SECOND, NOW, holding));
         assertEquals(0, rules.decide(20 * SECOND, 20 * SECOND, holding).number(), "joined again");
     }
 
     @Test
     void aNewSpeakerFollowsAPeerThatMovesUp() {
-        Map<String, Peer> newcomer = Map.of("b", new JavaSpeaker(6, 0), "c", new JavaSpeaker(6, 0));
+        Map<String, Peer> newcomer = Map.of("b", new JavaSpeaker(7, 0), "c", new JavaSpeaker(7, 0));
         assertEquals(0, rules.decide(NOW, NOW, newcomer).number());
-        Map<String, Peer> risen = Map.of("b", SAME, "c", new JavaSpeaker(6, 0));
-        assertEquals(6, rules.decide(SECOND, NOW, risen).number());
-        assertEquals(6, rules.decide(2 * SECOND, NOW, risen).number());
+        Map<String, Peer> risen = Map.of("b", SAME, "c", new JavaSpeaker(7, 0));
+        assertEquals(7, rules.decide(SECOND, NOW, risen).number());
+        assertEquals(7, rules.decide(2 * SECOND, NOW, risen).number());
         assertEquals(0, rules.decide(3 * SECOND, NOW, newcomer).number(), "down again");
     }
 
     @Test
     void aRejoinedPeerDoesNotCountAsMovingUp() {
-        rules.decide(NOW, NOW, Map.of("b", new JavaSpeaker(6, 0), "c", new JavaSpeaker(6, 0)));
-        rules.decide(SECOND, NOW, Map.of("c", new JavaSpeaker(6, 0)));
+        rules.decide(NOW, NOW, Map.of("b", new JavaSpeaker(7, 0), "c", new JavaSpeaker(7, 0)));
+        rules.decide(SECOND, NOW, Map.of("c", new JavaSpeaker(7, 0)));
         assertEquals(
                 0,
-                rules.decide(2 * SECOND, NOW, Map.of("b", SAME, "c", new JavaSpeaker(6, 0)))
+                rules.decide(2 * SECOND, NOW, Map.of("b", SAME, "c", new JavaSpeaker(7, 0)))
                         .number());
     }
 
     @Test
     void aNewSpeakerUsesTheMetalLbVersionThatItSees() {
         // The other speakers remember an older MetalLB speaker that this one never saw, so it uses what it sees.
-        Map<String, Peer> mixed = Map.of("b", new JavaSpeaker(6, 0), "c", new MetalLbSpeaker("0.17.0"));
+        Map<String, Peer> mixed = Map.of("b", new JavaSpeaker(7, 0), "c", new MetalLbSpeaker("0.17.0"));
         assertEquals(RuleSet.CLASSIC, rules.decide(NOW, NOW, mixed).rules());
     }
 

@@ -30,7 +30,7 @@ final class SharedIpElectionTest {
 
     private List<String> nodes = List.of("n1", "n2", "n3");
     private Members members = Members.EVERY_NODE;
-    private RuleSet rules = RuleSet.SET_6;
+    private RuleSet rules = RuleSet.SET_7;
     private String home = "n1";
     private Placement placement = new Placement("pool", List.of(advertisement(List.of())));
 
@@ -42,8 +42,8 @@ final class SharedIpElectionTest {
     }
 
     @Test
-    void olderRuleSetsElectForEachServiceAlone() {
-        rules = RuleSet.SET_1;
+    void theClassicRulesElectForEachServiceAlone() {
+        rules = RuleSet.CLASSIC;
         ServiceView first = local("dns-a", "n1", "n2");
         assertSame(first, Election.withSharers(first, List.of(first, local("dns-b", "n2")), placement, rules));
     }

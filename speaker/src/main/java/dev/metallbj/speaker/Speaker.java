@@ -1,7 +1,6 @@
 package dev.metallbj.speaker;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.runtime.access.ClusterAccess;
 import dev.metallbj.runtime.cli.Arguments;
 import dev.metallbj.runtime.cli.CommandLine;
@@ -261,8 +260,7 @@ public final class Speaker {
                         flags.get(SpeakerFlags.STAND_IN),
                         flags.get(SpeakerFlags.LAYER2_PROBES),
                         failoverTime,
-                        SpeakerFlags.bootDelay(flags),
-                        RuleNegotiation.NEWEST),
+                        SpeakerFlags.bootDelay(flags)),
                 new AnnouncerDependencies(
                         cluster,
                         gossip,

@@ -270,7 +270,7 @@ final class Catalog {
         Layout layout = plan.layout();
         Set<Layout.Option> options = EnumSet.of(Layout.Option.IDLE);
         options.addAll(layout.options());
-        return new Plan(plan.seed(), layout.with(layout.families(), options, layout.olderSpeakers()), plan.faults());
+        return new Plan(plan.seed(), layout.with(layout.families(), options), plan.faults());
     }
 
     private static Plan with(Plan base, Fault... faults) {

@@ -12,6 +12,7 @@ import dev.metallbj.lab.simulation.fault.Plan;
 import dev.metallbj.lab.simulation.time.Scheduler;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -100,10 +101,17 @@ class CheckerTest {
         assertTrue(outcome.comparison().ours().downtime() >= 30 * Scheduler.SECOND);
     }
 
+    /** The API keeps listing n1 as Ready, so the speakers leave its IPs where they are. */
     @Test
     void speakersThatLeaveIpsOnANodeWithStaleRulesFail() {
-        Outcome outcome = History.runRandom(
-                Plan.parse("nodes=3 older=3 rules=6 FEW_PODS; 15..110 AGENTS_DOWN n1; 20..21 ROLLOUT"));
+        Outcome outcome = History.run(
+                Plan.parse("nodes=3 FEW_PODS; 15..110 AGENTS_DOWN n1; 20..21 ROLLOUT"),
+                Limits.DEFAULT,
+                history -> history.cluster()
+                        .scheduler()
+                        .every(
+                                10 * Scheduler.MILLISECOND,
+                                () -> history.cluster().api().overwriteReadyNodes(Set.of("n1", "n2", "n3"))));
         assertEquals(List.of(Invariant.AVAILABLE), outcome.invariants());
     }
 

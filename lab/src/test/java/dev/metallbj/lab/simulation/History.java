@@ -1,6 +1,5 @@
 package dev.metallbj.lab.simulation;
 
-import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.lab.simulation.check.Invariant;
 import dev.metallbj.lab.simulation.check.Limits;
 import dev.metallbj.lab.simulation.check.Monitor;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -72,12 +70,9 @@ final class History {
                         .toList());
     }
 
-    /** Runs a random plan. Beside speakers that predate the previous rule set, it only has to settle without errors. */
+    /** Runs a random plan. */
     static Outcome runRandom(Plan plan) {
-        Outcome outcome = run(plan, Limits.DEFAULT, _ -> {}, comparison -> comparison.withWorstCase(EXTRA_MOVES));
-        boolean isOutdated =
-                plan.layout().olderSpeakers() > 0 && plan.layout().olderRules() < RuleNegotiation.NEWEST - 1;
-        return isOutdated ? outcome.checkedOnlyFor(Set.of(Invariant.SETTLED, Invariant.NO_ERRORS)) : outcome;
+        return run(plan, Limits.DEFAULT, _ -> {}, comparison -> comparison.withWorstCase(EXTRA_MOVES));
     }
 
     /** Runs a {@link RolloutPlan}, in which no IP may move once the rolling update has begun. */

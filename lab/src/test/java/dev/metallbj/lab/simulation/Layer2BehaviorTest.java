@@ -51,11 +51,6 @@ class Layer2BehaviorTest {
     }
 
     @Test
-    void aSpeakerThatLeavesAMixedGroupDoesNotWaitForAConfirmation() {
-        run("nodes=3 services=20 older=1 rules=1; 15..20 REPLACE n2", Scenario.isAnnouncingAt(15.4));
-    }
-
-    @Test
     void isolatedPortsCauseNoTakeover() {
         run("nodes=4 TWO_NETWORKS ISOLATED_PORTS", Scenario.noMovesUntil(45));
     }

@@ -83,7 +83,7 @@ public final class Layer2Simulation {
         if (!PARTS.containsAll(parts)) {
             throw new IllegalArgumentException("simulation.parts: " + parts + " must be some of " + PARTS);
         }
-        boolean isExploring = Stream.of("minutes", "seconds", "faults", "without", "older", "reordered")
+        boolean isExploring = Stream.of("minutes", "seconds", "faults", "without", "reordered")
                 .anyMatch(name -> property(name).isPresent());
         return !parts.isEmpty() ? parts : isExploring ? List.of("RANDOM") : PARTS;
     }

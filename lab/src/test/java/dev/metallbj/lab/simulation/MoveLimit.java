@@ -71,7 +71,6 @@ record MoveLimit(int extraMoves, Optional<String> reasonToStay) {
     static boolean isStall(Plan plan) {
         Layout layout = plan.layout();
         return plan.faults().size() == 1
-                && layout.olderSpeakers() == 0
                 && !layout.has(Layout.Option.ISOLATED_PORTS)
                 && (!layout.has(Layout.Option.NO_ADDRESS) || layout.has(Layout.Option.NAMED_INTERFACE))
                 && plan.faults().stream()
@@ -87,8 +86,7 @@ record MoveLimit(int extraMoves, Optional<String> reasonToStay) {
     }
 
     static boolean hasStandIns(Layout layout) {
-        return layout.olderSpeakers() == 0
-                && !layout.has(Layout.Option.NO_STAND_IN)
+        return !layout.has(Layout.Option.NO_STAND_IN)
                 && !layout.has(Layout.Option.ARP_INSPECTION)
                 && !layout.has(Layout.Option.ISOLATED_PORTS);
     }

@@ -6,7 +6,6 @@ import dev.metallbj.lab.simulation.fault.Plan;
 import dev.metallbj.lab.simulation.time.Timeline;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -22,14 +21,6 @@ record Outcome(Plan plan, long duration, List<Violation> violations, Timeline ti
                 .filter(violation -> violation.invariant().isAbsolute())
                 .findFirst()
                 .or(() -> violations.stream().findFirst());
-    }
-
-    /** Drops the violations of all other invariants. */
-    Outcome checkedOnlyFor(Set<Invariant> invariants) {
-        List<Violation> kept = violations.stream()
-                .filter(violation -> invariants.contains(violation.invariant()))
-                .toList();
-        return new Outcome(plan, duration, kept, timeline, comparison);
     }
 
     Optional<Invariant> invariant() {

@@ -146,8 +146,7 @@ enum Scenario {
             "nodes=3 TWO_NETWORKS; 15..40 CABLE n1 eth1; 16..22 KILL n2; 18..40 KILL n3",
             Limits.DEFAULT,
             isAnnouncingAt(24)),
-    OLDER_SUCCESSOR_WITH_REWRITTEN_CLAIMS(
-            "nodes=2 older=1 rules=4 TWO_NETWORKS; 15..25 LABEL n2; always REWRITE n1 eth1 broadcast"),
+    SUCCESSOR_WITH_REWRITTEN_CLAIMS("nodes=2 TWO_NETWORKS; 15..25 LABEL n2; always REWRITE n1 eth1 broadcast"),
     CONFLICT_PROBE_IS_OVERDUE_AFTER_PAUSE(
             "nodes=4 services=12 TWO_NETWORKS; 14.9..40 KILL n3; 15.4..28 PAUSE n4; always REWRITE eth1 from_pool"),
     REPEATED_LATENCY_SPIKES(

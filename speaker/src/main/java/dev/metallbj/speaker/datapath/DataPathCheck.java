@@ -7,7 +7,6 @@ import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.config.Pool;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.election.NodeView;
-import dev.metallbj.election.RuleSet;
 import dev.metallbj.runtime.log.LogEvent;
 import dev.metallbj.runtime.metrics.GaugeFamily;
 import dev.metallbj.runtime.metrics.Metrics;
@@ -240,7 +239,7 @@ public final class DataPathCheck {
 
     /**
      * Returns those of the Node's addresses that no peer would announce. The election ties them to this node, unless a
-     * Service had the address first, or the speakers use older rules, as they also do without gossip.
+     * Service had the address first, or the speakers use the classic rules, as they do beside MetalLB and without gossip.
      */
     static Set<IpAddress> exclusiveIps(List<IpAddress> own, int nodes, GroupSnapshot group) {
         if (group.phase() == GroupSnapshot.Phase.OFF && nodes > 1) {
@@ -250,7 +249,6 @@ public final class DataPathCheck {
         for (GroupSnapshot.Peer peer : group.peers().values()) {
             if (peer.isLive()) {
                 ips.removeIf(ip -> peer.meta()
-                        .filter(meta -> RuleSet.of(meta.newestRules()).includes(RuleSet.SET_6))
                         .filter(meta -> !meta.servicesFirst()
                                 .contains(NetworkDigest.of(ip).digest()))
                         .isEmpty());

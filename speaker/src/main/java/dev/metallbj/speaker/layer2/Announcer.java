@@ -1,7 +1,6 @@
 package dev.metallbj.speaker.layer2;
 
 import dev.metallbj.config.IpFamily;
-import dev.metallbj.election.RuleSet;
 import dev.metallbj.speaker.layer2.listen.CaptureFilter;
 import dev.metallbj.speaker.layer2.members.CarrierLossFilter;
 import dev.metallbj.speaker.layer2.members.Fence;
@@ -136,12 +135,7 @@ public final class Announcer {
         this.carrierLosses = new CarrierLossFilter(carrier, settings.failoverTime());
         this.gossipAddress = new GossipAddress(settings.gossipAddress(), log);
         this.speakers = new LiveSpeakers(
-                settings.node(),
-                settings.ignoreExcludeLabel(),
-                settings.newestRules(),
-                settings.bootDelay(),
-                around.cluster(),
-                log);
+                settings.node(), settings.ignoreExcludeLabel(), settings.bootDelay(), around.cluster(), log);
 
         AnnouncerComponents components = AnnouncerComponents.of(
                 settings,
@@ -160,7 +154,7 @@ public final class Announcer {
         this.services = components.services();
         this.table = components.table();
         this.failoverTime = components.failoverTime();
-        this.ownMetadata = new OwnMetadataPublisher(around.gossip(), settings.newestRules(), failoverTime);
+        this.ownMetadata = new OwnMetadataPublisher(around.gossip(), failoverTime);
         this.filter = new CaptureFilter(around.cluster(), around.open(), table);
         this.publisher = new AnnouncementPublisher(around, components, filter, published);
         this.sendsProbes = settings.sendsProbes();
@@ -243,7 +237,7 @@ public final class Announcer {
      */
     public void leave(boolean isReplaced) {
         leaving = true;
-        boolean stays = isReplaced && sendsProbes && planner.rules().includes(RuleSet.SET_6);
+        boolean stays = isReplaced && sendsProbes && !planner.rules().isClassic();
         planner.leave(stays);
         nodesChanged = true;
         // In the first two cases, gossip continues until other nodes have taken over.
@@ -251,7 +245,7 @@ public final class Announcer {
             ownMetadata.replaced();
             return;
         }
-        if (planner.rules().includes(RuleSet.SET_6)) {
+        if (!planner.rules().isClassic()) {
             ownMetadata.leaving();
             return;
         }

@@ -22,7 +22,6 @@ import dev.metallbj.speaker.layer2.telemetry.AnnouncementLog;
 import dev.metallbj.speaker.layer2.telemetry.OwnershipMetrics;
 import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.membership.Gossip;
-import dev.metallbj.speaker.membership.meta.MemberMeta;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -64,8 +63,7 @@ record AnnouncerComponents(
             ownershipMetrics.record(notice);
         };
         // Session ids count up from here, and stay below the first one of a speaker that starts later.
-        HoldingSync sync = new HoldingSync(
-                node, settings.newestRules() >= MemberMeta.FIRST_RULE_SET_WITH_HOLDINGS, wallMillis << 16, gossip, now);
+        HoldingSync sync = new HoldingSync(node, wallMillis << 16, gossip, now);
         Duration standIn = settings.sendsProbes() ? settings.standIn() : Duration.ZERO;
         PlanningContext context = new PlanningContext(
                 node,

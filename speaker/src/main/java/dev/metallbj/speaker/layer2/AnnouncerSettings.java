@@ -1,7 +1,6 @@
 package dev.metallbj.speaker.layer2;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.election.RuleNegotiation;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -17,8 +16,6 @@ import java.util.Optional;
  * @param sendsProbes {@code --layer2-probes}: whether to send any frame that MetalLB does not send
  * @param failoverTime {@code --failover-time}
  * @param bootDelay {@code --boot-delay} if the machine has just booted, otherwise zero
- * @param newestRules the highest rule set that this speaker supports. It is {@link RuleNegotiation#NEWEST} except in
- *     mixed-version tests
  */
 public record AnnouncerSettings(
         String node,
@@ -29,5 +26,4 @@ public record AnnouncerSettings(
         Duration standIn,
         boolean sendsProbes,
         Duration failoverTime,
-        Duration bootDelay,
-        int newestRules) {}
+        Duration bootDelay) {}

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.NetworkDigest;
+import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
@@ -21,15 +22,14 @@ class DataPathCheckTest {
 
     @Test
     void currentSpeakersLeaveTheAddressesToTheNodeUnlessAServiceHadOneFirst() {
-        assertEquals(Set.of(V4, V6), withPeer(Status.ALIVE, meta(7, Set.of())));
+        assertEquals(Set.of(V4, V6), withPeer(Status.ALIVE, meta(Set.of())));
         assertEquals(
                 Set.of(V6),
-                withPeer(Status.ALIVE, meta(7, Set.of(NetworkDigest.of(V4).digest()))));
+                withPeer(Status.ALIVE, meta(Set.of(NetworkDigest.of(V4).digest()))));
     }
 
     @Test
-    void olderSpeakersMayAnnounceThemWhileTheyAreLive() {
-        assertEquals(Set.of(), withPeer(Status.ALIVE, meta(1, Set.of())));
+    void metalLbSpeakersMayAnnounceThemWhileTheyAreLive() {
         assertEquals(Set.of(), withPeer(Status.ALIVE, Optional.empty()));
         assertEquals(Set.of(V4, V6), withPeer(Status.LEFT, Optional.empty()));
     }
@@ -45,10 +45,10 @@ class DataPathCheckTest {
         return DataPathCheck.exclusiveIps(OWN, 2, new GroupSnapshot(GroupSnapshot.Phase.JOINED, 0, peers, 0, 0));
     }
 
-    private static Optional<MemberMeta> meta(int rules, Set<Integer> servicesFirst) {
+    private static Optional<MemberMeta> meta(Set<Integer> servicesFirst) {
         return Optional.of(new MemberMeta(
-                rules,
-                rules,
+                RuleNegotiation.NEWEST,
+                RuleNegotiation.NEWEST,
                 false,
                 List.of(),
                 false,

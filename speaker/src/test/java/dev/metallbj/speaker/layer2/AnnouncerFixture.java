@@ -4,7 +4,6 @@ import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.election.Interfaces;
-import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.runtime.metrics.Metrics;
 import dev.metallbj.runtime.report.Move;
 import dev.metallbj.runtime.report.NodeReport.Problem;
@@ -32,6 +31,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -81,6 +81,7 @@ public final class AnnouncerFixture implements OpenLinks, ServiceEvents, Announc
     /** The IPv6 addresses whose solicited-node multicast groups are joined. */
     Set<IpAddress> joined = Set.of();
 
+    private final Map<Integer, ReportingPeer> peers = new HashMap<>();
     private Map<IpFamily, List<Link>> open = Map.of();
 
     AnnouncerFixture() {
@@ -112,8 +113,7 @@ public final class AnnouncerFixture implements OpenLinks, ServiceEvents, Announc
                         STAND_IN_LIMIT,
                         true,
                         FailoverTime.DEFAULT,
-                        Duration.ZERO,
-                        RuleNegotiation.NEWEST),
+                        Duration.ZERO),
                 now);
     }
 
@@ -179,6 +179,11 @@ public final class AnnouncerFixture implements OpenLinks, ServiceEvents, Announc
                 link.ethernet(),
                 link.linkLocal(),
                 blocks);
+    }
+
+    /** Returns the speaker on the node with this number. The first call adds it as a live member. */
+    ReportingPeer peer(int number) {
+        return peers.computeIfAbsent(number, _ -> new ReportingPeer(this, number));
     }
 
     /** Returns the wall clock time in milliseconds since the epoch. Captured frames are timestamped with this clock. */

@@ -46,7 +46,7 @@ class AnnouncerTest {
 
     @Test
     void aDecisionThatAPauseInterruptsIsPublishedAfterwards() {
-        bench.gossip.speaker(2, Status.ALIVE, bench.now);
+        bench.peer(2).status(Status.ALIVE);
         bench.advance(Duration.ofSeconds(10));
         bench.cluster.service("web", WEB_IP);
         bench.inbox.serviceChanged("default/web");

@@ -3,6 +3,7 @@ package dev.metallbj.speaker.layer2;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.metallbj.config.HomeNode;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.NodeOrder;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -26,12 +28,13 @@ class ApiWriteVolumeTest {
     private Status node2Status = Status.ALIVE;
     private final List<String> own = new ArrayList<>();
     private final List<String> inherited = new ArrayList<>();
+    private final List<String> inheritedByNode3 = new ArrayList<>();
 
     ApiWriteVolumeTest() {
         bench.cluster.node("node-2", Map.of());
         bench.cluster.node("node-3", Map.of());
-        bench.gossip.speaker(2, Status.ALIVE, 0);
-        bench.gossip.speaker(3, Status.ALIVE, 0);
+        bench.peer(2);
+        bench.peer(3);
         for (int i = 1; i <= SERVICES; i++) {
             String ip = "198.51.100." + i;
             bench.cluster.service("s" + i, ip);
@@ -40,6 +43,11 @@ class ApiWriteVolumeTest {
                 own.add("default/s" + i);
             } else if (order.get(0).equals("node-2") && order.get(1).equals("node-1")) {
                 inherited.add("default/s" + i);
+            } else if (order.getFirst().equals("node-2")) {
+                inheritedByNode3.add(ip);
+            }
+            if (!order.getFirst().equals("node-1")) {
+                bench.peer(NODES.indexOf(order.getFirst()) + 1).announce(ip);
             }
         }
         // This IP belongs to another load balancer, so it must not be reported.
@@ -56,12 +64,15 @@ class ApiWriteVolumeTest {
         for (int i = 0; i < FAILOVERS; i++) {
             runWithNoise(Duration.ofMinutes(3));
             node2Status = Status.DEAD;
-            bench.gossip.speaker(2, node2Status, bench.now);
+            bench.peer(2).status(node2Status);
+            inheritedByNode3.forEach(bench.peer(3)::announce);
             inherited.forEach(service -> updates.add(service + " taken over"));
             inherited.forEach(service -> events.add(service + " nodeAssigned"));
             runWithNoise(Duration.ofMinutes(3));
             node2Status = Status.ALIVE;
-            bench.gossip.speaker(2, node2Status, bench.now);
+            bench.peer(2).status(node2Status);
+            inherited.forEach(this::moveHomeToNode2);
+            inheritedByNode3.forEach(bench.peer(3)::withdraw);
             inherited.forEach(service -> updates.add(service + " withdrawn"));
         }
         runWithNoise(Duration.ofSeconds(30));
@@ -73,12 +84,19 @@ class ApiWriteVolumeTest {
                         .toList()));
     }
 
+    /** An IP that has failed over returns only when it gets a new home node. */
+    private void moveHomeToNode2(String service) {
+        HomeNode home = new HomeNode("node-2", ++bench.cluster.revision);
+        bench.cluster.services.computeIfPresent(service, (_, view) -> view.withHome(Optional.of(home)));
+        bench.inbox.serviceChanged(service);
+    }
+
     /** Advances the clock with Node heartbeats, gossip updates and Service resyncs that change no election. */
     private void runWithNoise(Duration time) {
         for (long end = bench.now + time.toNanos(); bench.now < end; ) {
             bench.advance(Duration.ofSeconds(5));
-            bench.gossip.speaker(2, node2Status, bench.now);
-            bench.gossip.speaker(3, bench.now / 5_000_000_000L % 2 == 0 ? Status.SUSPECT : Status.ALIVE, bench.now);
+            bench.peer(2).status(node2Status);
+            bench.peer(3).status(bench.now / 5_000_000_000L % 2 == 0 ? Status.SUSPECT : Status.ALIVE);
             bench.cluster.node("node-3", Map.of("beat", "" + bench.now));
             bench.inbox.clusterChanged();
             bench.inbox.serviceChanged(own.getFirst());

@@ -5,12 +5,10 @@ import dev.metallbj.speaker.membership.Gossip;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
-import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import dev.metallbj.speaker.membership.PauseDetector;
 import dev.metallbj.speaker.membership.meta.DirectMessage;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -42,14 +40,6 @@ final class FakeGossip implements Gossip {
 
     FakeGossip(long now) {
         stops = new PauseDetector(now);
-    }
-
-    /** Adds a speaker of rule set 1 with one interface whose MAC ends in its number: node-2 has 02:00:5e:10:02:02. */
-    void speaker(int number, Status status, long now) {
-        MemberMeta.Interface eth0 = new MemberMeta.Interface("eth0", mac(number));
-        peer(
-                "node-" + number,
-                new Peer(status, Optional.of(new MemberMeta(1, 1, false, List.of(eth0), false)), now, now));
     }
 
     void peer(String node, Peer peer) {

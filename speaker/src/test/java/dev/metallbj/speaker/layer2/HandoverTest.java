@@ -38,11 +38,12 @@ class HandoverTest {
     HandoverTest() {
         bench.cluster.node("node-2", Map.of());
         bench.cluster.node("node-3", Map.of());
-        bench.gossip.speaker(2, Status.ALIVE, 0);
-        bench.gossip.speaker(3, Status.ALIVE, 0);
+        bench.peer(2).announce(THEIRS);
+        bench.peer(3);
         bench.cluster.service("ours", OURS);
         bench.cluster.service("theirs", THEIRS);
-        bench.iterate();
+        bench.advance(Duration.ofSeconds(20));
+        bench.sent.clear();
         assertTrue(bench.announces(OURS));
         assertFalse(bench.announces(THEIRS));
     }
@@ -51,7 +52,10 @@ class HandoverTest {
     void takesOverFromADeadNodeAndReportsTheFailover() {
         assertEquals(Set.of("node-2"), bench.gossip.successions);
         bench.advance(Duration.ofSeconds(20));
-        bench.gossip.peer("node-2", new Peer(Status.DEAD, Optional.empty(), bench.now, bench.now - 412_000_000));
+        long heardAt = bench.now - 172_000_000;
+        bench.peer(2).status(Status.SUSPECT, heardAt);
+        bench.advance(Duration.ofMillis(240));
+        bench.peer(2).status(Status.DEAD, heardAt);
         bench.iterate();
         assertTrue(bench.announces(THEIRS));
         assertEquals(
@@ -84,7 +88,7 @@ class HandoverTest {
 
     @Test
     void takesOverFromANodeThatLeftWithoutCountingAFailover() {
-        bench.gossip.speaker(2, Status.LEFT, bench.now);
+        bench.peer(2).status(Status.LEFT);
         bench.iterate();
         assertTrue(bench.announces(THEIRS));
         assertEquals(new Move(Optional.of("node-2"), Move.Cause.DRAIN, Duration.ZERO), bench.moves.getLast());
@@ -93,7 +97,7 @@ class HandoverTest {
 
     @Test
     void keepsReplyingUntilTheNewOwnerConfirms() {
-        ReportingPeer successor = upgradePeers();
+        ReportingPeer successor = bench.peer(2);
         loseOurs();
         bench.advance(Duration.ofMillis(1_500));
         assertTrue(bench.announces(OURS), "make before break");
@@ -105,7 +109,7 @@ class HandoverTest {
 
     @Test
     void releasesImmediatelyIfTheNewOwnerAlreadyHoldsTheIp() {
-        upgradePeers().announce(OURS);
+        bench.peer(2).announce(OURS);
         bench.advance(Duration.ofMillis(20));
         assertTrue(bench.announces(OURS), "node-1 still ranks first");
         loseOurs();
@@ -114,7 +118,6 @@ class HandoverTest {
 
     @Test
     void noFrameEndsTheHandover() {
-        upgradePeers();
         loseOurs();
         for (Claim.Form form : Claim.Form.values()) {
             claim(OURS, MacAddress.parse("02:00:5e:99:99:99"), form);
@@ -125,7 +128,6 @@ class HandoverTest {
 
     @Test
     void claimsTheIpAgainIfTheSuccessorDoesNotTakeOver() {
-        upgradePeers();
         loseOurs();
         bench.advance(Duration.ofSeconds(30));
         assertTrue(bench.announces(OURS));
@@ -134,7 +136,7 @@ class HandoverTest {
 
     @Test
     void handoverEndsIfDirectMessagesDoNotReachTheSuccessor() {
-        upgradePeers().responds = false;
+        bench.peer(2).responds = false;
         loseOurs();
         bench.advance(Duration.ofMillis(2_500));
         assertFalse(bench.announces(OURS));
@@ -142,7 +144,7 @@ class HandoverTest {
 
     @Test
     void handoverEndsInTimeIfTheSuccessorRespondsOnlyOverTcpAndIsOftenSuspect() {
-        ReportingPeer successor = upgradePeers();
+        ReportingPeer successor = bench.peer(2);
         successor.responds = false;
         loseOurs();
 
@@ -153,15 +155,6 @@ class HandoverTest {
             bench.advance(Duration.ofMillis(260));
         }
 
-        assertFalse(bench.announces(OURS));
-    }
-
-    @Test
-    void handoverToAnOlderSpeakerTakes150Milliseconds() {
-        loseOurs();
-        bench.advance(Duration.ofMillis(140));
-        assertTrue(bench.announces(OURS));
-        bench.advance(Duration.ofMillis(20));
         assertFalse(bench.announces(OURS));
     }
 
@@ -198,7 +191,7 @@ class HandoverTest {
     /** Clients may have cached the other speaker's MAC address. */
     @Test
     void claimsTheIpAgainAfterAWeakerHolderWithdraws() {
-        ReportingPeer other = upgradePeers();
+        ReportingPeer other = bench.peer(2);
         other.announce(OURS);
         bench.advance(Duration.ofSeconds(10));
         assertTrue(bench.announces(OURS));
@@ -210,7 +203,7 @@ class HandoverTest {
 
     @Test
     void handsOverItsIpsOnShutdown() {
-        ReportingPeer successor = upgradePeers();
+        ReportingPeer successor = bench.peer(2);
         bench.announcer.leave(false);
         bench.iterate();
         assertTrue(bench.gossip.metadata.orElseThrow().takeovers().isLeaving());
@@ -223,10 +216,12 @@ class HandoverTest {
     }
 
     @Test
-    void shutdownAmongOlderSpeakersTakes150Milliseconds() {
+    void shutdownBesideAMetalLbSpeakerTakes150Milliseconds() {
+        bench.gossip.peer("node-2", new Peer(Status.ALIVE, Optional.empty(), 0, 0));
+        bench.iterate();
         bench.announcer.leave(false);
         bench.advance(Duration.ofMillis(140));
-        assertTrue(bench.gossip.left, "older speakers take over only from a member that has left");
+        assertTrue(bench.gossip.left, "MetalLB takes over only from a member that has left");
         assertFalse(bench.announcer.isDone());
         bench.advance(Duration.ofMillis(20));
         assertTrue(bench.announcer.isDone());
@@ -234,8 +229,8 @@ class HandoverTest {
 
     @Test
     void shutdownDoesNotWaitWithoutLivePeers() {
-        bench.gossip.speaker(2, Status.DEAD, bench.now);
-        bench.gossip.speaker(3, Status.DEAD, bench.now);
+        bench.peer(2).status(Status.DEAD);
+        bench.peer(3).status(Status.DEAD);
         bench.iterate();
         bench.announcer.leave(false);
         bench.iterate();
@@ -327,13 +322,15 @@ class HandoverTest {
         assertEquals(before, bench.published.get().iterationNanos(), "the announcements stay too old for replies");
         assertFalse(bench.mayAnswer());
         bench.now += Duration.ofMillis(30).toNanos();
-        bench.gossip.speaker(2, Status.ALIVE, bench.now);
+        bench.peer(2).status(Status.ALIVE);
         bench.gossip.confirmed(bench.now);
         bench.iterate();
         assertTrue(bench.mayAnswer());
         assertFalse(bench.published.get().mayAnswerFrameOf(bench.now / 1_000_000 - 1), "captured during the pause");
         assertTrue(bench.published.get().mayAnswerFrameOf(bench.now / 1_000_000));
-        assertEquals(2, bench.sent.size(), "resumed IPs are claimed in the same iteration");
+        assertEquals(List.of(), bench.sent, "the peers have not reported their holdings yet");
+        bench.iterate();
+        assertEquals(2, bench.sent.size(), "resumed IPs are claimed as soon as the reports arrive");
     }
 
     /** Time synchronization steps the clock like this after a virtual machine was suspended. */
@@ -343,7 +340,7 @@ class HandoverTest {
             bench.advance(Duration.ofSeconds(10));
             bench.now += Duration.ofSeconds(5).toNanos();
             bench.iterate();
-            bench.gossip.speaker(2, Status.ALIVE, bench.now);
+            bench.peer(2).status(Status.ALIVE);
             bench.gossip.confirmed(bench.now);
             bench.iterate();
             assertTrue(bench.published.get().needsFrameTime());
@@ -382,10 +379,10 @@ class HandoverTest {
     @Test
     void repeatsItsClaimsWhenADeadPeerReturns() {
         bench.advance(Duration.ofSeconds(10));
-        bench.gossip.speaker(3, Status.DEAD, bench.now);
+        bench.peer(3).status(Status.DEAD);
         bench.advance(Duration.ofSeconds(10));
         bench.sent.clear();
-        bench.gossip.speaker(3, Status.ALIVE, bench.now);
+        bench.peer(3).status(Status.ALIVE);
         bench.advance(Duration.ofSeconds(10));
         assertEquals(8, bench.sent.size(), "four rounds of both forms");
     }
@@ -394,16 +391,6 @@ class HandoverTest {
     private void loseOurs() {
         bench.cluster.node("node-1", Map.of(NodeView.EXCLUDE_LABEL, ""));
         bench.clusterChanged();
-    }
-
-    /** Replaces both peers, which are of rule set 1, with speakers of the current version. Returns node-2. */
-    private ReportingPeer upgradePeers() {
-        ReportingPeer second = new ReportingPeer(bench, 2);
-        second.announce(THEIRS);
-        new ReportingPeer(bench, 3);
-        bench.advance(Duration.ofSeconds(20));
-        bench.sent.clear();
-        return second;
     }
 
     private void claim(String ip, MacAddress mac, Claim.Form form) {

@@ -199,8 +199,7 @@ class LostSpeakerTest {
 
     @Test
     void respondsToASpeakerWhoseClockIsBehind() {
-        ProofFrame request =
-                new ProofFrame(ProofFrame.sender("node-2"), ProofFrame.counter(0), false, ProofFrame.ALL, 0, 0);
+        ProofFrame request = new ProofFrame(ProofFrame.sender("node-2"), 0, false, ProofFrame.ALL, 0, 0);
         requests.clear();
 
         bench.inbox.offer(sign(request, 2, 0, "eth0"));
@@ -492,14 +491,6 @@ class LostSpeakerTest {
     }
 
     @Test
-    void doesNotProbeAnOlderSpeaker() {
-        bench.gossip.speaker(2, Status.DEAD, bench.now);
-        bench.advance(Duration.ofMillis(1));
-        assertTrue(bench.announces(THEIRS));
-        assertEquals(0, proofFrames());
-    }
-
-    @Test
     void asksForAProofAgainAfterRejoining() {
         status(Status.DEAD);
         bench.advance(Duration.ofSeconds(1));
@@ -573,7 +564,7 @@ class LostSpeakerTest {
     }
 
     private void receiveProof(AnnouncerFixture receiver, int sender, Set<String> interfaces) {
-        int number = ProofFrame.counter(counter++);
+        int number = counter++ & 0xff;
         ProofFrame proof = new ProofFrame(ProofFrame.sender("node-" + sender), number, true, addressee, 0, 0);
         for (String name : interfaces) {
             ProofFrame.Received frame = sign(proof, sender, receiver.wallMillis() + clockLead.toMillis(), name);

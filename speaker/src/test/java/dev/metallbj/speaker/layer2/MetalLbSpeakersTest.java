@@ -51,8 +51,8 @@ class MetalLbSpeakersTest {
         bench.iterate();
         assertEquals(1, bench.speakerEvents.size(), "a second MetalLB speaker is only logged");
 
-        bench.gossip.speaker(2, Status.ALIVE, 0);
-        bench.gossip.speaker(3, Status.ALIVE, 0);
+        bench.peer(2).status(Status.ALIVE);
+        bench.peer(3).status(Status.ALIVE);
         bench.iterate();
         bench.gossip.peer("node-2", new Peer(Status.ALIVE, Optional.empty(), 0, 0));
         bench.iterate();

@@ -19,13 +19,13 @@ import java.util.Optional;
 final class ReportingPeer {
     private final AnnouncerFixture bench;
     private final String name;
-    private final Optional<MemberMeta> meta;
+    private Optional<MemberMeta> meta;
     private final HoldingSync sync;
 
     /** Whether direct messages reach the peer. */
     boolean responds = true;
 
-    /** Adds a live speaker of the current version, named and addressed as in {@link FakeGossip#speaker}. */
+    /** Adds a live speaker with one interface whose MAC ends in its number: node-2 has 02:00:5e:10:02:02. */
     ReportingPeer(AnnouncerFixture bench, int number) {
         this(bench, number, new MemberMeta.Interface("eth0", FakeGossip.mac(number)));
     }
@@ -36,7 +36,7 @@ final class ReportingPeer {
         List<MemberMeta.Interface> interfaces = List.of(only);
         this.meta =
                 Optional.of(new MemberMeta(RuleNegotiation.NEWEST, RuleNegotiation.NEWEST, false, interfaces, false));
-        this.sync = new HoldingSync(name, true, number, Gossip.OFF, bench.now);
+        this.sync = new HoldingSync(name, number, Gossip.OFF, bench.now);
         sync.follow(new GroupSnapshot(Phase.JOINED, 0, Map.of("node-1", new Peer(Status.ALIVE, meta, 0, 0)), 0, 0));
         bench.gossip.onSend = bench.gossip.onSend.andThen((to, message) -> {
             if (responds && to.equals(name) && message instanceof HoldingReport report) {
@@ -49,8 +49,20 @@ final class ReportingPeer {
 
     /** Sets the status that the fixture's gossip reports for the peer. */
     void status(Status status) {
+        status(status, bench.now);
+    }
+
+    /** @param heardAt when gossip last heard from the peer */
+    void status(Status status, long heardAt) {
         responds = status == Status.ALIVE;
-        bench.gossip.peer(name, new Peer(status, meta, bench.now, bench.now));
+        bench.gossip.peer(name, new Peer(status, meta, bench.now, heardAt));
+    }
+
+    /** Replaces the interfaces that the peer gossips. */
+    void interfaces(List<MemberMeta.Interface> interfaces, boolean truncated) {
+        meta = Optional.of(
+                new MemberMeta(RuleNegotiation.NEWEST, RuleNegotiation.NEWEST, false, interfaces, truncated));
+        status(Status.ALIVE);
     }
 
     /** Reports that the peer has been elected for the IP. */

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.election.NodeView;
 import dev.metallbj.speaker.membership.GroupSnapshot.Phase;
-import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import dev.metallbj.speaker.membership.meta.MemberMeta.Takeovers;
 import java.time.Duration;
 import java.util.Map;
@@ -24,7 +23,7 @@ class StartupTest {
 
     private void startThrottledBesideAPeer() {
         bench.cluster.node("node-2", Map.of());
-        bench.gossip.speaker(2, Status.ALIVE, 0);
+        bench.peer(2);
         bench.announcer.setThrottled(true);
         bench.iterate();
     }

@@ -33,7 +33,7 @@ class UnannouncedTest {
 
     UnannouncedTest() {
         bench.cluster.node("node-2", Map.of());
-        bench.gossip.speaker(2, Status.ALIVE, 0);
+        bench.peer(2);
     }
 
     @Test
@@ -56,7 +56,7 @@ class UnannouncedTest {
         bench.cluster.service("web", THEIRS);
         bench.advance(Duration.ofMinutes(1));
         assertEquals(List.of(), bench.events);
-        bench.gossip.speaker(2, Status.DEAD, bench.now); // It was alive when the report was due.
+        bench.peer(2).status(Status.DEAD); // It was alive when the report was due.
         bench.advance(Duration.ofMinutes(3));
         assertEquals(List.of(), bench.events, "only the node list has changed");
         bench.advance(Duration.ofMinutes(2));
@@ -100,15 +100,16 @@ class UnannouncedTest {
 
     @Test
     void aSpeakerThatHasLostItsLinkDoesNotReportForTheCluster() {
+        bench.peer(2).announce(THEIRS);
         bench.cluster.service("web", THEIRS);
         bench.advance(Duration.ofSeconds(5));
 
         bench.links = Links.NONE;
-        bench.gossip.speaker(2, Status.DEAD, bench.now);
+        bench.peer(2).status(Status.DEAD);
         bench.advance(Duration.ofSeconds(30));
         assertEquals(List.of(), bench.events);
 
-        bench.gossip.speaker(2, Status.LEFT, bench.now);
+        bench.peer(2).status(Status.LEFT);
         bench.clusterChanged();
         bench.advance(Duration.ofSeconds(5));
         assertLastEvent("no node can announce");
@@ -143,7 +144,7 @@ class UnannouncedTest {
         bench.advance(Duration.ofSeconds(10));
         bench.events.clear();
         for (int i = 0; i < 360; i++) {
-            bench.gossip.speaker(2, i % 2 == 0 ? Status.DEAD : Status.ALIVE, bench.now);
+            bench.peer(2).status(i % 2 == 0 ? Status.DEAD : Status.ALIVE);
             bench.advance(Duration.ofSeconds(10));
         }
         assertTrue(bench.events.size() <= 12, () -> "in an hour: " + bench.events);

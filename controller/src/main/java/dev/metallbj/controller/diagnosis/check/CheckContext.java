@@ -68,7 +68,7 @@ final class CheckContext {
         election = new ElectionModel(snapshot, nodes);
         bgp = new BgpModel(snapshot, nodes, election);
         networks = new ClientNetworks(snapshot);
-        metalLbNodes = MigrationChecks.findMetalLbNodes(snapshot);
+        metalLbNodes = snapshot.metalLbNodes();
         invalidPoolFix =
                 InvalidPoolAdvice.fix(snapshot) + ". To list the pools, run " + kubectl(SuggestedCommand.LIST_POOLS);
     }

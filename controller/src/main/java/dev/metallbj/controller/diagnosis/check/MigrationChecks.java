@@ -9,11 +9,8 @@ import dev.metallbj.controller.diagnosis.problem.ObjectName;
 import dev.metallbj.controller.diagnosis.problem.Phrases;
 import dev.metallbj.controller.diagnosis.problem.ProblemCode;
 import dev.metallbj.controller.diagnosis.problem.SuggestedCommand;
-import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.diagnosis.snapshot.OnDemandState.Polled;
-import dev.metallbj.controller.placement.SpeakerInfo;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Checks what is left of MetalLB: its speakers, their RBAC permissions, and pools of the kind AddressPool. */
 final class MigrationChecks {
@@ -30,18 +27,6 @@ final class MigrationChecks {
                     .withLevel(leftover.isInUse() ? Level.ERROR : Level.WARNING)
                     .fix(leftover.isInUse() ? LeftoverPool.FIX : "no Service depends on it, so " + delete));
         }
-    }
-
-    /** A Pod that reports its version runs this project's image, even if it has the spec of MetalLB's. */
-    static Set<String> findMetalLbNodes(ClusterSnapshot snapshot) {
-        Set<String> pods = snapshot.onDemand().polled().migration().pods().stream()
-                .map(MigrationState.RemainingPod::name)
-                .collect(Collectors.toSet());
-        return snapshot.speakers().values().stream()
-                .filter(speaker -> pods.contains(speaker.pod()))
-                .map(SpeakerInfo::node)
-                .filter(node -> snapshot.report(node).version().isEmpty())
-                .collect(Collectors.toSet());
     }
 
     private static void reportProgress(CheckContext context) {

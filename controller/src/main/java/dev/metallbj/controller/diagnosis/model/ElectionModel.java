@@ -18,6 +18,7 @@ import dev.metallbj.election.NodeReachability;
 import dev.metallbj.election.NodeSnapshot;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.election.Placement;
+import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.election.RuleSet;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.election.ServiceView.TrafficPolicy;
@@ -37,9 +38,6 @@ import java.util.stream.Stream;
 public final class ElectionModel {
     /** Stands for endpoints that were not read: some endpoint serves, on an unknown node. */
     private static final Endpoints UNREAD = new Endpoints(true, Set.of());
-
-    /** The rule set of the last release whose speakers did not report their settings. */
-    private static final int UNREPORTED_RULE_SET = 3;
 
     private final ClusterSnapshot snapshot;
     private final NodeHealth health;
@@ -86,7 +84,7 @@ public final class ElectionModel {
         }
     }
 
-    private static NodeSnapshot withReports(
+    private NodeSnapshot withReports(
             List<NodeView> views, Members members, Map<String, SpeakerReport> reports, NodeHealth health) {
         Map<String, Interfaces> up = new HashMap<>();
         Map<String, NodeReachability> reach = new HashMap<>();
@@ -101,8 +99,11 @@ public final class ElectionModel {
                 up.put(node, Interfaces.named(names.collect(Collectors.toSet())));
             }
         });
-        int ruleSet = health.settings().mapToInt(Settings::ruleSet).min().orElse(UNREPORTED_RULE_SET);
-
+        // Without any report, the speakers are MetalLB's or have only just started.
+        int ruleSet = health.settings()
+                .mapToInt(Settings::ruleSet)
+                .min()
+                .orElse(snapshot.metalLbNodes().isEmpty() ? RuleNegotiation.NEWEST : 0);
         return new NodeSnapshot(views, members, health.ignoresExcludeLabel(), RuleSet.of(ruleSet))
                 .withInterfacesUp(up)
                 .withReach(reach);
@@ -180,13 +181,13 @@ public final class ElectionModel {
     }
 
     private Decision decide(ServiceInfo service, UnaryOperator<ServiceInfo> change) {
-        if (nodes.rules().includes(RuleSet.SET_6) && sharing(service).size() > 1) {
+        if (!nodes.rules().isClassic() && sharing(service).size() > 1) {
             return elect(view(change.apply(service))
                     .map(own -> Placement.of(snapshot.config(), own)
                             .map(placement -> Election.withSharers(own, sharerViews(service), placement, nodes.rules()))
                             .orElse(own)));
         }
-        for (ServiceInfo candidate : nodes.rules().includes(RuleSet.SET_1) ? sharing(service) : List.of(service)) {
+        for (ServiceInfo candidate : nodes.rules().isClassic() ? List.of(service) : sharing(service)) {
             if (decideAlone(change.apply(candidate)) instanceof Decision.Announce decision) {
                 return decision;
             }

@@ -13,7 +13,6 @@ import dev.metallbj.election.Decision;
 import dev.metallbj.election.Endpoints;
 import dev.metallbj.election.Forwarding;
 import dev.metallbj.election.NodeView;
-import dev.metallbj.election.RuleSet;
 import dev.metallbj.election.SharedIp;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,7 +101,7 @@ final class PlacementExplanation {
 
     private String choice(Decision.Announce decision, String actual) {
         String winner = decision.winner();
-        if (election.rules().includes(RuleSet.SET_6)
+        if (!election.rules().isClassic()
                 && service.homeNode().equals(winner)
                 && decision.ranking().indexOf(actual) > 0) {
             return actual + " announces the IP away from its home node " + winner + ", as after a failover";
@@ -123,7 +122,7 @@ final class PlacementExplanation {
         if (!disadvantage.isEmpty()) {
             return winner + " ranks first; " + next + " is next" + disadvantage;
         }
-        return election.rules().includes(RuleSet.SET_6) && service.homeNode().equals(winner)
+        return !election.rules().isClassic() && service.homeNode().equals(winner)
                 ? "Stays on home node " + winner + " (metallb.io/Home) while that node is eligible; " + next
                         + " is next"
                 : winner + " was chosen by hash; " + next + " is next";
@@ -132,12 +131,12 @@ final class PlacementExplanation {
     /** Returns a clause on why a node ranks behind the winner, or nothing if the home node or the hash decides. */
     private String disadvantage(String node, String winner) {
         // A home node outranks only the hash, so a node that would win as the home node is otherwise equal.
-        boolean hasHomes = election.rules().includes(RuleSet.SET_6);
+        boolean hasHomes = !election.rules().isClassic();
         if (hasHomes && election.decideWithHome(service, node).winnerIfAny().equals(Optional.of(node))) {
             return "";
         }
         Set<String> ready = endpoints == null || !service.isLocal() ? Set.of() : endpoints.readyNodes();
-        if (election.rules().includes(RuleSet.SET_6) && ready.contains(winner) && !ready.contains(node)) {
+        if (!election.rules().isClassic() && ready.contains(winner) && !ready.contains(node)) {
             return ", but its Pods are terminating";
         }
         Forwarding forwarding = election.forwarding(node);

@@ -12,7 +12,6 @@ import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
 import dev.metallbj.controller.placement.choice.HomeCandidates;
 import dev.metallbj.controller.placement.choice.HomeTable;
 import dev.metallbj.election.Decision;
-import dev.metallbj.election.RuleSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -124,9 +123,9 @@ public final class PlanCommands {
         if (election.forwarding(node).compareTo(election.forwarding(winner)) > 0) {
             return "the node " + election.forwarding(node).text();
         }
-        return election.rules().includes(RuleSet.SET_6)
-                ? "other election rules take precedence, and they prefer " + winner
-                : "the rule set in use does not support home nodes";
+        return election.rules().isClassic()
+                ? "the rule set in use does not support home nodes"
+                : "other election rules take precedence, and they prefer " + winner;
     }
 
     /** Runs the controller's choice of home nodes for each Service of a namespace, or of all, in name order. */

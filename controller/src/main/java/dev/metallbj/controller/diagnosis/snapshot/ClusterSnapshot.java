@@ -5,6 +5,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.LabelSelector;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.bootstrap.migration.MigrationState;
 import dev.metallbj.controller.diagnosis.snapshot.DataGap.Topic;
 import dev.metallbj.controller.placement.ImageArchitectures;
 import dev.metallbj.controller.placement.SpeakerInfo;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -165,6 +167,21 @@ public record ClusterSnapshot(
     /** Returns the report of a node's speaker, which is empty if there is none. */
     public SpeakerReport report(String node) {
         return reports.getOrDefault(node, SpeakerReport.NONE);
+    }
+
+    /**
+     * Returns the nodes whose speaker is MetalLB's. A Pod that reports its version runs this project's image, even if it
+     * has the spec of MetalLB's.
+     */
+    public Set<String> metalLbNodes() {
+        Set<String> pods = onDemand().polled().migration().pods().stream()
+                .map(MigrationState.RemainingPod::name)
+                .collect(Collectors.toSet());
+        return speakers().values().stream()
+                .filter(speaker -> pods.contains(speaker.pod()))
+                .map(SpeakerInfo::node)
+                .filter(node -> report(node).version().isEmpty())
+                .collect(Collectors.toSet());
     }
 
     /** Returns the node that reports an interface with this MAC address. */

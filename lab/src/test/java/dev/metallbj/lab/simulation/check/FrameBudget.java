@@ -67,12 +67,9 @@ public final class FrameBudget implements Consumer<Frame> {
         }
     }
 
-    /**
-     * The model of an older speaker checks other hosts than the real one. With two interfaces on a segment, a kernel gets
-     * twice as many requests, and replies to broadcasts on both.
-     */
+    /** With two interfaces on a segment, a kernel gets twice as many requests, and replies to broadcasts on both. */
     private boolean hasPortLimit() {
-        return cluster.layout().olderSpeakers() == 0 && !cluster.layout().hasSecondPort(1);
+        return !cluster.layout().hasSecondPort(1);
     }
 
     /** A speaker cannot tell whether such a request came from a client. */

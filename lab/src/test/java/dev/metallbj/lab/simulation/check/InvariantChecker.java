@@ -94,7 +94,6 @@ final class InvariantChecker {
         seen.soleReceiver()
                 .filter(owner ->
                         cluster.nodes().stream().anyMatch(node -> seen.countServed(node) > seen.countServed(owner)))
-                .filter(_ -> cluster.layout().olderSpeakers() == 0)
                 .ifPresent(owner -> onViolation.accept(new Violation(
                         Invariant.SETTLED,
                         "without any fault, another node could serve more Services of " + seen.ip() + " than "

@@ -4,6 +4,7 @@ import dev.metallbj.lab.simulation.network.Port;
 import dev.metallbj.lab.simulation.network.Traffic;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Stores the {@link ApiState} and notifies watches of each change. */
 public final class ApiServer {
@@ -36,6 +37,11 @@ public final class ApiServer {
 
     public ApiState state() {
         return state;
+    }
+
+    /** Overwrites the set of Ready Nodes until the control plane's next sync. */
+    public void overwriteReadyNodes(Set<String> nodes) {
+        update(state.withReadiness(nodes, state.readySpeakers()));
     }
 
     /** The ServiceL2Status objects. */

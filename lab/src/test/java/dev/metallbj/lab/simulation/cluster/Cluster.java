@@ -8,7 +8,6 @@ import dev.metallbj.config.IpRange;
 import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.Pool;
 import dev.metallbj.election.NodeView;
-import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.election.ServiceView.TrafficPolicy;
 import dev.metallbj.lab.simulation.network.Client;
@@ -154,8 +153,7 @@ public final class Cluster {
     }
 
     private void addNode(int number) {
-        boolean isOlder = number > layout.nodes() - layout.olderSpeakers();
-        Node node = new Node(this, number, isOlder ? layout.olderRules() : RuleNegotiation.NEWEST, random.split());
+        Node node = new Node(this, number, random.split());
         nodes.add(node);
         gossipNetwork.add(node);
         node.ports().stream()

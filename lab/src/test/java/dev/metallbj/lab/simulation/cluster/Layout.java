@@ -13,16 +13,8 @@ import java.util.Set;
  *
  * @param services each has one IP of each family
  * @param localServices how many of them have {@code externalTrafficPolicy: Local}
- * @param olderSpeakers how many nodes, counted from the last, run a speaker that knows only {@code olderRules}
  */
-public record Layout(
-        int nodes,
-        int services,
-        int localServices,
-        List<IpFamily> families,
-        Set<Option> options,
-        int olderSpeakers,
-        int olderRules) {
+public record Layout(int nodes, int services, int localServices, List<IpFamily> families, Set<Option> options) {
     /** Differences from one flat network and default flags. */
     public enum Option {
         /** The pool and the clients are on eth1. */
@@ -91,8 +83,8 @@ public record Layout(
         return options.contains(option);
     }
 
-    public Layout with(List<IpFamily> newFamilies, Set<Option> newOptions, int older) {
-        return new Layout(nodes, services, localServices, newFamilies, newOptions, older, olderRules);
+    public Layout with(List<IpFamily> newFamilies, Set<Option> newOptions) {
+        return new Layout(nodes, services, localServices, newFamilies, newOptions);
     }
 
     /** Whether the node with this number runs a speaker. */

@@ -60,7 +60,6 @@ public final class Node {
     private final List<WatchedKind> closedWatches = new ArrayList<>();
     private final List<GossipDelay> gossipDelays = new ArrayList<>();
     private Optional<SimulatedSpeaker> speaker = Optional.empty();
-    private int newestRules;
     private ApiState proxyView = ApiState.EMPTY;
     private OptionalLong bootedAt = OptionalLong.empty();
     private long speakerStartedAt;
@@ -70,11 +69,10 @@ public final class Node {
     private long writeLag;
     private long leaseLag;
 
-    Node(Cluster cluster, int number, int newestRules, SplittableRandom random) {
+    Node(Cluster cluster, int number, SplittableRandom random) {
         this.cluster = cluster;
         this.number = number;
         this.name = "n" + number;
-        this.newestRules = newestRules;
         this.random = random;
         watchLag = random.nextLong(1, 30) * Scheduler.MILLISECOND;
         writeLag = random.nextLong(2, 30) * Scheduler.MILLISECOND;
@@ -260,11 +258,6 @@ public final class Node {
         return restart;
     }
 
-    /** Makes the speakers that start from now on a version that knows the rule sets up to this one. */
-    public void setNewestRules(int rules) {
-        newestRules = rules;
-    }
-
     /** Discards the results of the speaker's kernel checks, as if its gossip thread were too slow to report them. */
     public Runnable loseKernelChecks() {
         return hold(Condition.KERNEL_CHECKS_LOST);
@@ -376,7 +369,7 @@ public final class Node {
                     cluster.reference().isPresent()
                             ? new ReferenceSpeaker(
                                     cluster, this, cluster.reference().get(), random.split())
-                            : new SpeakerProcess(cluster, this, newestRules, random.split()));
+                            : new SpeakerProcess(cluster, this, random.split()));
         }
     }
 

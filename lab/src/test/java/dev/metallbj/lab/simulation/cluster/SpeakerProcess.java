@@ -77,7 +77,7 @@ final class SpeakerProcess implements SimulatedSpeaker {
     private boolean announcerStopped;
     private boolean exited;
 
-    SpeakerProcess(Cluster cluster, Node node, int newestRules, SplittableRandom random) {
+    SpeakerProcess(Cluster cluster, Node node, SplittableRandom random) {
         this.scheduler = cluster.scheduler();
         this.timeline = cluster.timeline();
         this.node = node;
@@ -123,8 +123,7 @@ final class SpeakerProcess implements SimulatedSpeaker {
                         standIn,
                         true,
                         failoverTime,
-                        node.hasJustBooted() ? ReadinessTracker.DEFAULT_BOOT_DELAY : Duration.ZERO,
-                        newestRules),
+                        node.hasJustBooted() ? ReadinessTracker.DEFAULT_BOOT_DELAY : Duration.ZERO),
                 new AnnouncerDependencies(
                         cache,
                         gossip,

@@ -14,12 +14,12 @@ import java.util.stream.Stream;
 /**
  * Everything that determines a history. As text, it is the layout and the {@link Fault faults}, separated by semicolons:
  * {@code nodes=4 services=8 local=2 seed=7 IPV6 TWO_NETWORKS; 15..25 DEAD_PORT n1 eth1}. The defaults are three nodes,
- * three Services for each node, and IPv4. {@code older=1 rules=2} gives the last node a speaker with rule set 2.
+ * three Services for each node, and IPv4.
  *
  * @param seed determines the IPs, the latencies and the speakers' random numbers
  */
 public record Plan(long seed, Layout layout, List<Fault> faults) {
-    private static final Set<String> KEYS = Set.of("nodes", "services", "local", "older", "rules", "seed");
+    private static final Set<String> KEYS = Set.of("nodes", "services", "local", "seed");
 
     /**
      * Reads the text that {@link #toString} writes.
@@ -47,9 +47,7 @@ public record Plan(long seed, Layout layout, List<Fault> faults) {
                 numbers.getOrDefault("services", 3 * nodes).intValue(),
                 numbers.getOrDefault("local", 0L).intValue(),
                 families.isEmpty() ? List.of(IpFamily.IPV4) : families,
-                options,
-                numbers.getOrDefault("older", 0L).intValue(),
-                numbers.getOrDefault("rules", 0L).intValue());
+                options);
         return new Plan(
                 numbers.getOrDefault("seed", 1L),
                 layout,
@@ -57,7 +55,7 @@ public record Plan(long seed, Layout layout, List<Fault> faults) {
     }
 
     public Plan with(long newSeed, IpFamily family) {
-        return new Plan(newSeed, layout.with(List.of(family), layout.options(), layout.olderSpeakers()), faults);
+        return new Plan(newSeed, layout.with(List.of(family), layout.options()), faults);
     }
 
     /** When the last fault has ended, or has begun if it never ends. */
@@ -68,7 +66,7 @@ public record Plan(long seed, Layout layout, List<Fault> faults) {
                 .orElse(0);
     }
 
-    /** The plans that have one fault, option or IP family less, or no older speakers. */
+    /** The plans that have one fault, option or IP family less. */
     public List<Plan> simplifications() {
         List<Plan> plans = new ArrayList<>();
         for (Fault fault : faults) {
@@ -81,15 +79,10 @@ public record Plan(long seed, Layout layout, List<Fault> faults) {
         for (Layout.Option option : layout.options()) {
             Set<Layout.Option> fewer = EnumSet.copyOf(layout.options());
             fewer.remove(option);
-            layouts.add(layout.with(layout.families(), fewer, layout.olderSpeakers()));
+            layouts.add(layout.with(layout.families(), fewer));
         }
         if (layout.families().size() > 1) {
-            layout.families()
-                    .forEach(family ->
-                            layouts.add(layout.with(List.of(family), layout.options(), layout.olderSpeakers())));
-        }
-        if (layout.olderSpeakers() > 0) {
-            layouts.add(layout.with(layout.families(), layout.options(), 0));
+            layout.families().forEach(family -> layouts.add(layout.with(List.of(family), layout.options())));
         }
         layouts.stream()
                 .filter(simpler ->
@@ -103,9 +96,6 @@ public record Plan(long seed, Layout layout, List<Fault> faults) {
         StringJoiner head = new StringJoiner(" ").add("nodes=" + layout.nodes()).add("services=" + layout.services());
         if (layout.localServices() > 0) {
             head.add("local=" + layout.localServices());
-        }
-        if (layout.olderSpeakers() > 0) {
-            head.add("older=" + layout.olderSpeakers()).add("rules=" + layout.olderRules());
         }
         head.add("seed=" + seed);
         layout.families().forEach(family -> head.add(family.name()));

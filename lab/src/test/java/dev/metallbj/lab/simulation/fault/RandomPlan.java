@@ -11,7 +11,6 @@ import static dev.metallbj.lab.simulation.network.FrameRule.Trait.REQUEST;
 import static dev.metallbj.lab.simulation.network.FrameRule.Trait.UNICAST;
 
 import dev.metallbj.config.IpFamily;
-import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.lab.simulation.cluster.Cluster;
 import dev.metallbj.lab.simulation.cluster.Layout;
 import dev.metallbj.lab.simulation.cluster.Layout.Option;
@@ -38,7 +37,6 @@ public final class RandomPlan {
     private static final int FAST_FAILOVER_PERIOD = 10;
 
     private static final double GENERATED_NETWORK_SHARE = 0.6;
-    private static final boolean ALWAYS_MIXED = Boolean.getBoolean("simulation.older");
     private static final boolean ALWAYS_REORDERED = Boolean.getBoolean("simulation.reordered");
 
     private static final List<List<Trait>> DIMENSIONS = List.of(
@@ -122,11 +120,7 @@ public final class RandomPlan {
             default -> List.of(IpFamily.IPV4, IpFamily.IPV6);
         };
         int local = random.nextBoolean() ? random.nextInt(services + 1) : 0;
-        int older = chance(0.1) || ALWAYS_MIXED ? random.nextInt(1, nodes) : 0;
-        // Two in three of these have the previous rule set, the only older one that is fully checked.
-        int rules = Math.min(
-                RuleNegotiation.NEWEST - 1, 1 + (int) (random.nextDouble() * 3 * (RuleNegotiation.NEWEST - 2)));
-        return new Layout(nodes, services, local, families, options, older, older > 0 ? rules : 0);
+        return new Layout(nodes, services, local, families, options);
     }
 
     /** Returns when the last fault ends. */

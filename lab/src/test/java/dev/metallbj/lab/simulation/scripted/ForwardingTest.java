@@ -3,7 +3,6 @@ package dev.metallbj.lab.simulation.scripted;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.election.ServiceView.TrafficPolicy;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -248,15 +247,14 @@ class ForwardingTest {
 
     @ParameterizedTest(name = "the nodes have just booted: {0}")
     @ValueSource(booleans = {false, true})
-    void anUpgradeFromRuleSet6AndItsRollbackMoveNothing(boolean haveBooted) {
-        Script script = start("IDLE older=3 rules=6");
+    void twoRollingUpdatesMoveNothing(boolean haveBooted) {
+        Script script = start("IDLE");
         if (haveBooted) {
             script.during(1_000, "POWER_CUT 1000");
             script.settle(20_000);
         }
-        for (int rules : List.of(RuleNegotiation.NEWEST, 6)) {
+        for (int round = 0; round < 2; round++) {
             for (String node : script.nodeNames()) {
-                script.cluster().node(node).setNewestRules(rules);
                 script.during(2_500, "REPLACE " + node);
                 script.run(4_000);
             }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpRange;
-import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.election.ServiceView.TrafficPolicy;
 import dev.metallbj.lab.simulation.check.FrameBudget;
 import dev.metallbj.lab.simulation.cluster.Node;
@@ -40,12 +39,6 @@ class SegmentFaultTest {
 
     /** A speaker that gossip has lost keeps its IPs until its last proof expires. */
     private static final long MAX_PROOF_OUTAGE_MILLIS = 1_700;
-
-    /**
-     * Under an older rule set, the previous owner releases 150 ms after it learns of its successor. It may learn that up
-     * to 120 ms later than the other speakers.
-     */
-    private static final long MAX_UNCONFIRMED_OVERLAP_MILLIS = 270;
 
     /** The time for a change of a speaker's metadata to reach the others. */
     private static final long PROPAGATION_MILLIS = 100;
@@ -142,28 +135,6 @@ class SegmentFaultTest {
         script.run(5_000);
         script.assertDuplicateAtMost(1_000);
         script.assertOutageAtMost(0);
-    }
-
-    /** One node is outside the network of the IPs, so rule set 1 and later ones elect different nodes. */
-    @Test
-    void rollingUpdateFromRuleSetOneLeavesEachIpWithOneOwner() {
-        Script script = new Script("older=3 rules=1 " + TWO_NETWORKS);
-        leaveNetwork(script, 3);
-        script.settle(5_000);
-        assertTrue(script.countOwnedBy("n3") > 0, "set 1 ignores networks");
-        for (Node node : script.cluster().nodes()) {
-            node.setNewestRules(RuleNegotiation.NEWEST);
-            script.during(1_500, "REBOOT " + node);
-            script.run(4_000);
-        }
-        assertTrue(script.countOwnedBy("n3") > 0, "set 1 holds for 10 s more");
-        script.assertOutageAtMost(FAILOVER_MILLIS);
-        script.assertDuplicateAtMost(MAX_UNCONFIRMED_OVERLAP_MILLIS);
-        script.recorder().reset();
-        script.run(15_000);
-        assertEquals(0, script.countOwnedBy("n3"));
-        script.assertOutageAtMost(0);
-        script.assertDuplicateAtMost(PROPAGATION_MILLIS);
     }
 
     @Test

@@ -5,15 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.NodeOrder;
-import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.election.ServiceView.TrafficPolicy;
 import dev.metallbj.lab.simulation.cluster.Node;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests with three speakers that no decision about a shared IP depends on its first Service alone (behaviour 5.11). */
 @Tag("long")
@@ -28,12 +25,11 @@ class SharedIpTest {
     private static final String SECOND = ORDER.get(1);
     private static final String THIRD = ORDER.get(2);
 
-    private Script script = start(RuleNegotiation.NEWEST);
+    private final Script script = start();
 
-    @ParameterizedTest
-    @ValueSource(ints = {5, 6})
-    void theFirstServiceLosesItsEndpointsDuringAStandIn(int rules) {
-        startWithTwoServices(rules);
+    @Test
+    void theFirstServiceLosesItsEndpointsDuringAStandIn() {
+        startWithTwoServices();
         script.begin("REPLACE " + FIRST);
         assertStaysOn(FIRST, 500);
 
@@ -45,10 +41,9 @@ class SharedIpTest {
         assertStaysOn(FIRST, 3_000);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {5, 6})
-    void anIpThatHasFailedOverStaysWhileItsServicesChange(int rules) {
-        startWithTwoServices(rules);
+    @Test
+    void anIpThatHasFailedOverStaysWhileItsServicesChange() {
+        startWithTwoServices();
         script.during(2_000, "REBOOT " + FIRST);
         assertStaysOn(SECOND, 3_000);
 
@@ -97,7 +92,7 @@ class SharedIpTest {
 
     @Test
     void aNewServiceWithoutEndpointsNeitherMovesTheIpNorGetsAWarning() {
-        startWithTwoServices(RuleNegotiation.NEWEST);
+        startWithTwoServices();
 
         put("dns-0", TrafficPolicy.LOCAL);
         assertStaysOn(FIRST, 5_000);
@@ -111,14 +106,14 @@ class SharedIpTest {
     }
 
     /** Without a controller, the Services get no home node. */
-    private static Script start(int rules) {
-        Script started = new Script("nodes=3 services=0 older=3 rules=" + rules + "; always CONTROLLER_DOWN");
+    private static Script start() {
+        Script started = new Script("nodes=3 services=0; always CONTROLLER_DOWN");
         started.recorder().watch(IP);
         return started;
     }
 
-    private void startWithTwoServices(int rules) {
-        script = start(rules);
+    private void startWithTwoServices() {
+
         put("dns-a", TrafficPolicy.CLUSTER, THIRD);
         put("dns-b", TrafficPolicy.CLUSTER, THIRD);
         script.runIdle(15_000);

@@ -51,16 +51,6 @@ class StandInTest {
         script.assertNoMoves();
     }
 
-    /** A speaker of rule set 1 gossips no subnets, so its MAC address on the segment cannot be looked up. */
-    @Test
-    void rollbackToTheOldestVersionMovesNoIp() {
-        script.cluster().node(2).setNewestRules(1);
-        script.during(3_000, "KILL n2");
-        script.run(5_000);
-        script.assertConflictAtMost(0);
-        script.assertNoMoves();
-    }
-
     @Test
     void speakerCrashMovesNoIp() {
         script.during(20_000, "KILL n2");

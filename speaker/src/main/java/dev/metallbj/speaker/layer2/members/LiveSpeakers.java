@@ -7,7 +7,6 @@ import dev.metallbj.election.NodeReachability.ReachableInterface;
 import dev.metallbj.election.NodeSnapshot;
 import dev.metallbj.election.ReadinessTracker;
 import dev.metallbj.election.RuleNegotiation;
-import dev.metallbj.election.RuleSet;
 import dev.metallbj.speaker.layer2.ownership.ClusterView;
 import dev.metallbj.speaker.layer2.ownership.ElectionViews;
 import dev.metallbj.speaker.layer2.telemetry.AnnouncementLog;
@@ -68,19 +67,13 @@ public final class LiveSpeakers {
      * Creates an instance that knows no members yet.
      *
      * @param ignoreExcludeLabel {@code --ignore-exclude-lb}
-     * @param newestRules the highest rule set that this speaker supports
      * @param bootDelay see {@link ReadinessTracker}
      */
     public LiveSpeakers(
-            String node,
-            boolean ignoreExcludeLabel,
-            int newestRules,
-            Duration bootDelay,
-            ClusterView cluster,
-            AnnouncementLog log) {
+            String node, boolean ignoreExcludeLabel, Duration bootDelay, ClusterView cluster, AnnouncementLog log) {
         this.node = node;
         this.ignoreExcludeLabel = ignoreExcludeLabel;
-        this.negotiation = new RuleNegotiation(newestRules);
+        this.negotiation = new RuleNegotiation();
         this.readiness = new ReadinessTracker(bootDelay);
         this.cluster = cluster;
         this.log = log;
@@ -152,7 +145,7 @@ public final class LiveSpeakers {
                         group.meta(other).ifPresent(meta -> up.put(other, MetadataConverter.interfacesUp(meta))));
         return new NodeSnapshot(cluster.nodes(), leaving ? live : live.with(node), ignoreExcludeLabel, rules.rules())
                 .withInterfacesUp(up)
-                .withReach(reach(group, own, rules.rules().includes(RuleSet.SET_6)));
+                .withReach(reach(group, own, !rules.rules().isClassic()));
     }
 
     private NodeSnapshot withoutFailures(NodeSnapshot snapshot, GroupSnapshot group, MemberMeta own) {

@@ -3,6 +3,7 @@ package dev.metallbj.speaker.layer2.members;
 import dev.metallbj.config.Config;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.NetworkDigest;
+import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.speaker.layer2.probe.OpenInterfaces;
 import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.membership.Gossip;
@@ -39,7 +40,6 @@ public final class OwnMetadataPublisher {
             Duration.ofMinutes(1).toNanos();
 
     private final Gossip gossip;
-    private final int newestRules;
     private final FailoverTime failoverTime;
     private Optional<MemberMeta> published = Optional.empty();
     private long publishedAt;
@@ -57,13 +57,11 @@ public final class OwnMetadataPublisher {
     private OwnAddresses local = OwnAddresses.NONE;
     private MemberMeta visible;
 
-    /** @param newestRules the highest rule set that this speaker supports */
-    public OwnMetadataPublisher(Gossip gossip, int newestRules, FailoverTime failoverTime) {
+    public OwnMetadataPublisher(Gossip gossip, FailoverTime failoverTime) {
         this.failoverTime = failoverTime;
         this.gossip = gossip;
-        this.newestRules = newestRules;
         // Until the interfaces have been read, all of them count as usable.
-        this.visible = new MemberMeta(newestRules, 0, false, List.of(), true);
+        this.visible = new MemberMeta(RuleNegotiation.NEWEST, 0, false, List.of(), true);
     }
 
     /**
@@ -202,7 +200,7 @@ public final class OwnMetadataPublisher {
 
     private MemberMeta meta(int rules, boolean announcedAlone, InterfaceSelection listed, Set<Integer> servicesFirst) {
         return new MemberMeta(
-                newestRules,
+                RuleNegotiation.NEWEST,
                 rules,
                 announcedAlone,
                 listed.interfaces(),

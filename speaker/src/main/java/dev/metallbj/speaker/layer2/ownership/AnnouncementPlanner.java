@@ -115,7 +115,7 @@ public final class AnnouncementPlanner {
                 .filter(name -> !name.equals(node))
                 .collect(Collectors.toSet());
         unannounced.follow(group, current.members());
-        foreign.setEnabled(sendsProbes && current.rules().includes(RuleSet.SET_1) && group.phase() != Phase.OFF);
+        foreign.setEnabled(sendsProbes && !current.rules().isClassic() && group.phase() != Phase.OFF);
     }
 
     private boolean isAssigned(IpAddress ip) {
@@ -466,9 +466,9 @@ public final class AnnouncementPlanner {
     }
 
     private ServiceView settled(String name, ServiceView view, long now) {
-        // Called under every rule set, because it also ends the delays that began under a newer one.
+        // Called under every rule set, because it also ends the delays that began before a MetalLB speaker joined.
         ServiceView settled = newEndpoints.settled(name, view, now);
-        return elections.rules().includes(RuleSet.SET_6) ? settled : view;
+        return elections.rules().isClassic() ? view : settled;
     }
 
     private void reportIfUnannounced(ServiceState service, ServiceView view, Decision decision, long now) {

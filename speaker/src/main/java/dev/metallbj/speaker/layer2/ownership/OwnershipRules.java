@@ -395,9 +395,6 @@ final class OwnershipRules {
         Holding before = held.holding();
         boolean isSame = new Holding(standing, tenure, before.revision(), standsInFor).equals(before)
                 && held.home().equals(situation.home());
-        // Speakers up to 0.8.1 take a released IP for their own node once they have read up to its revision. This one
-        // makes them wait for the metadata, which asks for a stand-in.
-        long revision = situation.exit() == Situation.Exit.REPLACED ? Long.MAX_VALUE : situation.readUpTo();
-        return isSame ? before : new Holding(standing, tenure, revision, standsInFor);
+        return isSame ? before : new Holding(standing, tenure, situation.readUpTo(), standsInFor);
     }
 }

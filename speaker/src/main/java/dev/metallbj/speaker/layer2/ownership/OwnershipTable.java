@@ -3,7 +3,6 @@ package dev.metallbj.speaker.layer2.ownership;
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.Interfaces;
-import dev.metallbj.election.RuleSet;
 import dev.metallbj.speaker.layer2.packet.Reach.Side;
 import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.layer2.probe.MainLinkMonitor;
@@ -55,8 +54,7 @@ public final class OwnershipTable {
 
     /** Returns the Service that decides where an IP is announced: the first one that shares it and has a winner. */
     ServiceState decider(ServiceState service, IpAddress ip) {
-        for (String name :
-                context.elections.rules().includes(RuleSet.SET_1) ? sharers.inOrder(ip) : List.<String>of()) {
+        for (String name : context.elections.rules().isClassic() ? List.<String>of() : sharers.inOrder(ip)) {
             ServiceState sharer = services.get(name);
             if (sharer != null && (sharer.equals(service) || !sharer.winner.isEmpty())) {
                 return sharer;
@@ -97,9 +95,9 @@ public final class OwnershipTable {
     }
 
     private Stream<ServiceState> otherSharersWithWinner(IpAddress ip, ServiceState service) {
-        return context.elections.rules().includes(RuleSet.SET_1)
-                ? sharersOf(ip).filter(other -> !other.equals(service) && !other.winner.isEmpty())
-                : Stream.empty();
+        return context.elections.rules().isClassic()
+                ? Stream.empty()
+                : sharersOf(ip).filter(other -> !other.equals(service) && !other.winner.isEmpty());
     }
 
     /** Makes the Service's next transition. */

@@ -3,7 +3,6 @@ package dev.metallbj.speaker.layer2.ownership;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.election.Decision;
 import dev.metallbj.election.Placement;
-import dev.metallbj.election.RuleSet;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.speaker.layer2.ownership.ForeignHosts.History;
 import dev.metallbj.speaker.layer2.plan.AnnouncementPlan;
@@ -87,7 +86,7 @@ final class PlanBuilder {
         }
         boolean away = owner.equals(node)
                 && held.values().stream().noneMatch(PlanBuilder::isPassingOn)
-                && context.elections.rules().includes(RuleSet.SET_6)
+                && !context.elections.rules().isClassic()
                 && view.home().filter(home -> home.name().equals(node)).isEmpty();
         return new AnnouncementPlan.Announce(
                 coverage,

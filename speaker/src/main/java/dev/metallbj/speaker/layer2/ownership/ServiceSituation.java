@@ -3,7 +3,6 @@ package dev.metallbj.speaker.layer2.ownership;
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.election.Decision;
 import dev.metallbj.election.Interfaces;
-import dev.metallbj.election.RuleSet;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.speaker.layer2.probe.ApiView;
 import dev.metallbj.speaker.layer2.probe.MainLinkMonitor;
@@ -231,8 +230,8 @@ final class ServiceSituation implements Situation {
 
     @Override
     public Knowledge knowledge(String speaker) {
-        // Under older rules, an exiting speaker leaves the group at once, and then gets no more reports.
-        boolean hasLeft = context.exit == Exit.LEAVING && !context.rules().includes(RuleSet.SET_6);
+        // Under the classic rules, an exiting speaker leaves the group at once, and then gets no more reports.
+        boolean hasLeft = context.exit == Exit.LEAVING && context.rules().isClassic();
         return hasLeft ? Knowledge.NONE : context.sync.knowledge(speaker);
     }
 
@@ -336,7 +335,7 @@ final class ServiceSituation implements Situation {
             case FAILED_OVER -> true;
         };
         return mayStay
-                && context.elections.rules().includes(RuleSet.SET_6)
+                && !context.elections.rules().isClassic()
                 && election.apply(view.withHome(Optional.of(new HomeNode(node, 0))))
                         .winnerIfAny()
                         .equals(Optional.of(node));
@@ -415,9 +414,7 @@ final class ServiceSituation implements Situation {
 
     @Override
     public boolean mayHaveStandIn(String node) {
-        return context.elections.rules().includes(RuleSet.SET_6)
-                && !isMember(node)
-                && context.standIns.isPossible(node, now);
+        return !context.elections.rules().isClassic() && !isMember(node) && context.standIns.isPossible(node, now);
     }
 
     @Override

@@ -41,7 +41,7 @@ final class SharedViews {
         if (own.latest.sharesIp() && !isIndexed) {
             indexAll();
         }
-        if (!sharers.isShared(own.latest.ips()) || !rules.includes(RuleSet.SET_6) || service.placement.isEmpty()) {
+        if (!sharers.isShared(own.latest.ips()) || rules.isClassic() || service.placement.isEmpty()) {
             forget(service.name);
             return own;
         }

@@ -5,7 +5,6 @@ import dev.metallbj.speaker.layer2.sync.HoldingSync;
 import dev.metallbj.speaker.layer2.sync.Knowledge;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
-import dev.metallbj.speaker.membership.meta.MemberMeta;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -160,8 +159,7 @@ final class WitnessPoll {
     /** A speaker that cannot be polled counts as a witness for as long as gossip reaches it. */
     boolean hasUnpolledWitness() {
         return group.live().stream()
-                .filter(node -> unpolled.contains(node)
-                        || group.meta(node).filter(MemberMeta::reportsHoldings).isEmpty())
+                .filter(node -> unpolled.contains(node) || group.meta(node).isEmpty())
                 .anyMatch(node -> group.status(node) == Status.ALIVE);
     }
 

@@ -15,7 +15,7 @@ import javax.crypto.Mac;
  * time and the {@link Reach} follow, each with another hash. Immutable.
  *
  * @param sender the lower 16 bits of the hash code of the sender's node name
- * @param counter changes with every frame on an interface, 0 to 255; see {@link #counter(int)}
+ * @param counter changes with every frame on an interface, 0 to 255
  * @param responds whether the sender has just received a request, which shows that it can send and receive
  * @param addressee who should respond: {@link #NO_REQUEST}, {@link #LOST}, {@link #ALL}, or {@link #addressee(String)}
  * @param revision the lower 32 bits of the newest resourceVersion of an object that the sender has read
@@ -35,7 +35,6 @@ public record ProofFrame(short sender, int counter, boolean responds, int addres
     private static final int TIME_TAG = TIME + 6;
     private static final int REACH = TIME_TAG + 6;
     private static final int REACH_TAG = REACH + Reach.LENGTH;
-    private static final int TIMESTAMP_MARK = 0x0f;
     private static final int RESPONDS = 0x80;
     private static final int CONTENT_LENGTH = 12;
 
@@ -81,11 +80,6 @@ public record ProofFrame(short sender, int counter, boolean responds, int addres
      */
     public record Received(Signed signed, MacAddress source, IpAddress senderIp, String interfaceName)
             implements ReceivedFrame {}
-
-    /** Returns the value of {@link #counter} for a frame. Its lower bits make speakers up to 0.6.0 require the time. */
-    public static int counter(int number) {
-        return (number << 4 | TIMESTAMP_MARK) & 0xff;
-    }
 
     /** Returns the value of {@link #sender} for a node. Several nodes may have the same. */
     public static short sender(String node) {

@@ -8,7 +8,6 @@ import dev.metallbj.speaker.layer2.packet.Reach.Side;
 import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
-import dev.metallbj.speaker.membership.meta.MemberMeta;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.speaker.netlink.Links;
 import java.security.GeneralSecurityException;
@@ -171,8 +170,7 @@ public final class ProofTracker {
         missing.addAll(group.peers().keySet());
         missing.removeIf(node -> group.status(node) == Status.ALIVE
                 || group.status(node) == Status.LEFT && !speakerNodes.contains(node)
-                || group.peers().containsKey(node)
-                        && group.meta(node).filter(MemberMeta::reportsHoldings).isEmpty());
+                || group.peers().containsKey(node) && group.meta(node).isEmpty());
         changed |= lost.entrySet().stream()
                 .anyMatch(entry -> !missing.contains(entry.getKey())
                         && !group.isLive(entry.getKey())
@@ -508,7 +506,7 @@ public final class ProofTracker {
                             : budget.take(name, FrameBudget.Purpose.FAILOVER, now))) {
                 ProofFrame content = new ProofFrame(
                         ProofFrame.sender(self),
-                        ProofFrame.counter(channel.framesSent++),
+                        channel.framesSent++ & 0xff,
                         isResponse,
                         addressee(now),
                         (int) revision,

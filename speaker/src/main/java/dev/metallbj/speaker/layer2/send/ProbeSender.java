@@ -1,6 +1,5 @@
 package dev.metallbj.speaker.layer2.send;
 
-import dev.metallbj.election.RuleSet;
 import dev.metallbj.speaker.layer2.ownership.ClusterView;
 import dev.metallbj.speaker.layer2.ownership.ForeignHosts;
 import dev.metallbj.speaker.layer2.ownership.OwnershipTable;
@@ -40,7 +39,7 @@ public final class ProbeSender {
                     sender.sendProof(proof, context.segments().ownAddress(proof.interfaceName(), LivenessProbe.TARGET));
                     metrics.probeSent(FrameBudget.Purpose.FAILOVER);
                 });
-        if (context.rules().includes(RuleSet.SET_6)) {
+        if (!context.rules().isClassic()) {
             context.standIns().collectSpoofChecks(ownerships::spoofCheck, budget, now, check -> {
                 sender.sendSpoofCheck(check);
                 metrics.probeSent(FrameBudget.Purpose.HAND_OVER);
@@ -64,8 +63,8 @@ public final class ProbeSender {
     public long nextDue(long now) {
         long next = Math.min(context.proofs().nextDue(now), context.interfaces().nextDue());
         next = Math.min(next, Math.min(context.standIns().nextDue(now), foreign.nextDue(now)));
-        return context.rules().includes(RuleSet.SET_6)
-                ? Math.min(next, context.standIns().nextSpoofCheck())
-                : next;
+        return context.rules().isClassic()
+                ? next
+                : Math.min(next, context.standIns().nextSpoofCheck());
     }
 }

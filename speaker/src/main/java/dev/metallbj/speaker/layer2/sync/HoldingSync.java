@@ -8,7 +8,6 @@ import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import dev.metallbj.speaker.membership.meta.Holding;
 import dev.metallbj.speaker.membership.meta.HoldingReport;
-import dev.metallbj.speaker.membership.meta.MemberMeta;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,7 +40,6 @@ public final class HoldingSync {
     private static final int MAX_IPS = 65_536;
 
     private final String self;
-    private final boolean enabled;
     private final GossipHealth gossip;
     private final HoldingLog log = new HoldingLog();
     private final Map<String, Session> sessions = new TreeMap<>();
@@ -57,25 +55,20 @@ public final class HoldingSync {
     private long lastSessionId;
     private long respondedAt = Session.LONG_AGO;
 
-    /**
-     * @param enabled false only for a speaker that emulates an older version in tests
-     * @param firstSessionId must differ from the session ids of this node's earlier speakers
-     */
-    public HoldingSync(String self, boolean enabled, long firstSessionId, GossipHealth gossip, long now) {
+    /** @param firstSessionId must differ from the session ids of this node's earlier speakers */
+    public HoldingSync(String self, long firstSessionId, GossipHealth gossip, long now) {
         this.gossip = gossip;
         this.self = self;
-        this.enabled = enabled;
         this.lastSessionId = firstSessionId;
         this.requests = new TokenBucket(BURST, REQUEST_INTERVAL, now);
     }
 
-    /** Starts a session with each live speaker that reports its holdings, and ends the other sessions. */
+    /** Starts a session with each live speaker except MetalLB's, and ends the other sessions. */
     public void follow(GroupSnapshot group) {
         this.group = group;
         Set<String> reporting = new TreeSet<>(group.live());
         liveSpeakers = reporting.size();
-        reporting.removeIf(node ->
-                !enabled || group.meta(node).filter(MemberMeta::reportsHoldings).isEmpty());
+        reporting.removeIf(node -> group.meta(node).isEmpty());
         for (String node : List.copyOf(sessions.keySet())) {
             if (!reporting.contains(node)) {
                 sessions.remove(node);

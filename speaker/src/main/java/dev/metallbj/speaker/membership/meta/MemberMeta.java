@@ -35,17 +35,13 @@ public record MemberMeta(
         boolean isReplaced,
         Takeovers takeovers,
         GatewayDigests gateways) {
-    /** The first rule set whose speakers report their holdings. */
-    public static final int FIRST_RULE_SET_WITH_HOLDINGS = 5;
-
     /**
      * What a speaker reports so that other speakers can take over its IPs.
      *
      * @param isLeaving whether it is exiting, and stays a member only to learn when its IPs have been taken over
      * @param failoverMillis how long it may be silent before it is declared dead; 0 for the default
      * @param isBusyStarting whether it has not finished its startup work, and may respond slowly
-     * @param isBooting whether its node has just booted. Rule set 7 ranks that like {@link MemberMeta#starting}; older ones
-     *     must not, because they would move the IPs that the node already has
+     * @param isBooting whether its node has just booted. That ranks like {@link MemberMeta#starting}
      */
     public record Takeovers(boolean isLeaving, long failoverMillis, boolean isBusyStarting, boolean isBooting) {
         public static final Takeovers NONE = new Takeovers(false, 0, false, false);
@@ -115,14 +111,9 @@ public record MemberMeta(
         servicesFirst = Set.copyOf(servicesFirst);
     }
 
-    /** Returns whether the speaker sends and accepts {@link HoldingReport}s, which it does from rule set 5 on. */
-    public boolean reportsHoldings() {
-        return newestRules >= FIRST_RULE_SET_WITH_HOLDINGS;
-    }
-
     /** Returns whether the node ranks as starting under these rules. */
     public boolean isStartingUnder(RuleSet rules) {
-        return starting || takeovers.isBooting && rules.ranksByForwarding();
+        return starting || takeovers.isBooting && !rules.isClassic();
     }
 
     /** Returns whether the speaker reports any failed interface. */
@@ -130,7 +121,7 @@ public record MemberMeta(
         return interfaces.stream().anyMatch(Interface::hasFailed);
     }
 
-    /** Creates metadata with only the fields that every release sends. */
+    /** Creates metadata without the optional fields. */
     public MemberMeta(
             int newestRules, int rulesInUse, boolean announcedAlone, List<Interface> interfaces, boolean truncated) {
         this(

@@ -35,7 +35,7 @@ class ElectionsTest {
                 NodeOrder.of(IpAddress.parse(ADDRESS), cluster.nodes.keySet()).nodes();
         Set<String> live = new HashSet<>(order.subList(DEAD, NODES));
         Elections elections = new Elections(cluster);
-        elections.follow(ElectionViews.of(new NodeSnapshot(cluster.nodes(), Members.of(live), false, RuleSet.SET_1)));
+        elections.follow(ElectionViews.of(new NodeSnapshot(cluster.nodes(), Members.of(live), false, RuleSet.SET_7)));
         ServiceState known = elections.newState("default/web", view);
         elections.prepare(known, view);
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.speaker.layer2.probe.InterfaceMonitor;
 import dev.metallbj.speaker.layer2.probe.MainLinkMonitor;
 import dev.metallbj.speaker.layer2.probe.ProofClock;
@@ -33,8 +34,8 @@ final class IsolationCheckTest {
     private static final long SILENT_AT = 1_000 * MILLI;
     private static final long RESPONSE_AT = SILENT_AT + 275 * MILLI;
 
-    private final HoldingSync sync = new HoldingSync("self", true, 0, Gossip.OFF, 0);
-    private final HoldingSync witness = new HoldingSync("witness", true, 0, Gossip.OFF, 0);
+    private final HoldingSync sync = new HoldingSync("self", 0, Gossip.OFF, 0);
+    private final HoldingSync witness = new HoldingSync("witness", 0, Gossip.OFF, 0);
     private final Segments segments = new Segments("node-1", _ -> List.of());
     private long gossipStalled = 5_000 * MILLI;
     private final InterfaceMonitor interfaces = new InterfaceMonitor("self", segments, (_, _) -> {});
@@ -186,7 +187,7 @@ final class IsolationCheckTest {
     }
 
     private static Peer peer(Status status) {
-        int rules = MemberMeta.FIRST_RULE_SET_WITH_HOLDINGS;
+        int rules = RuleNegotiation.NEWEST;
         return new Peer(status, Optional.of(new MemberMeta(rules, rules, false, List.of(), false)), 0, 0);
     }
 }

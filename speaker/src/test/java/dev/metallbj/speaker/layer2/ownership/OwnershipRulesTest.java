@@ -88,7 +88,6 @@ final class OwnershipRulesTest {
         assertInstanceOf(Announcing.class, step());
     }
 
-    /** Speakers up to 0.8.1 release the IPs with their current revision when they are replaced. */
     @Test
     void aReleaseThatOvertakesTheSignalOfAReplacementLeadsToAStandIn() {
         otherHolds(Standing.RELEASING, 10);
@@ -98,15 +97,6 @@ final class OwnershipRulesTest {
         situation.lost.add(OTHER);
         situation.standIn = Verdict.YES;
         assertEquals(Optional.of(OTHER), stepToHolding().standsInFor());
-    }
-
-    @Test
-    void aReplacedSpeakerReleasesWithARevisionThatNoOlderSpeakerHasRead() {
-        step();
-        situation.ranking = List.of(OTHER);
-        situation.exit = Exit.REPLACED;
-
-        assertEquals(holding(Standing.RELEASING, Tenure.INITIAL, Long.MAX_VALUE), stepToHolding());
     }
 
     @Test

@@ -3,7 +3,6 @@ package dev.metallbj.speaker.layer2.packet;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
@@ -50,15 +49,6 @@ final class ProofFrameTest {
         assertEquals(71, Reach.slot(IpAddress.parse("192.0.2.201")));
         assertEquals(225, Reach.slot(IpAddress.parse("203.0.113.200")));
         assertEquals(197, Reach.slot(IpAddress.parse("2001:db8::1c8")));
-    }
-
-    /** Speakers ignore a frame whose counter equals the previous one. */
-    @Test
-    void consecutiveCountersDifferAndAnnounceTheTimestamp() {
-        for (int i = 0; i < 300; i++) {
-            assertNotEquals(ProofFrame.counter(i), ProofFrame.counter(i + 1));
-            assertEquals(0x0f, ProofFrame.counter(i) & 0x0f);
-        }
     }
 
     @Test

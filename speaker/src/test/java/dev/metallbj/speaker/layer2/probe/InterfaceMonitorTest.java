@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.NetworkDigest;
+import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.AnnouncerFixture;
 import dev.metallbj.speaker.layer2.packet.Claim;
@@ -243,7 +244,7 @@ final class InterfaceMonitorTest {
         var reach = new MemberMeta.Reach(Set.of(IpFamily.IPV4), List.of(NetworkDigest.containing(ip(0), 24)));
         var remote =
                 new MemberMeta.Interface(ETH0, mac(ip(number)), Optional.of(reach), Optional.of(ip(number)), hasFailed);
-        int rules = MemberMeta.FIRST_RULE_SET_WITH_HOLDINGS;
+        int rules = RuleNegotiation.NEWEST;
         MemberMeta meta = new MemberMeta(rules, rules, false, List.of(remote), false);
         peers.put("node-" + number, new Peer(Status.ALIVE, Optional.of(meta), 0, 0));
         Link link = AnnouncerFixture.withNetworks(

@@ -10,6 +10,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.election.Interfaces;
+import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.ProofFrame;
 import dev.metallbj.speaker.layer2.packet.Reach;
@@ -194,7 +195,7 @@ class MainLinkMonitorTest {
     }
 
     private void follow(MemberMeta.Interface... remote) {
-        int rules = MemberMeta.FIRST_RULE_SET_WITH_HOLDINGS;
+        int rules = RuleNegotiation.NEWEST;
         var meta = new MemberMeta(rules, rules, false, List.of(remote), false);
         var peer = new GroupSnapshot.Peer(peerStatus, Optional.of(meta), 0, 0);
         Links links = new Links(List.of(ETH0, ETH1), Map.of(IpAddress.parse("192.0.2.11"), "eth0"));

@@ -10,6 +10,7 @@ import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.NetworkDigest;
 import dev.metallbj.election.Interfaces;
+import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
@@ -127,7 +128,7 @@ class SegmentsTest {
     }
 
     private void follow(List<MemberMeta.Interface> remote, Map<IpAddress, String> addresses, Link... links) {
-        int rules = MemberMeta.FIRST_RULE_SET_WITH_HOLDINGS;
+        int rules = RuleNegotiation.NEWEST;
         var meta = new MemberMeta(rules, rules, false, remote, false);
         var peer = new GroupSnapshot.Peer(GroupSnapshot.Status.ALIVE, Optional.of(meta), 0, 0);
         segments.follow(

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.speaker.layer2.sync.SyncGroup.Message;
 import dev.metallbj.speaker.membership.GroupSnapshot.Peer;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
@@ -13,7 +12,6 @@ import dev.metallbj.speaker.membership.meta.Holding;
 import dev.metallbj.speaker.membership.meta.Holding.Standing;
 import dev.metallbj.speaker.membership.meta.Holding.Tenure;
 import dev.metallbj.speaker.membership.meta.HoldingReport;
-import dev.metallbj.speaker.membership.meta.MemberMeta;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -287,9 +285,8 @@ final class HoldingSyncTest {
     }
 
     @Test
-    void olderSpeakersAndMetalLbGetNoReportsAndConfirmNothing() {
-        Peer older = SyncGroup.peer(MemberMeta.FIRST_RULE_SET_WITH_HOLDINGS - 1);
-        a.follow(SyncGroup.snapshot(Map.of("b", older, "c", new Peer(Status.ALIVE, Optional.empty(), 0, 0))));
+    void aMetalLbSpeakerGetsNoReportsAndConfirmsNothing() {
+        a.follow(SyncGroup.snapshot(Map.of("b", new Peer(Status.ALIVE, Optional.empty(), 0, 0))));
         group.setLive("b", List.of());
 
         group.run(SECOND);
@@ -336,7 +333,7 @@ final class HoldingSyncTest {
     }
 
     private void runWith(Status status, Duration period) {
-        Peer peer = new Peer(status, SyncGroup.peer(RuleNegotiation.NEWEST).meta(), 0, 0);
+        Peer peer = new Peer(status, SyncGroup.peer().meta(), 0, 0);
         a.follow(SyncGroup.snapshot(Map.of("b", peer)));
         group.run(period);
     }

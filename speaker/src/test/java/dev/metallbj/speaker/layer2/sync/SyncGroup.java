@@ -64,20 +64,20 @@ final class SyncGroup implements GossipHealth {
 
     /** Replaces a speaker so quickly that gossip does not notice. */
     void restart(String node) {
-        speakers.put(node, new HoldingSync(node, true, ++starts << 32, this, now));
+        speakers.put(node, new HoldingSync(node, ++starts << 32, this, now));
         setLive(node, nodes);
     }
 
     /** Sets the speakers that are live in one speaker's view. */
     void setLive(String viewer, List<String> live) {
         Map<String, Peer> peers = new HashMap<>();
-        live.forEach(node -> peers.put(node, peer(RuleNegotiation.NEWEST)));
+        live.forEach(node -> peers.put(node, peer()));
         peers.remove(viewer);
         speaker(viewer).follow(snapshot(peers));
     }
 
-    static Peer peer(int ruleSet) {
-        MemberMeta meta = new MemberMeta(ruleSet, ruleSet, false, List.of(), false);
+    static Peer peer() {
+        MemberMeta meta = new MemberMeta(RuleNegotiation.NEWEST, RuleNegotiation.NEWEST, false, List.of(), false);
         return new Peer(GroupSnapshot.Status.ALIVE, Optional.of(meta), 0, 0);
     }
 

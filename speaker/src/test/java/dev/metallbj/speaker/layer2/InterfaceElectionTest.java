@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Tests what rule set 1 adds: interface state and shared IPs (behaviour 5, rule sets). */
-class RuleSetOneTest {
+/** Tests how interface state and shared IPs decide which speaker announces (behaviour 5, rule sets). */
+class InterfaceElectionTest {
     private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
     private static final String OURS = rankedLike("node-1", "node-2", "node-3");
     private static final String THEIRS = rankedLike("node-2", "node-1", "node-3");
@@ -32,11 +32,11 @@ class RuleSetOneTest {
 
     private final AnnouncerFixture bench = new AnnouncerFixture();
 
-    RuleSetOneTest() {
+    InterfaceElectionTest() {
         bench.cluster.node("node-2", Map.of());
         bench.cluster.node("node-3", Map.of());
-        bench.gossip.speaker(2, Status.ALIVE, 0);
-        bench.gossip.speaker(3, Status.ALIVE, 0);
+        bench.peer(2).announce(THEIRS);
+        bench.peer(3);
         bench.cluster.service("ours", OURS);
         bench.cluster.service("theirs", THEIRS);
         bench.advance(Duration.ofSeconds(20));
@@ -63,12 +63,14 @@ class RuleSetOneTest {
     @Test
     void takesOverOnlyTheIpsOfAPeerThatLostItsInterface() {
         setPeerInterfaces(2, false);
+        bench.peer(2).withdraw(THEIRS);
         bench.advance(Duration.ofSeconds(10));
         assertTrue(bench.announces(THEIRS));
         assertEquals(Set.of(THEIRS), claimed());
 
         bench.sent.clear();
         setPeerInterfaces(2, false, "eth0", "eth1");
+        bench.peer(2).announce(THEIRS);
         bench.advance(Duration.ofSeconds(10));
         assertFalse(bench.announces(THEIRS));
         assertEquals(Set.of(), claimed());
@@ -128,6 +130,7 @@ class RuleSetOneTest {
 
     @Test
     void sharedIpIsAnnouncedByTheWinnerOfItsFirstService() {
+        bench.peer(2).announce(SHARED);
         bench.cluster.service("a", THEIRS, SHARED);
         bench.cluster.service("b", OURS, SHARED);
         bench.serviceChanged("a");
@@ -138,8 +141,14 @@ class RuleSetOneTest {
 
         bench.cluster.service("a", false, THEIRS, SHARED);
         bench.serviceChanged("a");
-        bench.iterate();
-        assertTrue(bench.announces(SHARED), "the first Service has no winner any more");
+        bench.advance(Duration.ofSeconds(10));
+        assertFalse(bench.announces(SHARED), "node-2 still serves the second Service");
+
+        bench.cluster.services.remove("default/a");
+        bench.serviceChanged("a");
+        bench.peer(2).withdraw(SHARED);
+        bench.advance(Duration.ofMillis(1));
+        assertTrue(bench.announces(SHARED));
     }
 
     @Test
@@ -157,8 +166,7 @@ class RuleSetOneTest {
         List<MemberMeta.Interface> list = Arrays.stream(interfaces)
                 .map(name -> new MemberMeta.Interface(name, FakeGossip.mac(number)))
                 .toList();
-        Peer peer = new Peer(Status.ALIVE, Optional.of(new MemberMeta(1, 1, false, list, truncated)), 0, bench.now);
-        bench.gossip.peer("node-" + number, peer);
+        bench.peer(number).interfaces(list, truncated);
     }
 
     private Set<String> claimed() {
