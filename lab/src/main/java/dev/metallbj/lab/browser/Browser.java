@@ -192,6 +192,13 @@ public final class Browser implements AutoCloseable {
         });
     }
 
+    /** Presses a key that types no character, given its name and virtual key code, such as Escape and 27. */
+    public void press(String key, int code) {
+        for (String type : List.of("keyDown", "keyUp")) {
+            send("Input.dispatchKeyEvent", Map.of("type", type, "key", key, "windowsVirtualKeyCode", code));
+        }
+    }
+
     /** Lets pages read and write the clipboard, which otherwise needs a focused window and a real click. */
     public void allowClipboard() {
         devTools.send(

@@ -166,6 +166,29 @@ class PageInteractionIT {
         page.awaitRows(List.of("mail/smtp"));
     }
 
+    @Test
+    void aSearchReplacesTheLastOneWhileTheFieldHasTheFocus() {
+        controller.addService("monitoring/grafana", "198.51.100.1");
+        controller.addService("mail/smtp", "198.51.100.2");
+        open(DESKTOP, "");
+        browser.type("/198.51.100.1");
+        browser.press("Enter", 13);
+        await("!document.querySelector('#details').hidden");
+        browser.press("Escape", 27);
+        await("document.querySelector('#details').hidden && document.activeElement.id === 'search'");
+
+        browser.type("/198.51.100.2");
+        browser.press("Enter", 13);
+        assertEquals("198.51.100.2", text("document.querySelector('#search').value"));
+        await("location.hash === '#address=198.51.100.2' && !document.querySelector('#details').hidden");
+
+        // Without a match, no details open, and the field never loses the focus.
+        browser.type("/nothing");
+        browser.press("Enter", 13);
+        browser.type("/monitoring/grafana");
+        assertEquals("monitoring/grafana", text("document.querySelector('#search').value"));
+    }
+
     private void assertSearches(String fragment, String... texts) {
         assertAll(
                 Stream.of(texts).map(text -> () -> assertEquals("monitoring/grafana " + fragment, search(text), text)));

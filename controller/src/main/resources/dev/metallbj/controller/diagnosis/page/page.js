@@ -78,8 +78,12 @@ function renderDisconnected() {
   update(byId("stale-command"), text, () => command(text));
 }
 
+/** A slash is part of names such as "shop/web", but no search begins with one. */
+const takesSlash = field => field.matches("select")
+  || (field.matches("input") && field.selectionEnd - field.selectionStart < field.value.length);
+
 addEventListener("keydown", event => {
-  if (event.key === "/" && !event.target.matches("input, select")) {
+  if (event.key === "/" && !takesSlash(event.target)) {
     event.preventDefault();
     byId("search").focus();
     byId("search").select();

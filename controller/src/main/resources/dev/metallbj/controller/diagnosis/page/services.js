@@ -173,6 +173,7 @@ function searchedIp() {
 
 /** Opens the IP or node that the search field names exactly, or else the first matching Service. */
 function openSearchResult() {
+  byId("search").select(); // The next search replaces this one, also when the details return the focus to the field.
   const [ip, node] = [searchedIp(), search().terms.find(term => cluster.nodes.has(term))];
   if (ip) link("address", ip).click();
   else if (node) link("node", node).click();
