@@ -80,7 +80,7 @@ public final class AdmissionWebhooks {
         put(
                 "v1beta1-l2advertisement",
                 ReviewedKind.ADVERTISEMENT,
-                new AdvertisementValidator(operatorNamespace, stored));
+                new AdvertisementValidator(operatorNamespace, lbClass, stored, services));
         putBgp("BGPAdvertisement", "v1beta1");
         putBgp("Community", "v1beta1");
         putBgp("BFDProfile", "v1beta1");

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -97,6 +98,33 @@ class AdvertisementValidatorTest {
                         + " effect there"),
                 applyFile("gitops/default/l2advertisement.yaml", "default-l2-advertisement")
                         .warnings());
+    }
+
+    @Test
+    void warnsThatServiceSelectorsStopTheAnnouncementOfASharedIp() {
+        webhook.pool("lan", "{addresses: [192.0.2.0/28]}");
+        webhook.pool("dmz", "{addresses: [192.0.2.16/28]}");
+        Map<String, String> shared = Map.of("metallb.io/allow-shared-ip", "key");
+        Stream.of(
+                        webhook.service("shop", "dns", 1, shared, "192.0.2.1"),
+                        webhook.service("shop", "alone", 2, Map.of(), "192.0.2.2"),
+                        webhook.service("shop", "other-pool", 3, shared, "192.0.2.17"))
+                .forEach(service -> service.setMetadata(service.getMetadata()
+                        .edit()
+                        .addToLabels("tier", "front")
+                        .build()));
+        webhook.service("shop", "unlabeled", 4, shared, "192.0.2.3");
+
+        Response response =
+                webhook.advertisement("x", "{ipAddressPools: [lan], serviceSelectors: [{matchLabels: {tier: front}}]}");
+        assertTrue(response.allowed());
+        assertEquals(
+                List.of("L2Advertisement metallb-system/x: spec.serviceSelectors match Services with"
+                        + " metallb.io/allow-shared-ip, so layer 2 mode does not announce shop/dns; select shared IPs"
+                        + " only with an L2Advertisement that has no serviceSelectors"),
+                response.warnings());
+        assertEquals(
+                List.of(), webhook.advertisement("x", "{ipAddressPools: [lan]}").warnings());
     }
 
     @Test
