@@ -1,6 +1,7 @@
 package dev.metallbj.controller.diagnosis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.bgp.Advertisement;
@@ -9,6 +10,7 @@ import dev.metallbj.controller.bootstrap.migration.MigrationState;
 import dev.metallbj.controller.bootstrap.migration.MigrationState.Permissions;
 import dev.metallbj.controller.bootstrap.migration.MigrationState.RemainingPod;
 import dev.metallbj.controller.diagnosis.snapshot.OnDemandState;
+import dev.metallbj.controller.placement.SpeakerInfo;
 import dev.metallbj.runtime.kubernetes.events.ObjectRef;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The checks of what is left of MetalLB. */
 class MigrationFaultsTest {
@@ -116,12 +119,25 @@ class MigrationFaultsTest {
                 List.of());
     }
 
-    @Test
-    void aSplitFromMetalLbSpeakersNamesVersion013AndKubespray() {
-        runMetalLbOn("c");
-        cluster.reportProblem("a", true, "GossipWrongKey", "c", "cannot decrypt");
-
-        cluster.run("/doctor")
+    @ParameterizedTest
+    @ValueSource(strings = {"v0.13.9", "0.9.6", "main", ""})
+    void aSplitFromOldMetalLbSpeakersNamesVersion013AndKubespray(String version) {
+        splitFromMetalLb(version)
                 .assertHas(1, "MetalLB 0.13", "Kubespray", "replace all remaining MetalLB speakers at once");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"v0.14.0", "0.16.2", "v1.0.0"})
+    void aSplitFromLaterMetalLbSpeakersNamesTheSecret(String version) {
+        TestCluster.Output doctor = splitFromMetalLb(version);
+        doctor.assertHas(1, "mount the memberlist Secret of MetalLB's speakers", "speaker.secretName");
+        assertFalse(doctor.text().contains("0.13"), doctor::text);
+    }
+
+    private TestCluster.Output splitFromMetalLb(String version) {
+        runMetalLbOn("c");
+        cluster.speakers.put("c", new SpeakerInfo("speaker-c", "c", version, true, "", "", TestCluster.START));
+        cluster.reportProblem("a", true, "GossipWrongKey", "c", "cannot decrypt");
+        return cluster.run("/doctor");
     }
 }

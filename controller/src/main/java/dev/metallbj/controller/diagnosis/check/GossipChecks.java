@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,6 +49,9 @@ final class GossipChecks {
             ProblemCode.GOSSIP_UDP_BLOCKED,
             ProblemCode.GOSSIP_TCP_BLOCKED,
             ProblemCode.GOSSIP_BLOCKED);
+
+    /** The versions of MetalLB that use the whole gossip key: 0.14 and later. */
+    private static final Pattern WHOLE_KEY_VERSION = Pattern.compile("v?(0\\.(1[4-9]|[2-9]\\d)|[1-9]\\d*\\.).*");
 
     private final CheckContext context;
     private final List<Report> remaining;
@@ -116,23 +120,34 @@ final class GossipChecks {
                 ? "The speakers on " + Phrases.and(outliers) + " do not " + difference
                 : (outliers.size() == 1 ? "The speaker on " : "The speakers on ") + Phrases.and(outliers, "does", "do")
                         + " not " + difference + " as " + Phrases.and(others);
-        String restart = context.kubectl(SuggestedCommand.RESTART_SPEAKERS);
-        boolean involvesMetalLb = reports.stream().anyMatch(report -> context.metalLbNodes.contains(report.peer()));
-        String fix = involvesMetalLb
-                ? "MetalLB 0.13 uses a shorter key from the same Secret, and as Kubespray installs it, it does not encrypt"
-                        + " gossip. In both cases, replace all remaining MetalLB speakers at once, which can move IPs,"
-                        + " and then run " + SuggestedCommand.PLUGIN_SPREAD.format()
-                        + ". Otherwise, check that all speakers mount the same"
-                        + " memberlist Secret"
-                : "a speaker reads the memberlist Secret only when it starts. Check that all speakers mount the same"
-                        + " one, and restart them all at once, which stops announcements for a few seconds and can move IPs: "
-                        + restart;
         context.addOn(
                 outliers,
                 Cause.error(first.code(), ObjectName.nodes(outliers), text + ", so two nodes can announce the same IP")
-                        .fix(fix)
+                        .fix(keyFix(reports))
                         .withValue(String.join(",", outliers))
                         .groupedBy(""));
+    }
+
+    private String keyFix(List<Report> reports) {
+        List<String> metalLbVersions = context.snapshot.speakers().values().stream()
+                .filter(speaker -> context.metalLbNodes.contains(speaker.node())
+                        && reports.stream().anyMatch(report -> report.peer().equals(speaker.node())))
+                .map(context.snapshot::version)
+                .toList();
+        if (metalLbVersions.isEmpty()) {
+            return "a speaker reads the memberlist Secret only when it starts. Check that all speakers mount the same"
+                    + " one, and restart them all at once, which stops announcements for a few seconds and can move IPs: "
+                    + context.kubectl(SuggestedCommand.RESTART_SPEAKERS);
+        }
+        if (metalLbVersions.stream().allMatch(WHOLE_KEY_VERSION.asMatchPredicate())) {
+            return "make the new speakers mount the memberlist Secret of MetalLB's speakers, with the chart value"
+                    + " speaker.secretName. If they already do, the Secret has changed since MetalLB's speakers started:"
+                    + " replace all of those at once, which can move IPs";
+        }
+        return "MetalLB 0.13 uses a shorter key from the same Secret, and as Kubespray installs it, it does not encrypt"
+                + " gossip. In both cases, replace all remaining MetalLB speakers at once, which can move IPs,"
+                + " and then run " + SuggestedCommand.PLUGIN_SPREAD.format()
+                + ". Otherwise, check that all speakers mount the same memberlist Secret";
     }
 
     private void checkFirewall() {
