@@ -96,9 +96,8 @@ final class InterfaceChecks {
             return addFailure(fault).withLevel(Level.ERROR);
         }
         String subnet = networks.of(ip).subnets().getLast().toString();
+        String names = Phrases.l2Advertisements(context.election.advertisements(service));
         if (fault.kind() == Kind.NOT_ALLOWED) {
-            List<Layer2Advertisement> advertisements = context.election.advertisements(service);
-            String names = Phrases.l2Advertisements(advertisements);
             String text = "the subnet " + subnet + " is on interface " + fault.interfaceName()
                     + ", which is not in spec.interfaces of " + names;
             return Cause.error(ProblemCode.NO_INTERFACE, ObjectName.pool(service.pool()), text)
@@ -109,8 +108,9 @@ final class InterfaceChecks {
         String text = "node " + node + " was elected, but only other nodes have an interface in the subnet " + subnet;
         return Cause.error(ProblemCode.ANNOUNCED_OUTSIDE_SUBNET, ObjectName.node(node), text)
                 .fix((service.isLocal()
-                                ? "run a Pod on a node in that subnet that the L2Advertisement selects"
-                                : "select only nodes in that subnet with the L2Advertisement's nodeSelectors (which also moves its other IPs to them)")
+                                ? "run a Pod on a node in that subnet that is selected by " + names
+                                : "select only nodes in that subnet with the nodeSelectors of " + names
+                                        + " (which also moves its other IPs to them)")
                         + ", or give node " + node + " an address in it")
                 .withValue(subnet);
     }

@@ -113,10 +113,14 @@ final class Layer2Causes {
                                         .fix("add the IP to a pool")
                                 : serviceLb());
             case SHARED_IP_WITH_SERVICE_SELECTOR -> {
-                String text = "a shared IP cannot be announced with the serviceSelectors of " + inputs.names();
+                String names = Phrases.l2Advertisements(inputs.advertisements.stream()
+                        .filter(one -> !one.serviceSelectors().isEmpty())
+                        .toList());
+                String text = "a shared IP cannot be announced with the serviceSelectors of " + names;
                 yield Optional.of(Cause.error(ProblemCode.NO_ELIGIBLE_NODE, ObjectName.pool(inputs.pool), text)
                         .fix(
-                                "remove spec.serviceSelectors from the L2Advertisement, or remove the Service's annotation metallb.io/allow-shared-ip, which can change its IP")
+                                "change spec.serviceSelectors of " + names
+                                        + " so that they do not match the Service, if another L2Advertisement announces it. Otherwise, remove those selectors, or remove the Service's annotation metallb.io/allow-shared-ip, which can change its IP")
                         .groupedBy(inputs.pool + "/shared-ip"));
             }
         };

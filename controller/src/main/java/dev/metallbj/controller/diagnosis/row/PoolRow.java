@@ -4,6 +4,7 @@ import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.IpRange;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.diagnosis.check.Diagnosis;
+import dev.metallbj.controller.diagnosis.check.ServiceStatus;
 import dev.metallbj.controller.diagnosis.problem.Level;
 import dev.metallbj.controller.diagnosis.problem.ObjectName;
 import dev.metallbj.controller.diagnosis.problem.Phrases;
@@ -57,10 +58,12 @@ public record PoolRow(
         List<Problem> problems = diagnosis.problems(one -> one.about().equals(about)
                 || advertisements.contains(one.about())
                 || (isInvalid && one.id().equals(ProblemCode.CONFIGURATION.toString())));
-        int pending = problems.stream()
+        // A Service that keeps its IP while its new request cannot be met has the problem too.
+        long pending = problems.stream()
                 .filter(problem -> problem.code() == ProblemCode.POOL_EXHAUSTED)
-                .mapToInt(Problem::serviceCount)
-                .sum();
+                .flatMap(problem -> diagnosis.services().stream().filter(status -> status.has(problem)))
+                .filter(status -> status.state() == ServiceStatus.State.WAITING)
+                .count();
         String text = pending > 0
                 ? "Pool exhausted; " + Phrases.count(pending, "Service is", "Services are") + " pending"
                 : problems.stream()
