@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.metallbj.config.InvalidTextException;
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.LabelSelector;
 import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.NetworkDigest;
@@ -15,6 +16,7 @@ import dev.metallbj.controller.allocator.Allocator;
 import dev.metallbj.controller.diagnosis.problem.Problem;
 import dev.metallbj.controller.diagnosis.row.PoolRow;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot.PoolUsage;
+import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo.AllocationFailure;
 import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport.Severity;
 import dev.metallbj.controller.service.plan.PlanFixtures;
 import dev.metallbj.controller.service.plan.ServicePlanner;
@@ -434,5 +436,72 @@ class AdviceTest {
         cluster.run(WHY).assertHas(1, "remove the Service's annotation", "To change L2Advertisement lan, edit");
         web.sharesIp = false;
         assertNoProblem();
+    }
+
+    @Test
+    void onlyTheAdvertisementWithSelectorsIsBlamedForASharedIp() throws InvalidTextException {
+        selectOnlyTheFrontTier();
+        cluster.advertisements =
+                List.of(advertisement("all", List.of(), List.of(), List.of()), cluster.advertisements.getFirst());
+        cluster.valuesObjects = List.of("L2Advertisement all");
+        var web = addFrontTierService("web", IP, true);
+        web.announcements = List.of();
+        var doctor = cluster.run("/doctor");
+        doctor.assertHas(1, "with the serviceSelectors of L2Advertisement \"lan\".", "do not match the Service");
+        assertFalse(doctor.text().contains("\"all\"") || doctor.text().contains("values"), doctor::text);
+
+        web.labels = Map.of();
+        assertNoProblem();
+    }
+
+    @Test
+    void theChartValuesAreNamedOnlyForTheObjectThatTheFixEdits() {
+        cluster.pools = List.of(pool("home", "198.18.0.0/28"), pool("lan", "198.18.1.0/28"));
+        cluster.advertisements = List.of(advertisement("lan", List.of("lan"), List.of(), List.of()));
+        cluster.valuesObjects = List.of("IPAddressPool lan", "L2Advertisement lan");
+        cluster.service("web");
+        cluster.reportProblem("a", true, "AddressConflict", IP, "");
+        var doctor = cluster.run("/doctor");
+        doctor.assertHas(1, "no L2Advertisement selects pool \"home\"", "IP conflict");
+        assertFalse(doctor.text().contains("values"), doctor::text);
+
+        cluster.valuesObjects = List.of("IPAddressPool home", "IPAddressPool lan");
+        cluster.run("/doctor").assertHas(1, "To change IPAddressPool home, edit the chart values");
+    }
+
+    @Test
+    void aServiceThatBecomesSingleStackMustStopRequestingItsSecondIp() {
+        setPool(IP + "/32", "2001:db8::/120");
+        var web = cluster.service("web").on("a");
+        web.addresses = List.of(IP, "2001:db8::1");
+        web.endpointFamilies = Map.of(IpFamily.IPV4, true, IpFamily.IPV6, false);
+        cluster.waitForGracePeriod();
+        cluster.run(WHY).assertHas(1, "ipFamilyPolicy: SingleStack", "also remove it from metallb.io/loadBalancerIPs");
+
+        allocate(svc("shop", "web").annotated(Map.of("metallb.io/loadBalancerIPs", IP + ",2001:db8::1")));
+        assertEquals(1, cluster.problems().size(), "the second step is needed");
+        allocate(svc("shop", "web").annotated(Map.of("metallb.io/loadBalancerIPs", IP)));
+        assertNoProblem();
+    }
+
+    @Test
+    void aWorkingServiceIsNotQuotedAsPending() {
+        cluster.service("api").on("a").shortfall = Optional.of(new AllocationFailure("Invalid", "api's typo", ""));
+        cluster.run("/doctor").assertHas(1, "api's typo");
+        assertFalse(cluster.run("/doctor").text().contains("pending"));
+
+        cluster.pending("web", "Invalid", "web's typo");
+        cluster.run("/doctor").assertHas(1, "1 Service is pending. For example: web's typo");
+        assertFalse(cluster.run("/why?service=shop/api").text().contains("pending"));
+    }
+
+    @Test
+    void aWorkingServiceIsNotCountedAsPendingForAFullPool() {
+        setPool(IP + "/32");
+        allocate(svc("shop", "holder"), svc("shop", "web"));
+        var web = cluster.services.values().iterator().next();
+        cluster.service("api").on("a").shortfall = web.shortfall;
+        cluster.run("/pools").assertHas(0, "Pool exhausted; 1 Service is pending");
+        cluster.run("/status").assertHas(1, "; 1 Service is pending");
     }
 }

@@ -156,6 +156,15 @@ class ClientNetworkTest {
         cluster.advertisements = List.of(TestCluster.advertisement("all", List.of(), List.of(), List.of("vlan20")));
         announce("a", "vlan20");
         assertReachable();
+        String note = "are announced only on vlan20, but their subnet 198.18.0.0/16 is on eth1";
+        for (String command : List.of("/doctor", WHY, "/test?service=shop/web")) {
+            cluster.run(command).assertHas(0, note, "add eth1 to spec.interfaces of L2Advertisement \"all\"");
+        }
+
+        cluster.advertisements =
+                List.of(TestCluster.advertisement("all", List.of(), List.of(), List.of("eth1", "vlan20")));
+        announce("a", "eth1", "vlan20");
+        assertEquals(List.of(), cluster.notes());
     }
 
     @Test

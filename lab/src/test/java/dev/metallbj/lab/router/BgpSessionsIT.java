@@ -554,7 +554,8 @@ class BgpSessionsIT {
         // connection before it has sent its NOTIFICATION.
         bgp.await(Set.of(node.addresses().v4()), () -> bird.nextHops(PREFIX));
         bgp.objects.apply("BGPAdvertisement", "more", "aggregationLength: 29");
-        awaitEvent("the router's prefix limit is lower than the 2 that this node sends");
+        awaitEvent("the router's prefix limit is lower than the 2 that this node sends: raise the limit, or set"
+                + " aggregationLength for pools in which no Service has externalTrafficPolicy: Local");
         bgp.objects.delete("BGPAdvertisement", "more");
         bird.kill();
         bird.start();

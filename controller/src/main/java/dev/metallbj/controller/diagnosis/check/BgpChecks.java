@@ -1,5 +1,6 @@
 package dev.metallbj.controller.diagnosis.check;
 
+import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.LabelSelector;
 import dev.metallbj.config.bgp.Advertisement;
@@ -157,6 +158,28 @@ final class BgpChecks {
                                 .groupedBy(service.pool() + "/" + family))
                         .filter(_ -> context.hasPersisted(service.key())))
                 .map(cause -> cause.withLevel(Level.ERROR));
+    }
+
+    /** Explains an IP whose traffic an aggregate attracts to nodes that drop it. */
+    static Optional<Cause> misdirected(CheckContext context, ServiceInfo service, IpAddress ip) {
+        return context.aggregates
+                .find(service, ip)
+                .filter(_ -> context.hasPersisted(List.of(ProblemCode.AGGREGATE_ROUTE, service.key())))
+                .map(found -> {
+                    Advertisement advertisement = found.source().advertisement();
+                    String name = Phrases.bgpAdvertisements(List.of(advertisement));
+                    String text = "The aggregate route " + found.source().prefix() + " of " + name
+                            + " attracts the traffic of " + service.name() + " to "
+                            + Phrases.and(found.nodes()) + ". Those connections fail, because externalTrafficPolicy is"
+                            + " Local and the Service has no ready endpoint there";
+                    ObjectName about = new ObjectName("BGPAdvertisement", advertisement.name());
+                    return Cause.error(ProblemCode.AGGREGATE_ROUTE, about, text)
+                            .fix("add a copy of " + name + " without aggregationLength and aggregationLengthV6, and"
+                                    + " with serviceSelectors for the Local Services. The routers must accept one more"
+                                    + " route for each of their IPs. Alternatively, set externalTrafficPolicy: Cluster,"
+                                    + " which hides the clients' addresses from the Pods")
+                            .withValue(ip.toString());
+                });
     }
 
     private static Optional<Cause> noRoute(CheckContext context, ServiceInfo service) {

@@ -1,6 +1,7 @@
 package dev.metallbj.controller.diagnosis.check;
 
 import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.diagnosis.model.AggregateRoutes;
 import dev.metallbj.controller.diagnosis.model.BgpModel;
 import dev.metallbj.controller.diagnosis.model.ClientNetworks;
 import dev.metallbj.controller.diagnosis.model.ElectionModel;
@@ -40,6 +41,7 @@ final class CheckContext {
     final NodeHealth nodes;
     final ElectionModel election;
     final BgpModel bgp;
+    final AggregateRoutes aggregates;
     final ClientNetworks networks;
 
     /** The nodes whose speaker is MetalLB's. It reports no node status and, depending on its version, no other. */
@@ -67,6 +69,7 @@ final class CheckContext {
         nodes = new NodeHealth(snapshot);
         election = new ElectionModel(snapshot, nodes);
         bgp = new BgpModel(snapshot, nodes, election);
+        aggregates = new AggregateRoutes(snapshot, bgp, election);
         networks = new ClientNetworks(snapshot);
         metalLbNodes = snapshot.metalLbNodes();
         invalidPoolFix =
@@ -197,6 +200,10 @@ final class CheckContext {
             last = status.service().key();
             affected++;
             textsDiffer |= !cause.text().equals(example.text());
+            // The example follows the number of Services that are down, so it must be one of them.
+            if (isReason && blocked == 0 && affected > 1 && !SplitCheck.hasRemark(example)) {
+                example = cause;
+            }
             blocked += isReason ? 1 : 0;
             // Keep the remark about a split if any Service in the group has it.
             if (SplitCheck.hasRemark(cause) && !SplitCheck.hasRemark(example)) {

@@ -1,6 +1,7 @@
 package dev.metallbj.controller.diagnosis.check;
 
 import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.diagnosis.model.AggregateRoutes;
 import dev.metallbj.controller.diagnosis.model.BgpModel;
 import dev.metallbj.controller.diagnosis.model.ElectionModel;
 import dev.metallbj.controller.diagnosis.model.NodeHealth;
@@ -33,6 +34,7 @@ public record Diagnosis(
         NodeHealth nodes,
         ElectionModel election,
         BgpModel bgp,
+        AggregateRoutes aggregates,
         List<ServiceStatus> services,
         List<Problem> problems,
         List<Problem> notes,
@@ -61,6 +63,7 @@ public record Diagnosis(
                 context.nodes,
                 context.election,
                 context.bgp,
+                context.aggregates,
                 services,
                 byIsNote.getOrDefault(false, List.of()),
                 byIsNote.getOrDefault(true, List.of()),

@@ -3,7 +3,10 @@ package dev.metallbj.controller.diagnosis.check;
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
+import dev.metallbj.config.Layer2Advertisement;
+import dev.metallbj.controller.diagnosis.model.ClientNetworks;
 import dev.metallbj.controller.diagnosis.problem.Cause;
+import dev.metallbj.controller.diagnosis.problem.Check;
 import dev.metallbj.controller.diagnosis.problem.ObjectName;
 import dev.metallbj.controller.diagnosis.problem.Phrases;
 import dev.metallbj.controller.diagnosis.problem.ProblemCode;
@@ -11,7 +14,9 @@ import dev.metallbj.controller.diagnosis.problem.SuggestedCommand;
 import dev.metallbj.controller.diagnosis.snapshot.BgpState.Route;
 import dev.metallbj.controller.diagnosis.snapshot.ClusterSnapshot;
 import dev.metallbj.controller.diagnosis.snapshot.EndpointInfo;
+import dev.metallbj.controller.diagnosis.snapshot.OnDemandState.Announcement;
 import dev.metallbj.controller.diagnosis.snapshot.ServiceInfo;
+import dev.metallbj.controller.diagnosis.snapshot.SpeakerReport;
 import dev.metallbj.text.AddressAdvice;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,10 +42,14 @@ final class ReachabilityChecks {
     }
 
     /** Returns the problems and notes of a Service that has an IP. */
-    List<Cause> find(ServiceInfo service, boolean usesLayer2, List<Route> routes) {
+    List<Cause> find(ServiceInfo service, Optional<Announcement> announcement, List<Route> routes) {
+        boolean usesLayer2 = announcement.isPresent();
         List<Cause> causes = new ArrayList<>();
         for (IpAddress ip : service.ips()) {
             context.networks.reservingSubnet(ip).ifPresent(subnet -> causes.add(reservedAddress(service, ip, subnet)));
+            announcement.flatMap(status -> subnetElsewhere(service, ip, status)).ifPresent(causes::add);
+            context.decide(
+                    Check.BGP, () -> BgpChecks.misdirected(context, service, ip).ifPresent(causes::add));
             if (context.networks.of(ip).subnets().isEmpty() && usesLayer2 && routes.isEmpty() && knowsAllSubnets) {
                 causes.add(notOnLinkByPool.computeIfAbsent(service.pool(), ReachabilityChecks::notOnLink));
             }
@@ -72,6 +81,40 @@ final class ReachabilityChecks {
                 .groupedBy(ip.toString());
     }
 
+    /** This is only a note, because an allowed interface without an address may be the clients' VLAN. */
+    private Optional<Cause> subnetElsewhere(ServiceInfo service, IpAddress ip, Announcement announcement) {
+        List<String> allowed = announcement.links();
+        if (allowed.isEmpty()) {
+            return Optional.empty();
+        }
+        SpeakerReport report = snapshot.report(announcement.node());
+        List<String> inSubnet = report.subnets().entrySet().stream()
+                .filter(entry -> entry.getValue().stream()
+                        .anyMatch(subnet -> subnet.range().contains(ip)))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+        ClientNetworks.Network network = context.networks.of(ip);
+        List<Layer2Advertisement> advertisements = context.election.advertisements(service);
+        if (inSubnet.isEmpty()
+                || inSubnet.stream().anyMatch(allowed::contains)
+                || network.subnets().isEmpty()
+                || advertisements.isEmpty()
+                || context.networks.fault(announcement.node(), network, allowed).isPresent()) {
+            return Optional.empty();
+        }
+        String name = inSubnet.getFirst();
+        String names = Phrases.l2Advertisements(advertisements);
+        String text = "IPs of pool \"" + service.pool() + "\" are announced only on " + Phrases.and(allowed)
+                + ", but their subnet " + network.subnets().getLast() + " is on " + name
+                + ", where clients cannot reach them";
+        return Optional.of(Cause.note(ProblemCode.CONFIGURATION_WARNING, ObjectName.pool(service.pool()), text)
+                .fix("if the clients are on the network of " + name + ", add " + name + " to spec.interfaces of "
+                        + names)
+                .withValue(ip.family().toString())
+                .groupedBy(service.pool() + "/" + name));
+    }
+
     private static Cause notOnLink(String pool) {
         String text = "IPs of pool \"" + pool
                 + "\" are in no node's subnet, so clients need a route to them unless they are in the pool's subnet themselves";
@@ -95,7 +138,7 @@ final class ReachabilityChecks {
         return Optional.of(Cause.error(ProblemCode.NO_FAMILY_ENDPOINTS, text)
                 .fix(
                         "give the Pods " + family
-                                + " addresses. If that is not the Service's first IP family, you can instead set ipFamilyPolicy: SingleStack, which releases the second IP")
+                                + " addresses. If that is not the Service's first IP family, you can instead set ipFamilyPolicy: SingleStack, which releases the second IP. If the Service requests that IP, also remove it from metallb.io/loadBalancerIPs")
                 .withValue(family.toString())
                 .groupedBy(family.toString()));
     }

@@ -130,7 +130,7 @@ final class ServiceChecks {
             List<Cause> risks = new ArrayList<>();
             boolean isDecided = context.decide(Check.ANNOUNCEMENTS, () -> {
                 gaps.addAll(gateways.isEmpty() ? explain(service, announcement, noLayer2, noBgp) : List.of());
-                risks.addAll(reachability.find(service, announcement.isPresent(), routes));
+                risks.addAll(reachability.find(service, announcement, routes));
             });
             if (unannounced.isEmpty()) {
                 state = State.ANNOUNCED;

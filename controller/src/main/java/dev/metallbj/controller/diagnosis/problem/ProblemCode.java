@@ -98,6 +98,7 @@ public enum ProblemCode {
     NO_SESSION(Check.BGP, "No BGP session"),
     NO_PEER(Check.BGP, "No BGP peer"),
     NO_ROUTE(Check.BGP, "No BGP route"),
+    AGGREGATE_ROUTE(Check.BGP, "Aggregate route to nodes without endpoints"),
     BFD_DOWN(Check.BGP, "BFD down"),
     SESSION_DEGRADED(Check.BGP, "BGP session degraded"),
     ADDRESS_FAMILY_NOT_CARRIED(Check.BGP, "Address family not carried");

@@ -39,7 +39,7 @@ import java.util.stream.Collectors;
  * one-pod IP PORTS                       (for each Service whose connections reach one Pod through several nodes)
  * node-local IP PORTS                    (for each Service whose connections stay on the node that receives them)
  * not-on-link IP NOTE...                 (for each IP that is in no node's subnet)
- * may-drop IP TEXT...                    (for each kernel setting of NODE that may drop the IP's packets)
+ * may-drop IP TEXT...                    (for each route, interface or kernel setting that may lose the IP's packets)
  * silent-port IP TEXT...                 (for the spare ports of NODE that do not announce the IP)
  * </pre>
  */
@@ -111,6 +111,12 @@ public final class ClientTestPlan {
                         .subnets()
                         .isEmpty())
                 .ifPresent(note -> lines.add("not-on-link " + ip + " " + note.text()));
+        holders.stream()
+                .flatMap(holder -> holder.causes().stream())
+                .filter(cause -> cause.code() == ProblemCode.AGGREGATE_ROUTE
+                        || cause.code() == ProblemCode.CONFIGURATION_WARNING)
+                .findFirst()
+                .ifPresent(cause -> lines.add("may-drop " + ip + " " + cause.text() + " Fix: " + cause.remedy()));
         String subject = ProblemFormats.formatPoolFamily(status.service().pool(), !ip.isV4());
         for (NodeProblem problem : diagnosis.snapshot().report(status.node()).problems()) {
             boolean mayDrop = switch (ProblemCode.ofReportedKind(problem.kind())) {
@@ -143,7 +149,9 @@ public final class ClientTestPlan {
         }
         String target = " " + ip + " " + field(service.ports());
         List<String> lines = new ArrayList<>();
-        if (reachable.values().stream().mapToInt(Integer::intValue).sum() <= 1) {
+        // Only many connections find the paths through an aggregate reliably.
+        if (reachable.values().stream().mapToInt(Integer::intValue).sum() <= 1
+                && diagnosis.aggregates().find(service, ip).isEmpty()) {
             lines.add((receivers.size() > 1 ? "one-pod" : "one-path") + target);
         }
         if (service.isLocal() || (receivers.size() == 1 && receivers.equals(reachable.keySet()))) {

@@ -287,8 +287,11 @@ public final class DetailsCommands {
     static String predicate(ServiceStatus status) {
         String layer2 = status.node().isEmpty() ? "" : "announced by " + status.node();
         String bgp = status.routes().isEmpty() ? "" : "advertised over BGP from " + Phrases.list(status.routingNodes());
+        String aggregate = status.causes().stream().anyMatch(cause -> cause.code() == ProblemCode.AGGREGATE_ROUTE)
+                ? ", and in an aggregate route from nodes without its Pods"
+                : "";
         return switch (status.state()) {
-            case ANNOUNCED -> "is " + layer2 + (layer2.isEmpty() || bgp.isEmpty() ? "" : ", and ") + bgp;
+            case ANNOUNCED -> "is " + layer2 + (layer2.isEmpty() || bgp.isEmpty() ? "" : ", and ") + bgp + aggregate;
             case WAITING -> "is pending";
             case SILENT ->
                 status.isPartlyAnnounced()

@@ -146,7 +146,8 @@ record Handshake(Peer peer, LocalEndpoint local, Open ours) {
             case PREFIX_LIMIT ->
                 "the router's prefix limit is lower than the "
                         + routes
-                        + " that this node sends: raise the limit, or aggregate with aggregationLength";
+                        + " that this node sends: raise the limit, or set aggregationLength for pools in which no"
+                        + " Service has externalTrafficPolicy: Local";
             case SHUTDOWN -> "the session was shut down on the router";
             case DECONFIGURED ->
                 "the router is shutting down, or " + local.address() + " is no longer configured as a neighbor";
