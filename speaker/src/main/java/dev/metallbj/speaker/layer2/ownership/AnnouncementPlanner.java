@@ -175,7 +175,7 @@ public final class AnnouncementPlanner {
         ProbeInputs current = new ProbeInputs(context.group, network, interfaces, speakerNodes, announces);
         if (!probeInputs.equals(Optional.of(current))) {
             probeInputs = Optional.of(current);
-            context.mainLink.follow(network.gossipInterface(), network.links());
+            context.mainLink.link().follow(network.gossipInterface(), network.links());
             context.interfaces.follow(
                     interfaces, network.gossipInterface(), network.gateways().byInterface(), now);
             context.proofs.follow(interfaces, network.gossipInterface(), speakerNodes, predecessors, announces, now);

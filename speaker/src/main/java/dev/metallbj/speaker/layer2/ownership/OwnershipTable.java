@@ -225,7 +225,9 @@ public final class OwnershipTable {
         if (context.interfaces.conclude(now)) {
             forEachInvolving(Set.of(context.node), urgent, later);
         }
-        concludeMainLink(now, urgent);
+        context.mainLink
+                .conclude(context.isolation::mayBeCutOff, context.cluster::isReady, now)
+                .ifPresent(transition -> mainLinkChanged(transition, urgent));
         boolean wasConnected = context.proofs.side() == Side.CONNECTED;
         if (context.proofs.conclude(context.cluster::isReady, now)) {
             forEachService(later);
@@ -253,14 +255,11 @@ public final class OwnershipTable {
         }
     }
 
-    private void concludeMainLink(long now, Consumer<String> urgent) {
-        MainLinkMonitor mainLink = context.mainLink;
-        boolean hadFailed = mainLink.hasFailed();
-        if (mainLink.conclude(context.isolation::mayBeCutOff, context.cluster::isReady, now)) {
-            forEachService(urgent);
-        }
-        if (mainLink.hasFailed() != hadFailed) {
-            context.notices.accept(new Notice.MainLinkChanged(mainLink.name(), mainLink.hasFailed()));
+    private void mainLinkChanged(MainLinkMonitor.Transition transition, Consumer<String> urgent) {
+        forEachService(urgent);
+        if (transition != MainLinkMonitor.Transition.OTHER) {
+            context.notices.accept(new Notice.MainLinkChanged(
+                    context.mainLink.link().name(), transition == MainLinkMonitor.Transition.FAILURE));
         }
     }
 

@@ -5,7 +5,6 @@ import dev.metallbj.election.Decision;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.election.ServiceView;
 import dev.metallbj.speaker.layer2.probe.ApiView;
-import dev.metallbj.speaker.layer2.probe.MainLinkMonitor;
 import dev.metallbj.speaker.layer2.standin.StandIns;
 import dev.metallbj.speaker.layer2.sync.Holder;
 import dev.metallbj.speaker.layer2.sync.Knowledge;
@@ -122,26 +121,16 @@ final class ServiceSituation implements Situation {
     }
 
     private boolean needsMainLink() {
-        return context.mainLink.carries(view.ips(), service.allowed);
+        return context.mainLink.link().carries(view.ips(), service.allowed);
     }
 
-    /**
-     * Returns whether a second port would attract clients that another node serves, or is about to. Until then, nothing is
-     * lost by replying, and the kernel may route the clients through that port.
-     */
+    /** Returns whether a second port would attract clients that another node serves, or is about to. */
     boolean lacksMainLink() {
-        MainLinkMonitor mainLink = context.mainLink;
-        if (mainLink.state() == MainLinkMonitor.State.WORKING || !needsMainLink()) {
-            return false;
-        }
-        // This node's view of the API may be outdated, so a claim counts even if it knows no other candidate.
-        if (mainLink.hasFailedBy(service.claimedAt)) {
-            return true;
-        }
-        if (service.isHeld() && (!mainLink.hasFailed() || mainLink.awaitsTakeover())) {
-            return false;
-        }
-        // Some networks drop claims, so in the end the other speakers' frames have to show that they can take over.
+        return context.mainLink.yields(
+                this::needsMainLink, service.isHeld(), service.claimedAt, this::hasOtherCandidate);
+    }
+
+    private boolean hasOtherCandidate() {
         return !isOnlyCandidate() || context.proofs.isServedByLostSpeaker(view.rankingIp(), now);
     }
 

@@ -40,7 +40,7 @@ final class LostSpeaker {
     /** The revisions that each speaker has to reach, because the other one had read them at the given time. */
     private record Lag(int own, int other, long since) {}
 
-    private record Path(MainLinkMonitor.Origin origin, String interfaceName) {}
+    private record Path(MainLink.Origin origin, String interfaceName) {}
 
     /** When the proof on each interface expires. */
     private final Map<String, Long> validUntil = new HashMap<>();
@@ -68,7 +68,7 @@ final class LostSpeaker {
     Reach reach = new Reach(Side.CONNECTED, Set.of());
 
     /** Returns whether the frame is new, rather than a copy of the previous one on that path. */
-    boolean isNew(ProofFrame.Received frame, MainLinkMonitor.Origin origin) {
+    boolean isNew(ProofFrame.Received frame, MainLink.Origin origin) {
         int counter = frame.signed().content().counter();
         return !Objects.equals(counters.put(new Path(origin, frame.interfaceName()), counter), counter);
     }

@@ -248,7 +248,7 @@ public final class ProofTracker {
         }
         boolean isLost = lost.containsKey(sender.get());
         LostSpeaker speaker = (isLost ? lost : overheard).computeIfAbsent(sender.get(), _ -> new LostSpeaker());
-        MainLinkMonitor.Origin origin = mainLink.origin(frame, sender.get());
+        MainLink.Origin origin = mainLink.link().origin(frame, sender.get());
         if (!speaker.isNew(frame, origin)) {
             return;
         }
@@ -280,7 +280,7 @@ public final class ProofTracker {
         boolean isProven = content.responds() && speaker.responded(frame.interfaceName(), !isDead, now);
         if (content.responds()
                 && frame.interfaceName().equals(gossipInterface)
-                && origin != MainLinkMonitor.Origin.SECOND_PORT) {
+                && origin != MainLink.Origin.SECOND_PORT) {
             isProven |= speaker.responded(LostSpeaker.MAIN_LINK, !isDead, now);
         }
         if (isDead && isProven) {

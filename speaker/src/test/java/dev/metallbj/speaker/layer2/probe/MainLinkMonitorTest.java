@@ -14,7 +14,9 @@ import dev.metallbj.election.RuleNegotiation;
 import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.ProofFrame;
 import dev.metallbj.speaker.layer2.packet.Reach;
-import dev.metallbj.speaker.layer2.probe.MainLinkMonitor.Origin;
+import dev.metallbj.speaker.layer2.probe.MainLink.Origin;
+import dev.metallbj.speaker.layer2.probe.MainLinkMonitor.State;
+import dev.metallbj.speaker.layer2.probe.MainLinkMonitor.Transition;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.meta.MemberMeta;
 import dev.metallbj.speaker.netlink.Gateways;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the conditions that the simulator's layouts do not have. */
@@ -117,9 +120,9 @@ class MainLinkMonitorTest {
         monitor.received(frame(MAIN, PEER_IPV4, "eth1"), PEER, Origin.MAIN_LINK, 0);
 
         monitor.conclude(() -> false, _ -> true, SECOND_LATER);
-        assertEquals(MainLinkMonitor.State.DOUBTFUL, monitor.state());
+        assertEquals(State.DOUBTFUL, monitor.state());
         monitor.conclude(() -> false, _ -> false, SECOND_LATER);
-        assertEquals(MainLinkMonitor.State.WORKING, monitor.state());
+        assertEquals(State.WORKING, monitor.state());
     }
 
     @Test
@@ -136,8 +139,8 @@ class MainLinkMonitorTest {
         follow();
         monitor.received(frame(MAIN, PEER_IPV4, "eth1"), PEER, Origin.MAIN_LINK, 0);
 
-        assertFalse(conclude(false, SECOND_LATER));
-        assertFalse(conclude(true, 2 * SECOND_LATER));
+        assertEquals(Optional.empty(), conclude(false, SECOND_LATER));
+        assertEquals(Optional.empty(), conclude(true, 2 * SECOND_LATER));
     }
 
     @Test
@@ -146,11 +149,11 @@ class MainLinkMonitorTest {
         monitor.received(frame(MAIN, PEER_IPV4, "eth1"), PEER, Origin.MAIN_LINK, 0);
         conclude(true, 0);
         assertFalse(monitor.hasFailed());
-        assertTrue(conclude(true, monitor.nextDue(0)));
+        assertEquals(Optional.of(Transition.FAILURE), conclude(true, monitor.nextDue(0)));
         assertTrue(monitor.hasFailed());
 
         monitor.received(frame(MAIN, PEER_IPV4, "eth0"), PEER, Origin.MAIN_LINK, SECOND_LATER);
-        assertTrue(conclude(true, SECOND_LATER));
+        assertEquals(Optional.of(Transition.RECOVERY), conclude(true, SECOND_LATER));
         assertFalse(monitor.hasFailed());
     }
 
@@ -158,12 +161,48 @@ class MainLinkMonitorTest {
     void aFailureEndsWhenNoOtherSpeakerIsHeardAnyMore() {
         follow();
         monitor.received(frame(MAIN, PEER_IPV4, "eth1"), PEER, Origin.MAIN_LINK, 0);
-        assertTrue(conclude(true, monitor.nextDue(0)));
+        assertEquals(Optional.of(Transition.FAILURE), conclude(true, monitor.nextDue(0)));
         monitor.received(frame(MAIN, PEER_IPV4, "eth1"), PEER, Origin.MAIN_LINK, 2 * SECOND_LATER);
 
-        assertFalse(conclude(true, 4 * SECOND_LATER));
-        assertTrue(conclude(true, monitor.nextDue(4 * SECOND_LATER)));
+        assertEquals(Optional.empty(), conclude(true, 4 * SECOND_LATER));
+        assertEquals(Optional.of(Transition.RECOVERY), conclude(true, monitor.nextDue(4 * SECOND_LATER)));
         assertFalse(monitor.hasFailed());
+    }
+
+    @Test
+    void eachStateYieldsMoreServices() {
+        follow();
+        assertEquals(List.of(), yielded());
+
+        monitor.received(frame(MAIN, PEER_IPV4, "eth1"), PEER, Origin.MAIN_LINK, 0);
+        assertEquals(Optional.of(Transition.OTHER), conclude(false, 0));
+        assertEquals(State.DOUBTFUL, monitor.state());
+        assertEquals(List.of("not held"), yielded());
+
+        assertEquals(Optional.of(Transition.FAILURE), conclude(true, SECOND_LATER));
+        assertEquals(State.AWAITING_TAKEOVER, monitor.state());
+        assertEquals(List.of("not held", "claimed"), yielded());
+
+        monitor.received(frame(MAIN, PEER_IPV4, "eth1"), PEER, Origin.MAIN_LINK, 15 * SECOND_LATER);
+        assertEquals(Optional.empty(), conclude(true, 16 * SECOND_LATER - 1));
+        assertEquals(Optional.of(Transition.OTHER), conclude(true, 16 * SECOND_LATER));
+        assertEquals(State.FAILED, monitor.state());
+        assertEquals(List.of("not held", "claimed", "held"), yielded());
+    }
+
+    /** Returns the kinds of Services that the speaker leaves to other nodes. */
+    private List<String> yielded() {
+        record Service(String kind, boolean needsMainLink, boolean isHeld, long claimedAt, boolean hasOtherCandidate) {}
+        return Stream.of(
+                        new Service("not held", true, false, LostSpeaker.LONG_AGO, true),
+                        new Service("claimed", true, true, 0, false),
+                        new Service("held", true, true, -2 * SECOND_LATER, true),
+                        new Service("only candidate", true, false, LostSpeaker.LONG_AGO, false),
+                        new Service("other network", false, false, 0, true))
+                .filter(each ->
+                        monitor.yields(each::needsMainLink, each.isHeld(), each.claimedAt(), each::hasOtherCandidate))
+                .map(Service::kind)
+                .toList();
     }
 
     @Test
@@ -176,16 +215,16 @@ class MainLinkMonitorTest {
         assertFalse(carries("192.0.2.77", new Interfaces.Named(Set.of("eth1"))));
     }
 
-    private boolean conclude(boolean mayBeCutOff, long now) {
+    private Optional<Transition> conclude(boolean mayBeCutOff, long now) {
         return monitor.conclude(() -> mayBeCutOff, _ -> true, now);
     }
 
     private boolean carries(String ip, Interfaces allowed) {
-        return monitor.carries(List.of(IpAddress.parse(ip)), allowed);
+        return monitor.link().carries(List.of(IpAddress.parse(ip)), allowed);
     }
 
     private Origin origin(MacAddress source, String senderIp) {
-        return monitor.origin(frame(source, senderIp, "eth0"), PEER);
+        return monitor.link().origin(frame(source, senderIp, "eth0"), PEER);
     }
 
     private static ProofFrame.Received frame(MacAddress source, String senderIp, String interfaceName) {
@@ -204,7 +243,7 @@ class MainLinkMonitorTest {
                 new OpenInterfaces(Map.of(IpFamily.IPV4, links.all())),
                 links,
                 Gateways.NONE);
-        monitor.follow("eth0", links);
+        monitor.link().follow("eth0", links);
     }
 
     private static MemberMeta.Interface inSubnet(String name, MacAddress mac, String address) {
