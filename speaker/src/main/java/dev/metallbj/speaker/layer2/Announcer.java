@@ -132,7 +132,7 @@ public final class Announcer {
 
         this.fence = new Fence(around.gossip(), now);
         this.carrier = new GossipCarrier(around.gossip(), around.carrier());
-        this.carrierLosses = new CarrierLossFilter(carrier, settings.failoverTime());
+        this.carrierLosses = new CarrierLossFilter(settings.failoverTime());
         this.gossipAddress = new GossipAddress(settings.gossipAddress(), log);
         this.speakers = new LiveSpeakers(
                 settings.node(), settings.ignoreExcludeLabel(), settings.bootDelay(), around.cluster(), log);
@@ -294,7 +294,9 @@ public final class Announcer {
                                     .toList());
         }
         OpenInterfaces usable = open.equals(inputs.usable().byFamily()) ? inputs.usable() : new OpenInterfaces(open);
-        OpenInterfaces present = carrierLosses.apply(inputs.open(), usable, links, now);
+        var gossipLink = new CarrierLossFilter.GossipLink(
+                carrier.interfaceName(), !closed.isEmpty(), planner.gossipSilence(now));
+        OpenInterfaces present = carrierLosses.apply(usable, links, gossipLink, now);
         retryAt = Math.min(retryAt, carrierLosses.nextDue());
         return new IterationInputs(now, group, carrier.mayTakeOver(group), links, usable, present, closed, retryAt);
     }

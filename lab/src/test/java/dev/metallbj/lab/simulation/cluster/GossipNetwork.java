@@ -39,6 +39,9 @@ final class GossipNetwork implements VirtualNetwork {
         Node sender = node(from);
         Port source = sender.routePort();
         Port destination = node(to).managementPort();
+        if (!sender.managementPort().hasSubnet() || !destination.hasSubnet()) {
+            return false;
+        }
         sender.kernel().resolve(source, destination);
         Traffic traffic = protocol == Protocol.UDP ? Traffic.GOSSIP_UDP : Traffic.GOSSIP_TCP;
         return source.segment().send(source, destination, traffic, arrival);

@@ -60,6 +60,7 @@ public final class Node {
     private final List<WatchedKind> closedWatches = new ArrayList<>();
     private final List<GossipDelay> gossipDelays = new ArrayList<>();
     private Optional<SimulatedSpeaker> speaker = Optional.empty();
+    private Duration failoverTime;
     private ApiState proxyView = ApiState.EMPTY;
     private OptionalLong bootedAt = OptionalLong.empty();
     private long speakerStartedAt;
@@ -77,6 +78,7 @@ public final class Node {
         watchLag = random.nextLong(1, 30) * Scheduler.MILLISECOND;
         writeLag = random.nextLong(2, 30) * Scheduler.MILLISECOND;
         Layout layout = cluster.layout();
+        failoverTime = layout.failoverTime(number);
         layout.networks()
                 .forEach(network -> attach(cluster.segment(network).addNode(name, network.toString(), number)));
         if (layout.hasSecondPort(number)) {
@@ -256,6 +258,15 @@ public final class Node {
         Runnable restart = hold(Condition.SPEAKER_STOPPED);
         speaker.ifPresent(SimulatedSpeaker::terminate);
         return restart;
+    }
+
+    /** Sets {@code --failover-time} for the speakers that start from now on. */
+    public void setFailoverTime(Duration time) {
+        failoverTime = time;
+    }
+
+    Duration failoverTime() {
+        return failoverTime;
     }
 
     /** Discards the results of the speaker's kernel checks, as if its gossip thread were too slow to report them. */

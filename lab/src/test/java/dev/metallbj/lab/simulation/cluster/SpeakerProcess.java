@@ -92,7 +92,7 @@ final class SpeakerProcess implements SimulatedSpeaker {
         agent = new VirtualAgent(cluster.gossipNetwork(), random.split(), () -> gossipAlarm.ringBy(scheduler.now()));
         reporter = new StatusReporter(cluster, node, this::run, random.split());
         Metrics metrics = new Metrics();
-        Duration failoverTime = cluster.layout().failoverTime(node.number());
+        Duration failoverTime = node.failoverTime();
         gossip = new MemberlistGossip(
                 node.name(),
                 node.address(),

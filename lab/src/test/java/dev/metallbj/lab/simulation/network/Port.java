@@ -93,9 +93,14 @@ public final class Port {
         return !isNode || (segment.hasNodeAddresses() && !isAddressRemoved);
     }
 
-    /** Leaves a node's interface with only its link-local address. */
-    public void removeAddress() {
-        isAddressRemoved = true;
+    /** Leaves a node's interface with only its link-local address, until the returned action runs. */
+    public Runnable removeAddress() {
+        setAddressRemoved(true);
+        return () -> setAddressRemoved(false);
+    }
+
+    private void setAddressRemoved(boolean isRemoved) {
+        isAddressRemoved = isRemoved;
         carrierListener.run();
     }
 

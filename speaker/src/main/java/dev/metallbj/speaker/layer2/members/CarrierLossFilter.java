@@ -6,13 +6,9 @@ import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.speaker.netlink.Links;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Hides a loss of carrier from the election until it has lasted for the failover time (behaviour 6.6). Otherwise this
@@ -20,83 +16,85 @@ import java.util.Map;
  * announcer's loop thread. Times are monotonic nanoseconds.
  */
 public final class CarrierLossFilter {
-    private record Remainder(long unused, long endedAt) {}
-
-    private final GossipCarrier carrier;
-    private final long gossipGracePeriod;
-
-    /** Gossip reports the loss of another interface at once, which must not take longer with the default setting. */
-    private final long otherGracePeriod;
-
-    /** When the grace period of each interface ends, by index. */
-    private Map<Integer, Long> deadlines = Map.of();
-
-    /** The grace periods that ended less than a failover time ago. A link that keeps flapping gets no new one. */
-    private final Map<Integer, Remainder> remainders = new HashMap<>();
-
-    /** @param failoverTime {@code --failover-time} */
-    public CarrierLossFilter(GossipCarrier carrier, Duration failoverTime) {
-        this.carrier = carrier;
-        this.gossipGracePeriod = failoverTime.toNanos();
-        this.otherGracePeriod = FailoverTime.excess(failoverTime).toNanos();
-    }
+    private static final long NEVER = Long.MAX_VALUE;
 
     /**
-     * Returns the interfaces that count as open.
+     * The gossip interface.
      *
-     * @param before the previous result
-     * @param open those on which the speaker can reply now
+     * @param isClosed whether it has lost carrier, or the speaker rejoins
+     * @param silence how long the other speakers had not heard this one before that, at most
      */
-    public OpenInterfaces apply(OpenInterfaces before, OpenInterfaces open, Links links, long now) {
-        if (deadlines.isEmpty() && open.equals(before)) {
-            return before;
-        }
-        remainders.values().removeIf(remainder -> now - remainder.endedAt() >= gossipGracePeriod);
-        Map<Integer, Long> running = new HashMap<>();
-        Map<IpFamily, List<Link>> counted = new EnumMap<>(IpFamily.class);
-        for (IpFamily family : IpFamily.values()) {
-            List<Link> all = new ArrayList<>(open.of(family));
-            for (Link link : before.of(family)) {
-                long deadline = deadlines.getOrDefault(link.index(), now + gracePeriod(link));
-                if (all.stream().noneMatch(other -> other.index() == link.index())
-                        && now < deadline
-                        && hasLostCarrier(link, links)) {
-                    running.put(link.index(), deadline);
-                    all.add(link);
-                }
-            }
-            all.sort(Comparator.comparingInt(Link::index));
-            counted.put(family, List.copyOf(all));
-        }
-        deadlines.forEach((index, deadline) -> {
-            if (!running.containsKey(index)) {
-                remainders.put(index, new Remainder(deadline - now, now));
-            }
-        });
-        deadlines = running;
-        return counted.equals(before.byFamily()) ? before : new OpenInterfaces(counted);
+    public record GossipLink(String name, boolean isClosed, long silence) {}
+
+    /**
+     * An interface as the election sees it.
+     *
+     * @param isHidden whether this is its state from before a loss of carrier
+     * @param used how much of its grace period it had used when it was last hidden, at {@code hiddenAt}
+     */
+    private record Entry(Link link, Set<IpFamily> families, boolean isHidden, long used, long hiddenAt) {}
+
+    private final Duration failoverTime;
+    private Map<Integer, Entry> entries = Map.of();
+    private OpenInterfaces lastUsable = OpenInterfaces.NONE;
+    private long nextDue = NEVER;
+
+    /** @param failoverTime {@code --failover-time} */
+    public CarrierLossFilter(Duration failoverTime) {
+        this.failoverTime = failoverTime;
     }
 
-    private long gracePeriod(Link link) {
-        Remainder remainder = remainders.get(link.index());
-        if (remainder != null) {
-            return remainder.unused();
+    /** Returns the interfaces that count as open, given those on which the speaker can reply now. */
+    public OpenInterfaces apply(OpenInterfaces usable, Links links, GossipLink gossip, long now) {
+        if (nextDue == NEVER && usable.equals(lastUsable)) {
+            return usable;
         }
-        return link.name().equals(carrier.interfaceName()) ? gossipGracePeriod : otherGracePeriod;
+        lastUsable = usable;
+        nextDue = NEVER;
+        Map<Integer, Entry> previous = entries;
+        entries = new HashMap<>();
+        OpenInterfaces open = usable;
+        for (Link link : links.all()) {
+            Entry before = previous.getOrDefault(link.index(), new Entry(link, Set.of(), false, 0, now));
+            Set<IpFamily> families = usable.families(link);
+            boolean isGossip = link.name().equals(gossip.name());
+            long used = usedGracePeriod(before, isGossip ? gossip.silence() : 0, now);
+            // Gossip reports the loss of another interface at once, which must not take longer with the default
+            // setting.
+            long left = (isGossip ? failoverTime : FailoverTime.excess(failoverTime)).toNanos() - used;
+            boolean hasLostCarrier = before.isHidden() || !link.isUp() || isGossip && gossip.isClosed();
+            if (left > 0 && hasLostCarrier && isAwaited(before, link, families)) {
+                entries.put(link.index(), new Entry(before.link(), before.families(), true, used, now));
+                open = open.with(before.link(), before.families());
+                nextDue = Math.min(nextDue, now + left);
+            } else if (before.isHidden()) {
+                entries.put(link.index(), new Entry(link, families, false, used, now));
+            } else {
+                entries.put(link.index(), new Entry(link, families, false, before.used(), before.hiddenAt()));
+            }
+        }
+        return open;
     }
 
-    /** An interface that was removed, or has joined a bridge or a bond, does not return. */
-    private boolean hasLostCarrier(Link link, Links links) {
-        return links.byName(link.name())
-                .filter(present -> present.index() == link.index() && present.isAnnounceable())
-                .filter(present -> !present.isUp()
-                        || present.name().equals(carrier.closedInterface())
-                        || deadlines.containsKey(link.index()))
-                .isPresent();
+    /** A link that keeps flapping gets no new grace period, and none outlasts the other speakers' takeover. */
+    private long usedGracePeriod(Entry entry, long silence, long now) {
+        long elapsed = now - entry.hiddenAt();
+        return entry.isHidden()
+                ? entry.used() + elapsed
+                : Math.max(silence, elapsed < failoverTime.toNanos() ? entry.used() : 0);
+    }
+
+    /** Addresses return later than the carrier. An interface that has joined a bridge or a bond does not return. */
+    private static boolean isAwaited(Entry before, Link link, Set<IpFamily> families) {
+        return !before.families().isEmpty()
+                && link.isAnnounceable()
+                && link.name().equals(before.link().name())
+                && !(families.containsAll(before.families())
+                        && link.networks().containsAll(before.link().networks()));
     }
 
     /** Returns when the next grace period ends. */
     public long nextDue() {
-        return deadlines.isEmpty() ? Long.MAX_VALUE : Collections.min(deadlines.values());
+        return nextDue;
     }
 }

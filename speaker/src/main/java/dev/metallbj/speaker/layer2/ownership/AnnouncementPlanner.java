@@ -263,6 +263,11 @@ public final class AnnouncementPlanner {
         return context.interfaces.failed();
     }
 
+    /** See {@link IsolationCheck#silence}. */
+    public long gossipSilence(long now) {
+        return context.isolation.silence(now);
+    }
+
     /** Returns whether only a second port still reaches the other speakers. */
     public boolean hasMainLinkFailed() {
         return context.mainLink.hasFailed();

@@ -3,11 +3,13 @@ package dev.metallbj.speaker.layer2.ownership;
 import dev.metallbj.speaker.layer2.probe.InterfaceMonitor;
 import dev.metallbj.speaker.layer2.probe.ProofTracker;
 import dev.metallbj.speaker.layer2.sync.HoldingSync;
+import dev.metallbj.speaker.membership.FailoverTime;
 import dev.metallbj.speaker.membership.GroupSnapshot;
 import dev.metallbj.speaker.membership.GroupSnapshot.Status;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -53,6 +55,9 @@ final class IsolationCheck {
     private GroupSnapshot group = GroupSnapshot.OFF;
     private long concludedAt;
 
+    /** When the last peer that was alive fell silent, unless one is alive again. */
+    private OptionalLong aloneSince = OptionalLong.empty();
+
     /** @param gossipStalled returns the total time for which the gossip loop, which carries the polls, had no CPU */
     IsolationCheck(
             String self,
@@ -75,6 +80,9 @@ final class IsolationCheck {
      */
     void follow(GroupSnapshot before, GroupSnapshot after, Set<String> watched, boolean isCutOff, long now) {
         group = after;
+        boolean isAlone = !after.peers().isEmpty()
+                && after.peers().values().stream().noneMatch(peer -> peer.status() == Status.ALIVE);
+        aloneSince = isAlone ? OptionalLong.of(aloneSince.orElse(now)) : OptionalLong.empty();
         if (!(state instanceof AwaitingWitness)) {
             startPoll(before, watched, isCutOff, now)
                     .ifPresent(poll -> state = new AwaitingWitness(poll, state.graceUntil()));
@@ -198,6 +206,13 @@ final class IsolationCheck {
     /** Returns whether nothing shows that gossip still reaches another speaker. */
     boolean mayBeCutOff() {
         return isAwaitingWitness() || group.aliveAfter(self).isEmpty();
+    }
+
+    /** Returns for how long, at most, gossip has reached no other speaker. Zero if it does, or if there is none. */
+    long silence(long now) {
+        long since = decisivePoll().map(WitnessPoll::startedAt).orElse(aloneSince.orElse(Long.MAX_VALUE));
+        // A suspicion begins within the default failover time.
+        return since > now ? 0 : now - since + FailoverTime.DEFAULT.toNanos();
     }
 
     /** Returns the speakers that have died during the current poll. */

@@ -227,7 +227,7 @@ public final class OwnershipTable {
         }
         context.mainLink
                 .conclude(context.isolation::mayBeCutOff, context.cluster::isReady, now)
-                .ifPresent(transition -> mainLinkChanged(transition, urgent));
+                .ifPresent(transition -> mainLinkChanged(transition, now, urgent));
         boolean wasConnected = context.proofs.side() == Side.CONNECTED;
         if (context.proofs.conclude(context.cluster::isReady, now)) {
             forEachService(later);
@@ -255,8 +255,12 @@ public final class OwnershipTable {
         }
     }
 
-    private void mainLinkChanged(MainLinkMonitor.Transition transition, Consumer<String> urgent) {
+    private void mainLinkChanged(MainLinkMonitor.Transition transition, long now, Consumer<String> urgent) {
         forEachService(urgent);
+        if (transition == MainLinkMonitor.Transition.RECOVERY) {
+            // Gossip has yet to bring the reports of the speakers that have taken over.
+            context.isolation.outageEnded(now);
+        }
         if (transition != MainLinkMonitor.Transition.OTHER) {
             context.notices.accept(new Notice.MainLinkChanged(
                     context.mainLink.link().name(), transition == MainLinkMonitor.Transition.FAILURE));
