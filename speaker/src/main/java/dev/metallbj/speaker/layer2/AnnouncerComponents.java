@@ -80,11 +80,11 @@ record AnnouncerComponents(
         ServiceAnnouncements services = new ServiceAnnouncements(cluster, planner, table, log);
 
         SpeakerMacs macs = new SpeakerMacs(neighborTable);
-        GratuitousSender sender = new GratuitousSender(open, table, settings.refresh(), log, now);
+        GratuitousSender sender = new GratuitousSender(open, context.segments(), table, settings.refresh(), log, now);
         ProbeSender probes =
                 new ProbeSender(context, planner.ownerships(), foreign, new FrameSender(open), ownershipMetrics);
-        ClaimListener listener = new ClaimListener(
-                gossip, cluster, macs, foreign, context, planner.ownerships(), services, sender, notices);
+        ClaimListener listener =
+                new ClaimListener(gossip, cluster, macs, foreign, context, planner.ownerships(), services, notices);
         return new AnnouncerComponents(
                 failoverTime, context, foreign, planner, table, services, macs, sender, probes, listener);
     }

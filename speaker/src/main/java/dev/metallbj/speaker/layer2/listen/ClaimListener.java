@@ -13,7 +13,6 @@ import dev.metallbj.speaker.layer2.packet.ReceivedFrame;
 import dev.metallbj.speaker.layer2.packet.UnansweredRequest;
 import dev.metallbj.speaker.layer2.plan.Notice;
 import dev.metallbj.speaker.layer2.probe.Target;
-import dev.metallbj.speaker.layer2.send.GratuitousSender;
 import dev.metallbj.speaker.layer2.sync.Knowledge;
 import dev.metallbj.speaker.layer2.table.ServiceAnnouncements;
 import dev.metallbj.speaker.layer2.telemetry.ClaimLog;
@@ -53,7 +52,6 @@ public final class ClaimListener {
     private final PlanningContext context;
     private final OwnershipTable ownerships;
     private final ServiceAnnouncements services;
-    private final GratuitousSender sender;
     private final Consumer<Notice> notices;
     private final ClaimLog log = new ClaimLog();
     private final DuplicateReplyTracker duplicates = new DuplicateReplyTracker();
@@ -74,7 +72,6 @@ public final class ClaimListener {
             PlanningContext context,
             OwnershipTable ownerships,
             ServiceAnnouncements services,
-            GratuitousSender sender,
             Consumer<Notice> notices) {
         this.gossip = gossip;
         this.cluster = cluster;
@@ -83,7 +80,6 @@ public final class ClaimListener {
         this.context = context;
         this.ownerships = ownerships;
         this.services = services;
-        this.sender = sender;
         this.notices = notices;
     }
 
@@ -98,7 +94,7 @@ public final class ClaimListener {
                 context.proofs().received(proof, cluster.revision(), cluster.readUpTo(), now);
             case UnansweredRequest request -> context.standIns().requested(request.ip(), request.interfaceName());
             case Claim claim
-            when isOwn(claim.source(), own) -> sender.heardOwnFrame(claim.source(), claim.interfaceName());
+            when isOwn(claim.source(), own) -> context.segments().heardOwnFrame(claim.source(), claim.interfaceName());
             case Claim claim when claim.form() == Claim.Form.PASSAGE_TEST -> acknowledge(claim, own, now);
             case Claim claim -> {
                 if (claim.form().isReply()) {

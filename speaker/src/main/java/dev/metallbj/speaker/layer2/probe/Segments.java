@@ -14,6 +14,7 @@ import dev.metallbj.speaker.netlink.Links;
 import dev.metallbj.speaker.netlink.OwnAddresses;
 import dev.metallbj.speaker.netlink.ReversePathFilter;
 import dev.metallbj.speaker.netlink.SparePorts;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,6 +42,10 @@ public final class Segments {
 
     private final Set<String> shared = new HashSet<>();
     private final Set<String> withClients = new HashSet<>();
+
+    /** For each interface, the MAC addresses of this node's other interfaces whose frames have arrived on it. */
+    private final Map<String, Set<MacAddress>> heardOwn = new HashMap<>();
+
     private final String self;
     private final Function<String, List<IpAddress>> nodeAddresses;
     private GroupSnapshot group = GroupSnapshot.OFF;
@@ -58,6 +63,11 @@ public final class Segments {
     /** Applies the current group, the open interfaces, and all of this node's interfaces, addresses and routes. */
     public void follow(GroupSnapshot current, OpenInterfaces interfaces, Links all, Gateways gateways) {
         located.clear();
+        // A cable may return to another switch. An interface is forgotten one call late, so that its loss can be
+        // handled.
+        List<MacAddress> macs = links.values().stream().map(Link::mac).toList();
+        heardOwn.keySet().retainAll(links.keySet());
+        heardOwn.values().forEach(heard -> heard.retainAll(macs));
         group = current;
         open = interfaces;
         present = all;
@@ -85,6 +95,17 @@ public final class Segments {
     /** Records that another node was heard on the interface, which is therefore not a local bridge. */
     void heardNode(String interfaceName) {
         shared.add(interfaceName);
+    }
+
+    /** Records that a frame from one of this node's interfaces has arrived on another. */
+    public void heardOwnFrame(MacAddress source, String interfaceName) {
+        heardOwn.computeIfAbsent(interfaceName, _ -> new HashSet<>()).add(source);
+    }
+
+    /** Returns whether an interface reaches the clients of another one, which may have just closed. */
+    public boolean areOnSameSwitch(Link working, Link other) {
+        return !Collections.disjoint(working.networks(), other.networks())
+                || heardOwn.getOrDefault(working.name(), Set.of()).contains(other.mac());
     }
 
     /**

@@ -3,8 +3,8 @@ package dev.metallbj.speaker.layer2.send;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.election.Interfaces;
-import dev.metallbj.speaker.ethernet.MacAddress;
 import dev.metallbj.speaker.layer2.packet.AnnouncedAddresses.Presence;
+import dev.metallbj.speaker.layer2.probe.Segments;
 import dev.metallbj.speaker.layer2.table.AddressTable;
 import dev.metallbj.speaker.layer2.table.Announcement;
 import dev.metallbj.speaker.layer2.table.Announcements;
@@ -13,10 +13,8 @@ import dev.metallbj.speaker.netlink.Link;
 import dev.metallbj.speaker.netlink.SparePorts;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +27,7 @@ import java.util.stream.Stream;
  */
 public final class GratuitousSender {
     private final OpenLinks links;
+    private final Segments segments;
     private final AddressTable table;
     private final long refreshNanos;
     private final AnnouncementLog log;
@@ -36,10 +35,6 @@ public final class GratuitousSender {
     private final FrameSender frames;
     // The open interfaces, by family and index.
     private Map<IpFamily, Map<Integer, Link>> known = Map.of();
-
-    /** For each open interface, the MAC addresses of this node's other interfaces whose frames have arrived on it. */
-    private final Map<String, Set<MacAddress>> heardOwn = new HashMap<>();
-
     private Set<String> failedLinks = Set.of();
     private SparePorts sparePorts = SparePorts.NONE;
     private long nextRefresh;
@@ -50,18 +45,15 @@ public final class GratuitousSender {
      * @param table the announced IPs
      * @param refresh {@code --garp-interval}, counted from now; zero turns it off
      */
-    public GratuitousSender(OpenLinks links, AddressTable table, Duration refresh, AnnouncementLog log, long now) {
+    public GratuitousSender(
+            OpenLinks links, Segments segments, AddressTable table, Duration refresh, AnnouncementLog log, long now) {
         this.links = links;
         this.frames = new FrameSender(links);
+        this.segments = segments;
         this.table = table;
         this.refreshNanos = refresh.toNanos();
         this.nextRefresh = refresh.isZero() ? GratuitousSchedule.NEVER : now + refreshNanos;
         this.log = log;
-    }
-
-    /** Records that a frame from one of this node's interfaces has arrived on another, so the two share a segment. */
-    public void heardOwnFrame(MacAddress source, String interfaceName) {
-        heardOwn.computeIfAbsent(interfaceName, _ -> new HashSet<>()).add(source);
     }
 
     /**
@@ -98,26 +90,11 @@ public final class GratuitousSender {
                         || !was.mac().equals(link.mac())
                         || !was.name().equals(link.name())
                         || !failed.contains(link.name())
-                                && lost.stream().anyMatch(other -> sharesSegment(link, other))) {
+                                && lost.stream().anyMatch(other -> segments.areOnSameSwitch(link, other))) {
                     burstOn(link, family, table.announcements(), now);
                 }
             }
         }
-        forgetClosedLinks();
-    }
-
-    private boolean sharesSegment(Link working, Link lost) {
-        return !Collections.disjoint(working.networks(), lost.networks())
-                || heardOwn.getOrDefault(working.name(), Set.of()).contains(lost.mac());
-    }
-
-    /** A cable may return to another switch. */
-    private void forgetClosedLinks() {
-        List<Link> all =
-                known.values().stream().flatMap(open -> open.values().stream()).toList();
-        heardOwn.keySet().retainAll(all.stream().map(Link::name).toList());
-        heardOwn.values()
-                .forEach(macs -> macs.retainAll(all.stream().map(Link::mac).toList()));
     }
 
     /**
@@ -250,7 +227,7 @@ public final class GratuitousSender {
                 && open(ip.family()).stream()
                         .anyMatch(other -> !failedLinks.contains(other.name())
                                 && current.presence(ip, other.name()) == Presence.HERE
-                                && sharesSegment(other, link));
+                                && segments.areOnSameSwitch(other, link));
     }
 
     private Collection<Link> open(IpFamily family) {
