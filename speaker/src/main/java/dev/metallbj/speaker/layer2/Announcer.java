@@ -421,16 +421,14 @@ public final class Announcer {
         if (initialSyncDone && failoverTime.isStarting() && !isBusy) {
             failoverTime.started(now);
         }
-        // An update could leave through a second port, refute this node's death, and so delay the failover.
-        if (!planner.hasMainLinkFailed()) {
-            ownMetadata.publish(
-                    inputs.group(),
-                    speakers.rulesInUse(),
-                    table.size() > 0,
-                    planner.servicesFirst(),
-                    planner.gatewaysInPools(),
-                    now);
-        }
+        ownMetadata.publish(
+                inputs.group(),
+                planner.hasMainLinkFailed(),
+                speakers.rulesInUse(),
+                table.size() > 0,
+                planner.servicesFirst(),
+                planner.gatewaysInPools(),
+                now);
         if (isEvaluated && !withdrawn && isListening()) {
             // A MetalLB speaker stops replying when it sees this member, so the slow first evaluation precedes the
             // join. So does the metadata: with the old one, this node would rank last, and its stand-in would take
@@ -495,7 +493,8 @@ public final class Announcer {
     }
 
     private int countClosed(IpFamily family) {
-        return inputs.links().usable(family).size() - inputs.open().of(family).size();
+        return inputs.links().usable(family).size()
+                - dependencies.open().open(family).size();
     }
 
     private long nextIteration() {

@@ -302,6 +302,7 @@ class HandoverTest {
         bench.carrier = Optional.of(new Carrier("eth0", true, 4)); // The link flapped between two polls.
         bench.advance(Duration.ofMillis(100));
         assertFalse(bench.announces(OURS, "eth0"));
+        assertTrue(bench.announces(OURS), "the IP is held during the grace period");
         assertEquals(1, bench.gossip.rejoins);
         bench.gossip.phase(Phase.STARTING, bench.now);
         bench.advance(Duration.ofSeconds(1));
@@ -309,6 +310,19 @@ class HandoverTest {
         bench.gossip.phase(Phase.JOINED, bench.now);
         bench.iterate();
         assertTrue(bench.announces(OURS));
+    }
+
+    @Test
+    void anInterfaceInItsGracePeriodDoesNotCountAsListening() {
+        bench.carrier = Optional.of(new Carrier("eth0", true, 2));
+        bench.advance(Duration.ofMillis(100));
+        bench.carrier = Optional.of(new Carrier("eth0", false, 3));
+        bench.advance(Duration.ofMillis(100));
+        bench.canOpenInterfaces = false;
+        bench.iterate();
+
+        assertTrue(bench.announces(OURS));
+        assertEquals("interfaces not yet listening for ARP: 1", bench.announcer.unreadyReason());
     }
 
     @Test

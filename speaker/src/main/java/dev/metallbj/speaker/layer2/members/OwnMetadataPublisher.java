@@ -171,12 +171,14 @@ public final class OwnMetadataPublisher {
      */
     public void publish(
             GroupSnapshot group,
+            boolean hasMainLinkFailed,
             int rules,
             boolean announces,
             Set<Integer> servicesFirst,
             GatewayDigests gatewaysInPools,
             long now) {
-        if (group.phase() == Phase.OFF) {
+        // An update could leave through a second port, refute this node's death, and so delay the failover.
+        if (group.phase() == Phase.OFF || hasMainLinkFailed) {
             return;
         }
         gateways = gatewaysInPools;
