@@ -63,7 +63,7 @@ public final class RandomPlan {
     private RandomPlan(long seed) {
         random = new SplittableRandom(seed);
         details = new SplittableRandom(~seed);
-        layout = layout(seed % LARGE_CLUSTER_PERIOD == 0, seed % FAST_FAILOVER_PERIOD == 1);
+        layout = layout(seed % LARGE_CLUSTER_PERIOD == 0, seed % FAST_FAILOVER_PERIOD == 1, seed % 2 == 0);
     }
 
     /** Draws a plan with these kinds of faults. The same seed gives another plan with another list. */
@@ -83,7 +83,7 @@ public final class RandomPlan {
         return new Plan(seed, plan.layout, List.copyOf(plan.faults));
     }
 
-    private Layout layout(boolean isLarge, boolean isFast) {
+    private Layout layout(boolean isLarge, boolean isFast, boolean prefersSecondPort) {
         int nodes = isLarge ? 100 : random.nextInt(2, 6);
         int services = isLarge ? 100 : random.nextInt(1, 2 * nodes + 1);
         Set<Option> options = EnumSet.noneOf(Option.class);
@@ -113,6 +113,9 @@ public final class RandomPlan {
             if (option == Option.FAST_FAILOVER ? isFast : source.nextDouble() < share) {
                 options.add(option);
             }
+        }
+        if (prefersSecondPort && options.contains(Option.SECOND_NIC) && !options.contains(Option.TWO_NETWORKS)) {
+            options.add(Option.SECOND_PORT_ROUTES);
         }
         List<IpFamily> families = switch (random.nextInt(5)) {
             case 0, 1 -> List.of(IpFamily.IPV4);

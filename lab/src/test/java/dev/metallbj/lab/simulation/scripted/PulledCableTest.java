@@ -64,13 +64,19 @@ class PulledCableTest {
     void aLinkThatKeepsFlappingLosesItsIps(String options, String network) {
         Script script = new Script("nodes=3 services=12 SLOW_FAILOVER " + options);
         script.settle(15_000);
+        int owned = script.countOwnedBy("n1");
+        assertTrue(owned > 0);
+        script.during(3_000, "CABLE n1 " + network);
+        script.run(2_000);
+        script.assertNoMoves();
 
-        for (int i = 0; i < 2; i++) {
+        for (int i = 0; i < 4; i++) {
             script.during(3_000, "CABLE n1 " + network);
-            script.run(2_000);
+            script.runIdle(2_000);
         }
 
-        assertTrue(script.recorder().moveCount() > 0, script.cluster().timeline()::toString);
+        assertEquals(0, script.countOwnedBy("n1"), script.cluster().timeline()::toString);
+        assertEquals(owned, script.recorder().moves().size(), script.cluster().timeline()::toString);
     }
 
     @ParameterizedTest
