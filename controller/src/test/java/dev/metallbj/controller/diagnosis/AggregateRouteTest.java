@@ -67,6 +67,8 @@ class AggregateRouteTest {
         String cause = "198.18.0.0/24 of BGPAdvertisement \"pool\" attracts the traffic of shop/web to a and c.";
         cluster.run("/doctor").assertHas(1, cause, "add a copy of BGPAdvertisement \"pool\"");
         cluster.run(WHY).assertHas(1, "from b, and in an aggregate route from nodes without its Pods.", cause);
+        cluster.run(WHY).assertHas(1, "Advertises 198.18.0.0/24 for other Services, although externalTrafficPolicy");
+        assertFalse(cluster.run(WHY).text().contains("No BGP route"));
         cluster.run(TEST).assertHas(0, "may-drop 198.18.0.1 The aggregate route " + cause);
         assertFalse(cluster.run(TEST).text().contains("one-p"));
     }

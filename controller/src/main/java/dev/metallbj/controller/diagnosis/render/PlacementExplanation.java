@@ -1,5 +1,7 @@
 package dev.metallbj.controller.diagnosis.render;
 
+import dev.metallbj.config.Cidr;
+import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.bgp.Advertisement;
 import dev.metallbj.controller.diagnosis.check.Diagnosis;
@@ -15,6 +17,7 @@ import dev.metallbj.election.Forwarding;
 import dev.metallbj.election.NodeView;
 import dev.metallbj.election.SharedIp;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -170,10 +173,23 @@ final class PlacementExplanation {
     private void explainBgp() {
         String which = service.isLocal() ? "Every selected node with a ready endpoint" : "Every selected node";
         details.rules.add(which + " advertises a route, and the routers choose among them.");
+        Map<String, Cidr> aggregates = new HashMap<>();
+        for (IpAddress ip : service.ips()) {
+            diagnosis
+                    .aggregates()
+                    .find(service, ip)
+                    .ifPresent(found -> found.nodes()
+                            .forEach(node ->
+                                    aggregates.putIfAbsent(node, found.source().prefix())));
+        }
         for (NodeInfo node : diagnosis.snapshot().nodes().values()) {
             if (!status.routingNodes().contains(node.name())) {
                 BgpModel.Obstacle obstacle = diagnosis.bgp().findObstacle(service, node);
-                details.addAlternative(node.name(), "No BGP route: " + obstacle.text());
+                Cidr aggregate = aggregates.get(node.name());
+                String route = aggregate == null
+                        ? "No BGP route: "
+                        : "Advertises " + aggregate + " for other Services, although ";
+                details.addAlternative(node.name(), route + obstacle.text());
             }
         }
     }
