@@ -57,7 +57,7 @@ test: test-tools apiserver helm $(IF_NATIVE) ## Run the unit tests and the integ
 test-remaining: toolchain apiserver helm $(IF_NATIVE) ## Run the long simulations and the integration tests that make test omits. SLOW=1 adds those tagged slow.
 	@$(PACKAGES) --optional network gossip monitoring browser routers proxy manual lint
 	@$(VERIFY) -Pintegration $(TRAIN) -Dfailsafe.excludesFile='$(QUICK_TESTS)' \
-		-Dunit.groups=long -Djapicmp.skip=true
+		-Dunit.groups=long
 
 test-native: export NATIVE = 1
 test-native: cluster-parts routers image native ## Run the tests in lab/native-tests.txt against the native image. NATIVE=1 makes the other test targets use it.

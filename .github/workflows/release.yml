@@ -76,7 +76,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with:
-          # `make test-release` builds an earlier release from its commit.
+          # `make test-release` builds the previous release from its commit.
           fetch-depth: 0
       - uses: ./.github/actions/prepare
       - uses: actions/download-artifact@v7

@@ -36,7 +36,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with:
-          # The upgrade tests and the API check build earlier releases from their commits.
+          # The upgrade tests build the previous release from its commit.
           fetch-depth: 0
       - uses: ./.github/actions/prepare
       # With micromamba on the PATH, the build downloads Kubernetes, etcd and Helm instead of compiling them.

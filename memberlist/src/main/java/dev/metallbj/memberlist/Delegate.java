@@ -65,37 +65,20 @@ public interface Delegate {
     default void gone(Member member) {}
 
     /** Receives a message that another member sent with {@link MemberlistAgent#sendMessage}. */
-    default void messageReceived(Bytes content) {
-        told(content);
-    }
-
-    /** Called when a connection of {@link MemberlistAgent#checkKernel} was accepted or refused. */
-    default void kernelResponded(String node) {}
+    default void messageReceived(Bytes content) {}
 
     /**
-     * Like {@link #kernelResponded(String)}, which it calls by default.
+     * Called when a connection of {@link MemberlistAgent#checkKernel} was accepted or refused.
      *
      * @param accepted whether a process listens on the port, although it may be paused
      */
-    default void kernelResponded(String node, boolean accepted) {
-        kernelResponded(node);
-    }
-
-    /** @deprecated Override {@link #messageReceived}, which calls this method by default. */
-    @Deprecated
-    default void told(Bytes content) {}
+    default void kernelResponded(String node, boolean accepted) {}
 
     /**
      * A liveness callback. It runs before and after the agent waits, after stream work, and at least every five
      * seconds.
      */
-    default void heartbeat() {
-        turned();
-    }
-
-    /** @deprecated Override {@link #heartbeat}, which calls this method by default. */
-    @Deprecated
-    default void turned() {}
+    default void heartbeat() {}
 
     /**
      * Reports a problem that a user can fix, at most once in ten minutes for the same problem.
@@ -116,12 +99,6 @@ public interface Delegate {
      * @param name the peer's name
      */
     default boolean isExpectedUp(String name) {
-        return isMissed(name);
-    }
-
-    /** @deprecated Override {@link #isExpectedUp}, which calls this method by default. */
-    @Deprecated
-    default boolean isMissed(String name) {
         return false;
     }
 

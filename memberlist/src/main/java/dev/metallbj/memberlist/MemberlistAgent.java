@@ -97,12 +97,6 @@ public final class MemberlistAgent implements AutoCloseable {
         host.wake();
     }
 
-    /** @deprecated Use {@link #setMetadata}. */
-    @Deprecated
-    public void describe(Bytes meta) {
-        setMetadata(meta);
-    }
-
     /**
      * Sends a message to another member's {@link Delegate#messageReceived}, in one packet that may be lost.
      *
@@ -111,12 +105,6 @@ public final class MemberlistAgent implements AutoCloseable {
     public void sendMessage(String node, Bytes content) {
         requests.sendMessage(node, content);
         host.wake();
-    }
-
-    /** @deprecated Use {@link #sendMessage}. */
-    @Deprecated
-    public void tell(String node, Bytes content) {
-        sendMessage(node, content);
     }
 
     /**
@@ -149,12 +137,6 @@ public final class MemberlistAgent implements AutoCloseable {
     public void setWatchedMembers(Set<String> nodes) {
         requests.successions(nodes);
         host.wake();
-    }
-
-    /** @deprecated Use {@link #setWatchedMembers}. */
-    @Deprecated
-    public void successions(Set<String> nodes) {
-        setWatchedMembers(nodes);
     }
 
     /**

@@ -29,13 +29,7 @@ public interface Meter {
     default void queue(int length, int awareness) {}
 
     /** Reports the round-trip time of a probe. */
-    default void probeAcked(long nanos) {
-        answered(nanos);
-    }
-
-    /** @deprecated Override {@link #probeAcked}, which calls this method by default. */
-    @Deprecated
-    default void answered(long nanos) {}
+    default void probeAcked(long nanos) {}
 
     /** Counts a protocol event that does not change the membership. */
     default void noted(Note note) {}

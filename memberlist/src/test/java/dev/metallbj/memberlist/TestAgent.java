@@ -65,14 +65,9 @@ final class TestAgent implements AutoCloseable {
         }
 
         @Override
-        public void kernelResponded(String node) {
-            kernelResponses.add(node);
-        }
-
-        @Override
         public void kernelResponded(String node, boolean accepted) {
             acceptedKernelChecks.add(accepted);
-            Delegate.super.kernelResponded(node, accepted);
+            kernelResponses.add(node);
         }
 
         @Override

@@ -10,7 +10,7 @@ import dev.metallbj.memberlist.wire.Versions;
  * @param incarnation 0 to 2^32-1; the node raises it to refute a suspicion
  * @param since when the status last changed
  * @param heardAt when the node last showed that it is alive, by a ping, an ack or a new alive message
- * @param isStranger see {@link #isUnknown}
+ * @param isUnknown whether the member's name is not in {@link Input.Nodes}
  */
 public record Member(
         String name,
@@ -21,21 +21,9 @@ public record Member(
         MemberStatus status,
         long since,
         long heardAt,
-        boolean isStranger) {
+        boolean isUnknown) {
     /** Returns whether the node is alive or suspect. */
     public boolean isLive() {
         return !status.isGone();
-    }
-
-    /** Returns whether this is an unknown member, whose name is not in {@link Input.Nodes}. */
-    public boolean isUnknown() {
-        return isStranger;
-    }
-
-    /** @deprecated Use {@link #isUnknown}. */
-    @Deprecated
-    @Override
-    public boolean isStranger() {
-        return isStranger;
     }
 }

@@ -6,7 +6,6 @@ import dev.metallbj.memberlist.wire.ReplyTo;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -60,24 +59,10 @@ public final class Membership {
      * @param parameters the parameters for this node and for members of this implementation; hashicorp/memberlist
      *     members get at least {@link Parameters#LAN}
      * @param isOurs recognizes this implementation's metadata
+     * @param allowedSilence returns, from a member's metadata, the extra time before it is declared dead
      * @param packetOverhead the maximum size of a packet's envelopes, in bytes
      * @param random the source of all random choices; seeded in tests
      * @param now monotonic nanoseconds, not negative
-     */
-    public Membership(
-            Self self,
-            Parameters parameters,
-            Predicate<Bytes> isOurs,
-            int packetOverhead,
-            RandomGenerator random,
-            long now) {
-        this(self, parameters, isOurs, _ -> Duration.ZERO, packetOverhead, random, now);
-    }
-
-    /**
-     * Starts a group of one, in which some members get more time before they are declared dead.
-     *
-     * @param allowedSilence returns that time from a member's metadata
      */
     public Membership(
             Self self,
@@ -205,16 +190,6 @@ public final class Membership {
     /** Returns this node. */
     public Member self() {
         return self.node().toMember();
-    }
-
-    /**
-     * Returns the last silence of each member that has ended since the previous call.
-     *
-     * @deprecated Use {@link Output.SilenceEnded}.
-     */
-    @Deprecated
-    public Map<String, Duration> takeSilences() {
-        return outbox.takeSilences();
     }
 
     /** Returns the number of queued broadcasts. */

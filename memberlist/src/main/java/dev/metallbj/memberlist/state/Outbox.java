@@ -5,9 +5,7 @@ import dev.metallbj.memberlist.wire.Message;
 import dev.metallbj.memberlist.wire.MessageEncoder;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Collects the outputs of one step, and piggybacks queued broadcasts on every packet that has room. */
 final class Outbox {
@@ -17,7 +15,6 @@ final class Outbox {
 
     private final NodeTable nodes;
     private final int packetBudget;
-    private final Map<String, Duration> silences = new HashMap<>();
     private List<Output> outputs = new ArrayList<>();
     private boolean urgent;
     private int refused;
@@ -43,16 +40,6 @@ final class Outbox {
 
     void endSilence(String node, Duration silence) {
         add(new Output.SilenceEnded(node, silence));
-        // The caller may never take them, so those of forgotten members are dropped.
-        silences.keySet().removeIf(name -> nodes.find(name) == null);
-        silences.put(node, silence);
-    }
-
-    /** See {@link Membership#takeSilences}. */
-    Map<String, Duration> takeSilences() {
-        Map<String, Duration> taken = Map.copyOf(silences);
-        silences.clear();
-        return taken;
     }
 
     /**

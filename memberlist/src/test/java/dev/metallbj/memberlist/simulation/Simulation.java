@@ -148,6 +148,7 @@ final class Simulation {
                 new Self(host.name(), host.endpoint(), isHashicorp ? Bytes.EMPTY : OUR_META, Versions.MEMBERLIST),
                 isHashicorp ? Parameters.LAN : parameters,
                 meta -> !isHashicorp && meta.equals(OUR_META),
+                _ -> Duration.ZERO,
                 0,
                 random,
                 agenda.now()));

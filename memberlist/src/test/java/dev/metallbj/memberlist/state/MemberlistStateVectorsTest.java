@@ -14,6 +14,7 @@ import dev.metallbj.memberlist.wire.VectorMessages;
 import dev.metallbj.memberlist.wire.Versions;
 import dev.metallbj.vectors.Vectors;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -35,7 +36,8 @@ final class MemberlistStateVectorsTest {
     void updatesHaveTheSameEffectAsInHashicorpMemberlist() {
         for (JsonNode c : Vectors.cases("memberlist-state.json")) {
             now = 0;
-            Membership membership = new Membership(self(), hashicorpParameters(), meta -> false, 0, new Random(1), now);
+            Membership membership = new Membership(
+                    self(), hashicorpParameters(), meta -> false, _ -> Duration.ZERO, 0, new Random(1), now);
             membership.queue().removeAll();
             int number = 0;
             for (JsonNode step : c.get("steps")) {

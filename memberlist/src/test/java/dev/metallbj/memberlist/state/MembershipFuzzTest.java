@@ -36,7 +36,7 @@ final class MembershipFuzzTest {
     @Test
     void arbitraryMessagesPreserveTheInvariants() {
         Self self = new Self("me", new Endpoint(InetAddress.ofLiteral("192.0.2.1"), 7946), OURS, Versions.MEMBERLIST);
-        Membership membership = new Membership(self, Parameters.FAST, OURS::equals, 0, random, 0);
+        Membership membership = new Membership(self, Parameters.FAST, OURS::equals, _ -> Duration.ZERO, 0, random, 0);
         int joins = 0;
         int deaths = 0;
         for (int i = 0; i < INPUTS; i++) {

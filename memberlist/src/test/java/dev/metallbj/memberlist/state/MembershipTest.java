@@ -181,7 +181,6 @@ final class MembershipTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation") // takeSilences must keep working
     void aMemberWithLongRoundTripsReportsItselfAndGivesSuspectsMoreTime() {
         join("peer", PEER, OURS);
         join("other", OTHER, OURS);
@@ -194,7 +193,6 @@ final class MembershipTest {
         List<Output> outputs = receive(PEER, new Message.Ack(((Message.Ping) sent.getFirst()).sequence(), Bytes.EMPTY));
 
         assertEquals(200, ((Output.SilenceEnded) outputs.getFirst()).silence().toMillis());
-        assertEquals(200, me.takeSilences().getOrDefault("me", Duration.ZERO).toMillis());
         assertFalse(isGone(runFor(Duration.ofMillis(590)), "peer"));
         assertTrue(isGone(runFor(Duration.ofMillis(20)), "peer"));
     }
@@ -408,7 +406,7 @@ final class MembershipTest {
 
     private static Membership membership(Parameters parameters) {
         Self self = new Self("me", ME, OURS, Versions.MEMBERLIST);
-        return new Membership(self, parameters, OURS::equals, 0, new Random(3), 0);
+        return new Membership(self, parameters, OURS::equals, _ -> Duration.ZERO, 0, new Random(3), 0);
     }
 
     private static Endpoint endpoint(String address) {

@@ -16,6 +16,7 @@ import dev.metallbj.memberlist.wire.Message;
 import dev.metallbj.memberlist.wire.NodeState;
 import dev.metallbj.memberlist.wire.Versions;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,7 +40,13 @@ final class MembershipUpdatesTest {
     private static final Versions USUAL = Versions.MEMBERLIST;
 
     private final Membership membership = new Membership(
-            new Self("self", endpoint(OWN_IP), Bytes.EMPTY, USUAL), Parameters.LAN, _ -> false, 0, new Random(1), 0);
+            new Self("self", endpoint(OWN_IP), Bytes.EMPTY, USUAL),
+            Parameters.LAN,
+            _ -> false,
+            _ -> Duration.ZERO,
+            0,
+            new Random(1),
+            0);
 
     /** The events and the queued broadcasts, by subject, of the last step. */
     private List<String> events = List.of();
@@ -72,6 +79,7 @@ final class MembershipUpdatesTest {
                 new Self("self", endpoint(OWN_IP), Bytes.EMPTY, USUAL),
                 Parameters.FAST,
                 _ -> true,
+                _ -> Duration.ZERO,
                 0,
                 new Random(1),
                 0);

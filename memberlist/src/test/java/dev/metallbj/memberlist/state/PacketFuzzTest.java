@@ -34,8 +34,14 @@ final class PacketFuzzTest {
     private static final Endpoint PEER = new Endpoint(InetAddress.ofLiteral("192.0.2.2"), 7946);
 
     private final Random random = new Random(SEED);
-    private final Membership membership =
-            new Membership(new Self("me", ME, OURS, Versions.MEMBERLIST), Parameters.FAST, OURS::equals, 0, random, 0);
+    private final Membership membership = new Membership(
+            new Self("me", ME, OURS, Versions.MEMBERLIST),
+            Parameters.FAST,
+            OURS::equals,
+            _ -> Duration.ZERO,
+            0,
+            random,
+            0);
     private final DatagramDecoder decoder = new DatagramDecoder(Encryption.OFF);
     private long now;
 

@@ -59,7 +59,7 @@ final class Transcript {
 
     private Transcript() {
         Self self = new Self("me", endpoint("me"), OURS, Versions.MEMBERLIST);
-        me = new Membership(self, Parameters.FAST, OURS::equals, 0, new SplittableRandom(1), 0);
+        me = new Membership(self, Parameters.FAST, OURS::equals, _ -> Duration.ZERO, 0, new SplittableRandom(1), 0);
     }
 
     /** Runs a transcript's commands, and returns them with their current outputs. */

@@ -293,7 +293,7 @@ final class UnknownMembersTest {
 
     private static Membership membership() {
         Self self = new Self("me", ME, OURS, Versions.MEMBERLIST);
-        return new Membership(self, Parameters.FAST, OURS::equals, 0, new Random(3), 0);
+        return new Membership(self, Parameters.FAST, OURS::equals, _ -> Duration.ZERO, 0, new Random(3), 0);
     }
 
     private static Endpoint endpoint(int number) {
