@@ -85,8 +85,7 @@ e2e-k3s: docker helm sbom
 		&& docker save --output "target/image/metallb-java-$$version.tar" "localhost/metallb-java:$$version"
 	@$(VERIFY) -Pe2e -DskipUnitTests -Dit.test=K3sE2eIT
 
-test-release: cluster-parts routers release-images ## Test the arm64 image, publishing, and upgrades from older releases.
-	@sed '/^#/d; s/ .*//' lab/previous/releases.txt | xargs -n 1 lab/previous/build.sh >/dev/null
+test-release: cluster-parts routers release-images previous ## Test the arm64 image, publishing, and repeated upgrades.
 	@$(VERIFY) -Prelease-tests -DskipUnitTests -Dtraining.skip=false
 
 test-kubernetes: toolchain apiserver helm ## Run the tests that depend on the API server's version. KUBERNETES=1.30.14 selects it.
@@ -130,7 +129,7 @@ lint-workflows: ## Check the GitHub Actions workflows.
 	@"$$(lab/actionlint/build.sh)/actionlint" -shellcheck= -pyflakes=
 
 ##@ Build
-.PHONY: dist image native native-components chart-repo sbom bill libraries advisories clean
+.PHONY: dist image native native-components chart-repo sbom libraries advisories clean
 
 dist: toolchain ## Build the controller and the speaker into target/dist.
 	@echo "Building target/dist"
@@ -153,8 +152,6 @@ chart-repo: ## Package the chart into target/chart-repo. IMAGE=NAME:TAG sets its
 
 sbom: toolchain ## Write the SBOM of the Java libraries into target/sbom.
 	@$(PACKAGE) org.cyclonedx:cyclonedx-maven-plugin:makeAggregateBom
-
-bill: sbom
 
 libraries: sbom ## List the Java libraries in the image, with their versions.
 	@sed -n 's|.*"purl" : "\(pkg:maven/[^?"]*\).*|\1|p' target/sbom/libraries.cdx.json | grep -v dev.metallbj | sort -u
@@ -203,7 +200,7 @@ release: registry test-release ## Run test-release, then publish the images, cha
 	@release/address.sh '$(REGISTRY)'
 
 # Prerequisites
-.PHONY: toolchain linux-root demo-tools test-tools registry docker setup network browser routers apiserver trainer helm previous cluster-parts
+.PHONY: toolchain linux-root demo-tools test-tools registry docker network browser routers apiserver trainer helm previous cluster-parts
 
 toolchain:
 	@$(PACKAGES) java
@@ -224,9 +221,6 @@ registry:
 
 docker:
 	@docker info >/dev/null 2>&1 || { echo "Docker is not available. Run make e2e as root, or start Docker and give your user access to it." >&2; exit 2; }
-
-setup: toolchain
-	@$(PACKAGES) network gossip monitoring
 
 network browser routers:
 	@$(PACKAGES) $@

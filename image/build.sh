@@ -10,7 +10,7 @@
 #   IMAGE      image name; default: localhost/metallb-java:VERSION
 #   BASE       base image, such as docker.io/library/debian:bookworm-slim; default: built by base.sh (needs root)
 #   PROCESSOR  CPU architecture; default: the host's. amd64 and arm64 can be cross-built, in target/image-PROCESSOR
-#   TRAINING   minimal shortens the AOT training, so that it works with the jars of earlier releases
+#   TRAINING   minimal shortens the AOT training, so that it works with the jars of the previous release
 #
 # See docs/development/image.md.
 set -euo pipefail
@@ -108,7 +108,7 @@ fi
 [ "$architecture" = "$host" ] || make_base_files # the emulated training run needs its libraries
 add_caches
 [ "${1:-}" != --context ] || exit 0
-if [[ ${1:-} == --components || ${1:-} == --programs ]]; then # the second is an alias
+if [ "${1:-}" = --components ]; then
   install_components "$work/installed"
   cp -al "$context/aot/." "$work/installed/opt/metallb/aot"
   exit

@@ -5,7 +5,7 @@
 train() { # train DIRECTORY
   log "training the AOT caches"
   case ${TRAINING:-} in
-    '' | alone | cluster) train_on_loopback "$1" ;; # earlier releases distinguished these values
+    '') train_on_loopback "$1" ;;
     minimal)
       train_minimal controller "$1/controller" --webhook-port=0 &
       local controller=$!
@@ -57,8 +57,7 @@ train_minimal() { # train_minimal COMPONENT HOME [FLAG...]
 }
 
 create_cache() { # create_cache COMPONENT HOME CLASSES
-  # The start scripts of earlier releases (lab/previous/build.sh) do not disable adapter caching themselves.
-  JAVA_OPTS="-XX:AOTMode=create -XX:AOTConfiguration=$3 -XX:AOTCache=$3.aot -XX:-AOTAdapterCaching" \
+  JAVA_OPTS="-XX:AOTMode=create -XX:AOTConfiguration=$3 -XX:AOTCache=$3.aot" \
     "$2/bin/metallb-$1" >"$3.log" 2>&1 || { cat "$3.log" >&2; exit 1; }
   mv "$3.aot" "$2/aot/$1.aot"
 }

@@ -256,7 +256,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- `make test-release`: needs the images of both architectures and of the older releases. -->
+    <!-- `make test-release`: needs the images of both architectures and of the previous release. -->
     <profile>
       <id>release-tests</id>
       <build>

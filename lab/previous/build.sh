@@ -1,17 +1,13 @@
 #!/usr/bin/env bash
-# Builds an earlier release for the upgrade and rollback tests, and prints the cache directory that contains it:
+# Builds the previous release for the upgrade and rollback tests, and prints the cache directory that contains it:
 # chart/ and image.tar, which is named localhost/metallb-java:before. Does nothing if the release is already cached.
 #
 # The jars, start scripts and chart come from the release's commit. The current image scripts package them, because a
 # release's own build takes much longer. docs/development/image.md lists the differences from the released image.
-#
-# Usage: lab/previous/build.sh [RELEASE]
-#   RELEASE  A name or commit in lab/previous/releases.txt. The default is the latest release.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 . lab/setup/cache.sh
-commit=$(awk -v name="${1:-}" '!/^#/ && (name == "" || name == $1 || name == $2) { commit = $2 } END { print commit }' lab/previous/releases.txt)
-[ -n "$commit" ] || { echo "$0: ${1:-} is not a release: use a name from lab/previous/releases.txt" >&2; exit 2; }
+commit=$(awk '!/^#/ && NF { commit = $2 } END { print commit }' lab/previous/releases.txt)
 dir=$cache/release-$commit
 [ ! -e "$dir/image.tar" ] || { echo "$dir"; exit; }
 git cat-file -e "$commit^{commit}" 2>/dev/null \
@@ -21,8 +17,6 @@ export JAVA_HOME
 source=$dir/source
 
 build_jars() {
-  # Releases up to 0.5.0 run the static analysis unless -Danalysis replaces it. The first one lacks that property.
-  sed -i 's|<arg>-Xplugin:ErrorProne.*</arg>||' "$source/pom.xml"
   # shellcheck disable=SC2086 # MAVEN_ARGS is a list
   (cd "$source" && MAVEN_OPTS="-XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" \
     mvn -B -ntp -q ${MAVEN_ARGS:-} -T 2 package -pl controller,speaker -am \
@@ -43,7 +37,7 @@ mkdir -p "$dir"
 exec 9>"$dir/.lock"
 flock 9
 if [ ! -e "$dir/image.tar" ]; then
-  echo "building release ${1:-$commit} (a minute or two)" >&2
+  echo "building release $commit (a minute or two)" >&2
   rm -rf "$source" "$dir/chart"
   mkdir "$source"
   git archive "$commit" | tar -x -C "$source"

@@ -29,7 +29,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -139,14 +138,13 @@ public final class Bench {
         return BENCHMARKS.stream().map(BenchmarkDefinition::name).toList();
     }
 
-    /** Returns the benchmarks to run, and reports the replacement of each removed one that the options name. */
-    static List<BenchmarkDefinition> select(Options options, Consumer<String> notices) {
-        RemovedBenchmarks.notices(options.only()).forEach(notices);
+    /** Returns the benchmarks to run. */
+    static List<BenchmarkDefinition> select(Options options) {
         return BENCHMARKS.stream().filter(options::wants).toList();
     }
 
     private int run() throws IOException {
-        List<BenchmarkDefinition> chosen = select(options, System.out::println);
+        List<BenchmarkDefinition> chosen = select(options);
         if (chosen.isEmpty()) {
             return 0;
         }

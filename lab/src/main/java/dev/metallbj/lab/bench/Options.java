@@ -22,7 +22,7 @@ record Options(Effort effort, List<String> only, boolean docs) {
     /**
      * Parses the arguments.
      *
-     * @param names the valid names for {@code --only}, apart from those of {@link RemovedBenchmarks}
+     * @param names the valid names for {@code --only}
      * @throws IllegalArgumentException with the invalid argument and the valid ones
      */
     static Options parse(List<String> arguments, List<String> names) {
@@ -40,7 +40,7 @@ record Options(Effort effort, List<String> only, boolean docs) {
             }
         }
         for (String name : only) {
-            if (!names.contains(name) && !RemovedBenchmarks.contains(name)) {
+            if (!names.contains(name)) {
                 throw new IllegalArgumentException("unknown benchmark \"" + name + "\"; valid names: " + names);
             }
         }

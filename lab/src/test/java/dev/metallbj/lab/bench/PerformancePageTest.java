@@ -113,7 +113,7 @@ class PerformancePageTest {
         Set<String> published = JsonReport.read(ProjectFiles.get(RESULTS)).stream()
                 .map(PublishedResult::name)
                 .collect(Collectors.toSet());
-        Set<String> selected = Bench.select(Options.parse(List.of(), Bench.names()), notice -> {}).stream()
+        Set<String> selected = Bench.select(Options.parse(List.of(), Bench.names())).stream()
                 .map(BenchmarkDefinition::name)
                 .collect(Collectors.toSet());
         assertEquals(published, selected);

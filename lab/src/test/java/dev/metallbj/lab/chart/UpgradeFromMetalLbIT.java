@@ -27,13 +27,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests upgrades from MetalLB's chart and from this project's earlier releases, and the rollbacks. Helm deletes
+ * Tests upgrades from MetalLB's chart and from this project's previous release, and the rollbacks. Helm deletes
  * whatever a chart no longer renders, so a missing CRD would delete all of its custom resources.
  */
 @Tag("chart")
 class UpgradeFromMetalLbIT {
-    /** Release 0.7.0. */
-    private static final String LAST_COMMIT_WITHOUT_PREPENDING = "ec6ce68b";
 
     @TempDir
     static Path directory = Path.of("");
@@ -127,33 +125,14 @@ class UpgradeFromMetalLbIT {
         objects.assertPreserved();
     }
 
+    /** Fields that the controller writes after the upgrade must not make the rollback conflict. */
     @ParameterizedTest
     @ValueSource(ints = {3, 4})
     void upgradeFromThePreviousReleaseAndRollBack(int version) {
-        upgradeAndRollBack(Release.previous(), "Webhook [v1]", version);
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {3, 4})
-    @Tag("release")
-    void upgradeFromTheFirstReleaseWithBgpAndRollBack(int version) {
-        upgradeAndRollBack(Release.named("0.1.0-bgp"), "Webhook [v1]", version);
-    }
-
-    /** The chart of the first release has no conversion webhook. */
-    @ParameterizedTest
-    @ValueSource(ints = {3, 4})
-    @Tag("release")
-    void upgradeFromTheFirstReleaseAndRollBack(int version) {
-        upgradeAndRollBack(Release.named("0.1.0"), "None", version);
-    }
-
-    /** Fields that the controller writes after the upgrade must not make the rollback conflict. */
-    private static void upgradeAndRollBack(Release release, String conversion, int version) {
         Helm helm = cluster.helm(version);
-        helm.run("install", "metallb", released(release.commit()), "-n", SYSTEM);
+        helm.run("install", "metallb", released(Release.previous().commit()), "-n", SYSTEM);
         UserObjects objects = UserObjects.create(cluster);
-        assertEquals(conversion, cluster.conversion());
+        assertEquals("Webhook [v1]", cluster.conversion());
 
         helm.run("upgrade", "metallb", Charts.CHART, "-n", SYSTEM, "--reuse-values=" + (version == 3));
         cluster.assertMigrated(ChartCluster.DEFAULT_REGISTRY);
@@ -161,7 +140,7 @@ class UpgradeFromMetalLbIT {
                 .contains("bgppeers"));
         cluster.runControllerOnce();
         helm.run("rollback", "metallb", "-n", SYSTEM);
-        assertEquals(conversion, cluster.conversion());
+        assertEquals("Webhook [v1]", cluster.conversion());
         objects.assertPreserved();
     }
 
@@ -176,28 +155,6 @@ class UpgradeFromMetalLbIT {
         cluster.assertMigrated(ChartCluster.DEFAULT_REGISTRY);
         awaitPrepend("primary", "3");
         setPrepend("primary");
-    }
-
-    /** Stored format 9. The API server hides a field that the CRD lacks, and removes it when the object is written. */
-    @Test
-    @Tag("slow")
-    void aRollbackHidesAsPathPrependAndAnEditThenRemovesIt() {
-        Helm helm = cluster.helm();
-        helm.run("install", "metallb", released(LAST_COMMIT_WITHOUT_PREPENDING), "-n", SYSTEM);
-        UserObjects objects = UserObjects.create(cluster);
-        helm.run("upgrade", "metallb", Charts.CHART, "-n", SYSTEM);
-        awaitPrepend("primary", "");
-        List.of("primary", "edited").forEach(UpgradeFromMetalLbIT::setPrepend);
-
-        helm.run("rollback", "metallb", "-n", SYSTEM);
-        awaitPrepend("primary", "");
-        cluster.kubectl("label", "bgpadvertisement", "edited", "site=standby", "-n", SYSTEM);
-
-        helm.run("upgrade", "metallb", Charts.CHART, "-n", SYSTEM);
-        awaitPrepend("primary", "3");
-        awaitPrepend("edited", "");
-        cluster.kubectl("delete", "bgpadvertisement", "edited", "-n", SYSTEM);
-        objects.assertPreserved();
     }
 
     /** Server-side apply fails if the CRD lacks the field. */

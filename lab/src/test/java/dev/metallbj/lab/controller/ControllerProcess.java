@@ -3,7 +3,6 @@ package dev.metallbj.lab.controller;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.metallbj.controller.Controller;
 import dev.metallbj.lab.component.ComponentProcess;
 import dev.metallbj.lab.linux.ProcessId;
 import dev.metallbj.lab.linux.Signal;
@@ -30,25 +29,8 @@ final class ControllerProcess implements AutoCloseable {
 
     /** Starts the controller under test, and redirects its output to {@code log}. */
     static ControllerProcess start(Path kubeconfig, Path log, String... flags) throws IOException {
-        return start(List.of(ComponentProcess.Kind.CONTROLLER.startScript().toString()), kubeconfig, log, flags);
-    }
-
-    /** Starts the controller that is on this class path, for example that of an earlier release. */
-    static ControllerProcess start(String classPath, Path kubeconfig, Path log, String... flags) throws IOException {
-        List<String> java = List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Xmx24m",
-                "-cp",
-                classPath,
-                Controller.class.getName());
-        return start(java, kubeconfig, log, flags);
-    }
-
-    private static ControllerProcess start(List<String> program, Path kubeconfig, Path log, String... flags)
-            throws IOException {
-        List<String> command = new ArrayList<>(program);
+        List<String> command = new ArrayList<>(
+                List.of(ComponentProcess.Kind.CONTROLLER.startScript().toString()));
         command.add("--status-page-port=0");
         command.addAll(List.of(flags));
         ProcessBuilder builder =

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the plugin with real port forwarding, first against 0.1.0 with BGP and then, after an upgrade, against this
+ * Runs the plugin with real port forwarding, first against the previous release and then, after an upgrade, against this
  * version. The user {@code viewer} has exactly the chart's Role. The user {@code operator} may also patch Services.
  */
 @NeedsCluster
@@ -92,7 +92,7 @@ class PluginE2eIT {
 
     @BeforeAll
     void installTheRelease() throws IOException {
-        Path release = Release.named("0.1.0-bgp").build();
+        Path release = Release.previous().build();
         cluster = LocalCluster.start(2, List.of(Installation.image(), release.resolve("image.tar")), _ -> {});
         installation = new Installation(cluster);
         installation.applyService();
@@ -166,10 +166,10 @@ class PluginE2eIT {
     @Order(1)
     void releasedCommandsWorkWithTheReleasedController() throws IOException {
         ClusterNode node = installation.awaitAnnouncer(ip);
-        await(admin, "status", "All 4 addresses").expect(0, "node-a", "node-b");
+        await(admin, "status", "4 of 4 IPs announced").expect(0, "node-a", "node-b");
         admin.run("doctor").expect(0);
         admin.run("why " + SERVICE).expect(0, node.name());
-        admin.run("why missing").expectError(2, "default/missing");
+        admin.run("why missing").expectError(1, "default/missing");
         assertEquals(
                 ip, json(admin.run("who " + ip + " -o json")).path("address").asText());
         admin.run("what-if " + node.name()).expect(0, SERVICE);
@@ -181,14 +181,6 @@ class PluginE2eIT {
 
     @Test
     @Order(2)
-    void newFeaturesAskForANewerController() {
-        for (String arguments : List.of("pools", "version", "status -o yaml", "history -n shop", "spread --dry-run")) {
-            admin.run(arguments).expectError(1, "too old");
-        }
-    }
-
-    @Test
-    @Order(3)
     void uiReconnectsAfterAnUpgradeAndStopsOnSigterm() {
         Process ui = admin.start("ui --port 0");
         try {
@@ -226,7 +218,7 @@ class PluginE2eIT {
     }
 
     @Test
-    @Order(4)
+    @Order(3)
     void theShippedRoleIsEnoughToDiagnose() {
         await(viewer, "status", "4 of 4 IPs announced").expect(0, "node-a", "node-b");
         viewer.run("doctor").expect(0, "passed");
@@ -243,7 +235,7 @@ class PluginE2eIT {
     }
 
     @Test
-    @Order(4)
+    @Order(3)
     void theReportContainsTheLogsIfTheUserMayReadThem(@TempDir Path directory) {
         String archive = directory.resolve("admin.tar.gz").toString();
         admin.run("report --file " + archive).expect(0, "Wrote");
@@ -253,7 +245,7 @@ class PluginE2eIT {
     }
 
     @Test
-    @Order(5)
+    @Order(4)
     void listsServicesPoolsNodesAndVersions() throws IOException {
         assertFalse(viewer.run("services").expect(0, ip, "default-pool").out().contains("api"));
         viewer.run("services -A -o wide").expect(0, "NAMESPACE", "shop", "80/TCP");
@@ -273,7 +265,7 @@ class PluginE2eIT {
     }
 
     @Test
-    @Order(6)
+    @Order(5)
     void moveListsWhatItMovesAndNeedsPermissionToPatch() {
         ClusterNode from = installation.awaitAnnouncer(ip);
         ClusterNode to = otherThan(from);
@@ -291,7 +283,7 @@ class PluginE2eIT {
     }
 
     @Test
-    @Order(7)
+    @Order(6)
     void spreadMovesWhatItsDryRunListsAndOnlyInTheNamespace() throws IOException {
         moveAllToNodeA(operator);
         List<String> before = placement();
@@ -305,7 +297,7 @@ class PluginE2eIT {
     }
 
     @Test
-    @Order(8)
+    @Order(7)
     void uiReportsAPortInUse() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             viewer.run("ui --port " + taken.getLocalPort())

@@ -110,7 +110,7 @@ class PluginNetworkIT {
     enum Variant {
         CURRENT,
         BUSYBOX,
-        OLDER_RELEASE
+        PREVIOUS_RELEASE
     }
 
     @AutoClose
@@ -182,8 +182,8 @@ class PluginNetworkIT {
             }
             if (variant == Variant.BUSYBOX) {
                 plugin.useBusyBox();
-            } else if (variant == Variant.OLDER_RELEASE) {
-                plugin.useRelease(Release.named("0.3.0").commit());
+            } else if (variant == Variant.PREVIOUS_RELEASE) {
+                plugin.useRelease(Release.previous().commit());
             }
             return plugin.finish(namespace.call(() -> plugin.start(arguments)));
         }
@@ -194,7 +194,7 @@ class PluginNetworkIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"BUSYBOX", "OLDER_RELEASE"})
+    @EnumSource(names = {"BUSYBOX", "PREVIOUS_RELEASE"})
     void everyVariantPrintsTheSame(Variant variant) throws IOException {
         for (String command : List.of(
                 "test " + DNS_IP + " -o json",

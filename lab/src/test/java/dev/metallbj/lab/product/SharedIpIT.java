@@ -7,10 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
-import dev.metallbj.lab.bench.fixture.Build;
 import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.node.ServiceHome;
-import dev.metallbj.lab.project.Release;
 import dev.metallbj.lab.run.Await;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
@@ -137,32 +135,6 @@ class SharedIpIT {
                 () -> home("dns-a").startsWith(second.name() + "@")
                         && home("dns-b").startsWith(second.name() + "@")));
         assertStaysOn(second);
-    }
-
-    /** The controller of 0.3.0 compares the selectors and policies, which only the Services' owners can change. */
-    @Test
-    @Order(5)
-    @Tag("release")
-    void afterARollbackOnlyTheOlderServiceKeepsTheIpUnlessBothUseTheClusterPolicy() {
-        Build release = Build.release(Release.named("0.3.0"), lab.run());
-        create("dns-a", "Local", "app: a", true);
-        create("dns-b", "Local", "app: b", true);
-
-        product.replaceController(release.dist());
-        assertTrue(Await.until(
-                CONTROLLER_TIMEOUT, () -> product.addresses(NAMESPACE, "dns-b").isEmpty()));
-        assertEquals(List.of(IP), product.addresses(NAMESPACE, "dns-a"));
-
-        product.replaceController(Build.current().dist());
-        product.awaitAddress(NAMESPACE, "dns-b", IP);
-        apply("dns-a", "Cluster", "app: a", true);
-        apply("dns-b", "Cluster", "app: b", true);
-        product.replaceController(release.dist());
-        product.controller().awaitReady(CONTROLLER_TIMEOUT);
-        assertFalse(Await.until(
-                Duration.ofSeconds(40),
-                () -> !product.addresses(NAMESPACE, "dns-a").equals(List.of(IP))
-                        || !product.addresses(NAMESPACE, "dns-b").equals(List.of(IP))));
     }
 
     private void create(String name, String policy, String selector, boolean allowsMixedBackends) {

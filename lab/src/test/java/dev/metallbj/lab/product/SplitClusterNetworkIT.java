@@ -9,14 +9,11 @@ import dev.metallbj.lab.Alone;
 import dev.metallbj.lab.GossipSetup;
 import dev.metallbj.lab.Lab;
 import dev.metallbj.lab.NeedsLab;
-import dev.metallbj.lab.bench.fixture.Build;
 import dev.metallbj.lab.node.LabNode;
 import dev.metallbj.lab.node.ServiceEndpoint;
 import dev.metallbj.lab.product.TwoNetworkCluster.Observation;
 import dev.metallbj.lab.product.TwoNetworkCluster.ServiceIp;
-import dev.metallbj.lab.project.Release;
 import dev.metallbj.lab.run.Await;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -27,10 +24,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Splits the cluster network between the first node and the others, while the clients' network keeps working. Checks
@@ -83,45 +76,22 @@ class SplitClusterNetworkIT {
 
     @Test
     void eachIpGoesToTheSideOfItsPodsWithoutAChangeInTheApi() {
-        assertIpsFollowTheirPodsWhenTheCableIsPulled();
-    }
+        placePods(ipsOf(first), others);
+        placePods(ipsOf(others.getFirst()), List.of(first));
+        assertStayHome(ips, WATCH_PERIOD);
 
-    @ParameterizedTest(name = "{0} is cut off: {1}")
-    @CsvSource({"0.6.0, true", "0.6.0, false", "0.7.0, true", "0.7.0, false"})
-    @Tag("release")
-    void aLostCableEndsWellBesideOlderSpeakers(String release, boolean isOlderCutOff, @TempDir Path directory) {
-        runRelease(release, isOlderCutOff ? List.of(first) : others, directory);
-        assertIpsFollowTheirPodsWhenTheCableIsPulled();
-    }
+        first.host().port(INTERNAL.interfaceName).unplug();
+        cluster.await("the client reaches a Pod", ips, REACTION_TIME, this::reachesPod);
+        assertStayHome(ipsOf(others.getLast()), WATCH_PERIOD);
+        assertReachPods();
 
-    @Test
-    void aWorkerAnnouncesTheIpsWhenAFirewallCutsOffTheOnlyControlPlaneNode() {
-        assertWorkersTakeOverBehindAFirewall();
-    }
-
-    @ParameterizedTest(name = "0.7.0 is cut off: {0}")
-    @ValueSource(booleans = {true, false})
-    @Tag("release")
-    void aFirewallEndsWellBesideSpeakersOf070(boolean isOlderCutOff, @TempDir Path directory) {
-        runRelease("0.7.0", isOlderCutOff ? List.of(first) : others, directory);
-        assertWorkersTakeOverBehindAFirewall();
-    }
-
-    private void runRelease(String name, List<LabNode> nodes, Path directory) {
-        Path release = Build.unpack(name, Release.named(name).build().resolve("image.tar"), directory)
-                .dist();
-        for (LabNode node : nodes) {
-            cluster.product().speaker(node).stop();
-            cluster.product().startSpeakerOf(release, node);
-        }
-        cluster.product().awaitReady();
-        cluster.product().awaitAllMembers();
-        cluster.moveHome(ips);
-        cluster.await("every IP is at its home", ips, REACTION_TIME, Observation::isAtHome);
+        markNotReady(List.of(first));
+        assertReachPods();
     }
 
     /** The first change in the API is the one that makes the first node withdraw its IPs. */
-    private void assertWorkersTakeOverBehindAFirewall() {
+    @Test
+    void aWorkerAnnouncesTheIpsWhenAFirewallCutsOffTheOnlyControlPlaneNode() {
         placePods(ips, others);
         assertStayHome(ips, Duration.ofSeconds(1));
 
@@ -159,20 +129,6 @@ class SplitClusterNetworkIT {
 
         first.host().port(INTERNAL.interfaceName).unplug();
         cluster.await("the client reaches a Pod", ips, REACTION_TIME, this::reachesPod);
-        assertReachPods();
-    }
-
-    private void assertIpsFollowTheirPodsWhenTheCableIsPulled() {
-        placePods(ipsOf(first), others);
-        placePods(ipsOf(others.getFirst()), List.of(first));
-        assertStayHome(ips, WATCH_PERIOD);
-
-        first.host().port(INTERNAL.interfaceName).unplug();
-        cluster.await("the client reaches a Pod", ips, REACTION_TIME, this::reachesPod);
-        assertStayHome(ipsOf(others.getLast()), WATCH_PERIOD);
-        assertReachPods();
-
-        markNotReady(List.of(first));
         assertReachPods();
     }
 

@@ -154,11 +154,6 @@ public final class Disruptions {
         });
     }
 
-    /** Observes the Service without disrupting it. */
-    public DisruptionReport none(Duration time) {
-        return measure(() -> Await.pause(time));
-    }
-
     /** Restarts the DaemonSet, and waits until exactly one node announces the IP. */
     public DisruptionReport restartSpeakers() {
         return measure(() -> {

@@ -24,18 +24,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the controller with the RBAC roles of the first release, which users with {@code rbac.create=false} still have.
+ * Tests the controller with roles that lack its optional permissions, as users with {@code rbac.create=false} may have.
  * It must assign IPs and log each missing permission once.
  */
 @Tag("api")
 @Tag("slow")
-class LegacyRbacIT {
+class MinimalRbacIT {
     private static final String ACCOUNT = "system:serviceaccount:metallb-system:metallb-controller";
 
     /** Long enough for several retries of a failed watch, which are at most 8 s apart. */
     private static final Duration RETRY_WINDOW = Duration.ofSeconds(20);
 
-    /** The roles of the first release, without those for webhooks and gossip. */
+    /** Only the required permissions, without those for webhooks and gossip. */
     private static final String ROLES = """
             apiVersion: rbac.authorization.k8s.io/v1
             kind: ClusterRole
