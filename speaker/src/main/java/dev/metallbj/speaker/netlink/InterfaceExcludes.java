@@ -5,7 +5,6 @@ import com.google.re2j.PatternSyntaxException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * The interfaces that are never used, as regular expressions in Go's syntax that may match any part of the name
@@ -31,9 +30,9 @@ public final class InterfaceExcludes {
             "^vxlan\\.calico$",
             "^vxlan-v6\\.calico$");
 
-    private final List<Predicate<String>> patterns;
+    private final List<Pattern> patterns;
 
-    private InterfaceExcludes(List<Predicate<String>> patterns) {
+    private InterfaceExcludes(List<Pattern> patterns) {
         this.patterns = List.copyOf(patterns);
     }
 
@@ -43,30 +42,16 @@ public final class InterfaceExcludes {
      * @param problems receives one message for each invalid expression, which is skipped
      */
     public static InterfaceExcludes of(List<String> expressions, Consumer<String> problems) {
-        List<Predicate<String>> patterns = new ArrayList<>();
+        List<Pattern> patterns = new ArrayList<>();
         for (String expression : expressions) {
             try {
-                patterns.add(compile(expression));
+                patterns.add(Pattern.compile(expression));
             } catch (PatternSyntaxException e) {
                 problems.accept("announcedInterfacesToExclude: \"" + expression + "\" is not a regular expression ("
                         + e.getDescription() + ": " + e.getPattern() + "); the other entries are used");
             }
         }
         return new InterfaceExcludes(patterns);
-    }
-
-    private static Predicate<String> compile(String expression) {
-        try {
-            Pattern pattern = Pattern.compile(expression);
-            return name -> pattern.matcher(name).find();
-        } catch (PatternSyntaxException e) {
-            try {
-                // Files written for 0.2.0 may use syntax that only Java has, such as lookahead.
-                return java.util.regex.Pattern.compile(expression).asPredicate();
-            } catch (java.util.regex.PatternSyntaxException _) {
-                throw e;
-            }
-        }
     }
 
     /** Returns the exclusions of {@link #DEFAULT_EXPRESSIONS}. */
@@ -77,8 +62,8 @@ public final class InterfaceExcludes {
     }
 
     public boolean excludes(String interfaceName) {
-        for (Predicate<String> pattern : patterns) {
-            if (pattern.test(interfaceName)) {
+        for (Pattern pattern : patterns) {
+            if (pattern.matcher(interfaceName).find()) {
                 return true;
             }
         }

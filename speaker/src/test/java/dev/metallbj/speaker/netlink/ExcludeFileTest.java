@@ -48,11 +48,10 @@ class ExcludeFileTest {
     }
 
     @Test
-    void lookaheadIsAcceptedAlthoughGoLacksIt() throws IOException {
+    void lookaheadIsReportedAndSkippedBecauseGoLacksIt() throws IOException {
         InterfaceExcludes excludes = read("announcedInterfacesToExclude: ['^(?!eth0$)']");
-        assertEquals(List.of(), problems);
-        assertTrue(excludes.excludes("eth1"));
-        assertFalse(excludes.excludes("eth0"));
+        assertEquals(1, problems.size(), problems::toString);
+        assertFalse(excludes.excludes("eth1"));
     }
 
     @Test

@@ -118,7 +118,6 @@ public final class GossipSecretCreator {
         LOG.atInfo()
                 .addKeyValue("event", LogEvent.MEMBERLIST_SECRET_CREATED)
                 .addKeyValue("secret", namespace + "/" + name)
-                .addKeyValue("owner", "") // A released log key.
                 .log("created the gossip key Secret");
         events.record(
                 ObjectRef.of(created),

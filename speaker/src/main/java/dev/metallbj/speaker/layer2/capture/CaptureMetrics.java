@@ -49,7 +49,6 @@ public final class CaptureMetrics {
         }
         fenced = family.series("fenced");
         shed = family.series("shed");
-        family.series("other_owner"); // No longer a reason, but queries may name it.
         claimsDropped = family.series("claim_queue_full");
         sendFailed = family.series("send_failed");
         internalError = family.series("internal_error");

@@ -37,6 +37,7 @@ public record ProofFrame(short sender, int counter, boolean responds, int addres
     private static final int REACH_TAG = REACH + Reach.LENGTH;
     private static final int RESPONDS = 0x80;
     private static final int CONTENT_LENGTH = 12;
+    private static final int COVERED_LENGTH = CONTENT_LENGTH + Long.BYTES + Reach.LENGTH;
 
     /**
      * Everything that a frame carries. The time and the keyed hashes have 48 bits.
@@ -47,9 +48,11 @@ public record ProofFrame(short sender, int counter, boolean responds, int addres
      * @param reachTag also covers the reach
      */
     public record Signed(ProofFrame content, long millis, Reach reach, long tag, long timeTag, long reachTag) {
-        /** Returns whether the node has signed this with the key. */
+        /** Returns whether the node has signed this with the key. The other two tags are written only for 0.8.9. */
         public boolean isFrom(String node, Mac key) {
-            return sender(node) == content.sender && equals(content.sign(node, millis, reach, key));
+            ByteBuffer covered = ByteBuffer.allocate(COVERED_LENGTH);
+            return sender(node) == content.sender
+                    && reachTag == hash(node, reach.write(content.write(covered).putLong(millis)), key);
         }
 
         /** Returns the whole frame, from the interface's IPv4 address, or from 0 if it has none. */
@@ -98,7 +101,7 @@ public record ProofFrame(short sender, int counter, boolean responds, int addres
 
     /** Adds the time, the reach and the tags with which the node sends this content. */
     public Signed sign(String node, long millis, Reach reach, Mac key) {
-        ByteBuffer covered = ByteBuffer.allocate(CONTENT_LENGTH + Long.BYTES + Reach.LENGTH);
+        ByteBuffer covered = ByteBuffer.allocate(COVERED_LENGTH);
         long tag = hash(node, write(covered), key);
         long timeTag = hash(node, covered.putLong(millis), key);
         return new Signed(this, millis, reach, tag, timeTag, hash(node, reach.write(covered), key));

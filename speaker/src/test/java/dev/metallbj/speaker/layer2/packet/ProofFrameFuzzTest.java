@@ -1,7 +1,6 @@
 package dev.metallbj.speaker.layer2.packet;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.config.IpAddress;
@@ -39,13 +38,16 @@ final class ProofFrameFuzzTest {
     }
 
     @Test
-    void anyChangeOfThePaddingInvalidatesATag() {
+    void anyChangeOfTheContentTimeReachOrLastTagInvalidatesTheProof() {
         for (int i = 0; i < INPUTS; i++) {
-            byte[] frame = frame(proof());
+            ProofFrame.Signed signed = proof().sign(NODE, TIME, reach, key);
+            byte[] frame = signed.toBytes(MAC, 0);
             frame[random.nextInt(ArpView.END, frame.length)] ^= (byte) random.nextInt(1, 256);
 
             ProofFrame.Received received = read(frame).orElseThrow();
-            assertFalse(received.signed().isFrom(NODE, key), received::toString);
+            boolean isUnverifiedTag =
+                    received.signed().tag() != signed.tag() || received.signed().timeTag() != signed.timeTag();
+            assertEquals(isUnverifiedTag, received.signed().isFrom(NODE, key), received::toString);
         }
     }
 
