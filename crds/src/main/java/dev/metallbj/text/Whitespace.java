@@ -25,14 +25,9 @@ public final class Whitespace {
         return Character.isWhitespace(c) || Character.isSpaceChar(c) || c == 0x85;
     }
 
-    /** Matches the soft hyphen, zero-width spaces and joiners, bidirectional marks and the byte order mark. */
+    /** Matches format characters, such as the soft hyphen, zero-width spaces and the byte order mark. */
     static boolean isInvisible(int c) {
-        return c == 0xad
-                || c == 0x180e
-                || c >= 0x200b && c <= 0x200f
-                || c >= 0x202a && c <= 0x202e
-                || c >= 0x2060 && c <= 0x206f
-                || c == 0xfeff;
+        return Character.getType(c) == Character.FORMAT;
     }
 
     private static boolean isBlank(char c) {

@@ -54,6 +54,10 @@ class BgpParserTest {
     nodeSelectors: [{matchLabels: {rack: 1}}] | spec.nodeSelectors[0].matchLabels.rack "1" must be a string
     password: 123456         | spec.password must be a string
     passwordSecret: hunter2  | spec.passwordSecret must be a map
+    nodeSelectors: b         | spec.nodeSelectors "b" must be a list
+    nodeSelectors: [b]       | spec.nodeSelectors[0] "b" must be a map of fields
+    nodeSelectors: [{matchLabels: b}] | spec.nodeSelectors[0].matchLabels "b" must be a map of strings
+    localASN: 99999999999999999999 | spec.localASN "99999999999999999999" must be an integer
     bfdProfile: fast         | spec.bfdProfile "fast" is not a valid BFDProfile
     vrf: longer-than-linux-takes | spec.vrf "longer-than-linux-takes" is not a valid network device name
     """)
@@ -124,13 +128,28 @@ class BgpParserTest {
                 effective("BGPAdvertisement a: spec.aggregationLength", "BGPAdvertisement a: spec.communities"));
     }
 
-    /** The API server drops such fields, unless the CRDs of an earlier release are still installed. */
+    /** The API server drops such fields, unless a CRD without a schema is still installed. */
     @Test
     void unknownFieldsAreIgnored() {
         cluster.apply(BGPAdvertisement.class, "a", "{ipAddressPools: [main]}");
         BgpConfig plain = effective();
         cluster.apply(BGPAdvertisement.class, "a", "{ipAddressPools: [main], localpref: 100}\npeers: [tor]");
         assertEquals(plain, effective());
+    }
+
+    /** Stored format 1 has no schema, and YAML reads some unquoted communities as numbers. */
+    @Test
+    void aValueOfTheWrongTypeDoesNotAffectTheOtherNames() {
+        cluster.apply(
+                Community.class, "names", "{communities: [{name: bad, value: 100}, {name: good, value: '64500:666'}]}");
+        cluster.apply(BGPAdvertisement.class, "a", "{communities: [good]}");
+        assertEquals(
+                "[64500:666]",
+                effective("Community names: spec.communities[0].value")
+                        .advertisements()
+                        .getFirst()
+                        .communities()
+                        .toString());
     }
 
     @Test

@@ -122,11 +122,6 @@ final class MsgpackReader {
     /** Reads an identifier, which must be valid UTF-8. */
     String name() throws MalformedMessageException {
         int start = skipBytes();
-        String lenient = new String(buffer, start, position - start, StandardCharsets.UTF_8);
-        // Avoids a CharsetDecoder, which costs as much as the rest of a ping.
-        if (lenient.indexOf('\uFFFD') < 0) {
-            return lenient;
-        }
         try {
             return StandardCharsets.UTF_8
                     .newDecoder()
