@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * @param deadPeers the nodes that gossip declared dead, with the time of the declaration
  * @param standInFor the nodes for which the speaker stands in; empty if its version does not report them
  * @param heartbeat a recent time, while the speaker is cut off from the group; it shows that the node is up
- * @param failoverTime how long the node may be silent before others take over; empty without gossip, or before 0.3.0
+ * @param failoverTime how long the node may be silent before others take over; empty without gossip
  */
 public record ElectionReport(
         int ruleSet,
@@ -113,7 +113,7 @@ public record ElectionReport(
     }
 
     /**
-     * Parses the conditions. Returns empty if they are missing, as with an older speaker, or malformed.
+     * Parses the conditions. Returns empty if they are missing, as with a MetalLB speaker, or malformed.
      *
      * @param messages the message of each condition, by type
      */

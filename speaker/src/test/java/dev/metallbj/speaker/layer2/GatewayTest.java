@@ -114,7 +114,8 @@ class GatewayTest {
         bench.advance(Duration.ofSeconds(70));
         assertTrue(bench.announces(IP));
         assertEquals(List.of(), problems());
-        assertEquals(Set.of(NetworkDigest.of(IpAddress.parse(IP)).digest()), gossiped(), "for speakers of 0.6.0");
+        assertEquals(
+                Set.of(NetworkDigest.of(IpAddress.parse(IP)).digest()), gossiped(), "the first set has every next hop");
     }
 
     @Test

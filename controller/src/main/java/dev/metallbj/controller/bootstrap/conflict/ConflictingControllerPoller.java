@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Polls for conflicting controllers during one term, and enables IP allocation while there is none. It polls
- * immediately, then every minute, or every second during a conflict. It does not watch, because the roles of
- * earlier versions do not allow that. Allocation also waits while Services depend on a {@link LeftoverPool}.
+ * immediately, then every minute, or every second during a conflict. It does not watch, because users' own
+ * roles may not allow that. Allocation also waits while Services depend on a {@link LeftoverPool}.
  */
 final class ConflictingControllerPoller {
 

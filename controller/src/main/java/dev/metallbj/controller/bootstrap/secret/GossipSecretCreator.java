@@ -131,7 +131,7 @@ public final class GossipSecretCreator {
                 client.secrets().inNamespace(namespace).withName(name).get());
     }
 
-    /** Roles that were written for an earlier release lack the permission, and must keep working. */
+    /** Users' own roles may lack the permission, and must keep working. */
     private void ownerRemovalFailed(KubernetesClientException e) {
         if (Failure.of(e) != Failure.FORBIDDEN) {
             throw e;
@@ -180,7 +180,7 @@ public final class GossipSecretCreator {
                 "Secret " + name + ": " + problem + "; " + fix);
     }
 
-    /** Removes the owner reference that MetalLB and earlier releases set. Other owners, such as a SealedSecret, stay. */
+    /** Removes a stored Secret's Deployment owner, as MetalLB sets it. Other owners, such as a SealedSecret, stay. */
     private void removeDeploymentOwner(Secret secret) {
         List<OwnerReference> owners = new ArrayList<>(secret.getMetadata().getOwnerReferences());
         if (!owners.removeIf(owner -> "Deployment".equals(owner.getKind()))) {

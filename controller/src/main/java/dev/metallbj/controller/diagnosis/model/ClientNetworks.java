@@ -67,7 +67,7 @@ public final class ClientNetworks {
                 .add(subnet.prefixLength()));
     }
 
-    /** Before version 0.4.0, a speaker reports only the subnets in its election inputs. */
+    /** The election inputs fill in the interfaces that the list of subnets omits, as it does beyond its size limit. */
     private static Map<String, Set<NetworkDigest>> subnetsByInterface(SpeakerReport report) {
         Map<String, Set<NetworkDigest>> own = new TreeMap<>();
         report.usableInterfaces()

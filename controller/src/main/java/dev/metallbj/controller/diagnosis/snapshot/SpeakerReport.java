@@ -15,7 +15,7 @@ import java.util.Set;
  *
  * @param version empty for a speaker that does not report its node's status
  * @param configError why the speaker rejects the configuration; empty if it is valid
- * @param subnets those of each interface, even if it is down or was removed; empty before version 0.4.0
+ * @param subnets those of each interface, even if it is down or was removed
  * @param settings empty for a speaker that does not report its election inputs
  * @param deadPeers the nodes that the speaker's gossip declared dead, and when
  * @param standInFor the nodes for which the speaker stands in; empty if its version does not report them

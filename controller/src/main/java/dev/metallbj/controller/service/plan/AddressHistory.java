@@ -31,7 +31,7 @@ public final class AddressHistory {
     /** The longest IP, plus whitespace. */
     private static final int MAX_ENTRY_LENGTH = 60;
 
-    /** Starts the last entry of an annotation that names its Service. Earlier releases skip that entry. */
+    /** Starts the last entry of an annotation that names its Service. */
     private static final String OWNER_PREFIX = ",for=";
 
     private AddressHistory() {}
@@ -60,7 +60,7 @@ public final class AddressHistory {
 
     /**
      * Returns the whole history, including IPs whose pool may return. It omits the IPs of a copied annotation that the
-     * Service could not get, because version 0.2.0 would trust them in the condition after a rollback.
+     * Service could not get, so that neither the condition nor an Event presents them as its previous IPs.
      */
     static List<IpAddress> recorded(ServiceView service, Allocator allocator) {
         return merge(
@@ -131,7 +131,7 @@ public final class AddressHistory {
         annotated.removeIf(acceptsFromAnnotation.negate());
         Set<IpAddress> all = new LinkedHashSet<>(service.addresses());
         if (!annotated.isEmpty() && !stored.contains(annotated.getFirst())) {
-            all.addAll(annotated); // It is newer: after a rollback, the earlier release updates only the annotation.
+            all.addAll(annotated); // It is newer: stored formats before 6 update only the annotation.
         }
         all.addAll(stored);
         all.addAll(annotated);

@@ -31,7 +31,7 @@ public record HomeInput(
         ABSENT,
         /** It equals the condition, or the Service has no condition yet. */
         CURRENT,
-        /** It has a newer revision than the condition, because an earlier release wrote it after a rollback. */
+        /** It has a newer revision than the condition, because it was last written in a stored format before 6. */
         NEWER,
         /** It has an older revision, because another client wrote it back or the controller stopped updating it. */
         STALE,

@@ -134,7 +134,7 @@ public final class HomePlanner {
             boolean loses = plan.write()
                     .filter(write -> !write.leavesAddresses(service))
                     .isPresent();
-            // An earlier release leaves the condition behind when it removes the IPs.
+            // A write in a stored format before 6 may have removed the IPs and left the condition.
             return loses || service.ingress().isEmpty() && stored.isPresent()
                     ? new HomePlan(Optional.empty(), input, false, List.of())
                     : new HomePlan(stored, input, true, List.of());

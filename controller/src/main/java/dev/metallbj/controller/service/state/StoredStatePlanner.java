@@ -60,7 +60,7 @@ public final class StoredStatePlanner {
                 history = Optional.empty(); // The copy is enough, so the status of another Service type stays clean.
             }
         } else if (history.isEmpty() && !service.isLoadBalancer()) {
-            // Version 0.2.0 kept this entry after the IPs were released, so a change back would count as a restore.
+            // A stored Service can have this entry without IPs, and a change back would then count as a restore.
             historyAnnotation = historyAnnotation.map(AddressHistory::withoutOwner);
         }
         StoredState after =
@@ -88,7 +88,7 @@ public final class StoredStatePlanner {
         return Optional.of(AddressHistory.after(ips, service, allocator)).filter(history -> !history.isEmpty());
     }
 
-    /** Returns whether the status has IPs that the condition does not list first: an earlier release assigned them. */
+    /** Returns whether the status has IPs that the condition does not list first, as after a write in a format before 6. */
     private static boolean isHistoryOutdated(ServiceView service) {
         return !service.ingress().isEmpty()
                 && !AddressHistory.startsWith(service.state().history().orElse(""), service.ingress());

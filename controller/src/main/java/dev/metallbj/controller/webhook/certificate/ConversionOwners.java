@@ -8,7 +8,7 @@ import java.util.Map;
 /**
  * Edits a CRD's {@code managedFields} so that only server-side apply managers own {@code spec.conversion}. An apply
  * keeps fields that another manager owns, such as a {@code caBundle} that the controller wrote. The API server would
- * then reject an older chart's CRD, which has no webhook, because of the leftover bundle. Pure.
+ * then reject the CRD of {@code webhookMode: disabled} because of the leftover bundle. Pure.
  */
 final class ConversionOwners {
 

@@ -43,7 +43,7 @@ final class ConversionWebhookCaInjector implements AutoCloseable {
     }
 
     /**
-     * Updates the bundle if it differs from the desired one. If RBAC denies this, as an older version's role does, one
+     * Updates the bundle if it differs from the desired one. If RBAC denies this, as a user's own role may, one
      * warning is logged and only the conversion is affected.
      *
      * @return whether anything was written

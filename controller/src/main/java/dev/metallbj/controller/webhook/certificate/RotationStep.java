@@ -72,7 +72,7 @@ sealed interface RotationStep {
     }
 
     /**
-     * Detects a certificate that MetalLB or an earlier release may have issued with a clock that was ahead. This node's
+     * Detects a stored certificate, such as MetalLB's, that may have been issued with a clock that was ahead. This node's
      * clock cannot show that, because it may still be ahead. The replacement starts at the epoch, so it is kept.
      */
     private static boolean startsAfter(X509Certificate certificate, Instant created) {

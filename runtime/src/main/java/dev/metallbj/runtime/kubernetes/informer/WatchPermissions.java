@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts optional watches only if RBAC allows them. A role from an earlier version may lack the permission, and a
+ * Starts optional watches only if RBAC allows them. A user's own role may lack the permission, and a
  * denied watch would be retried and logged forever. Each missing permission is logged once.
  *
  * <p>Permissions are checked with a SelfSubjectAccessReview, which every user may create. Thread-safe.

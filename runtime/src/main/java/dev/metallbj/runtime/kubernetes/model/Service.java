@@ -120,8 +120,8 @@ public final class Service extends BriefObject implements Namespaced {
 
     /**
      * Returns the effective home node (behaviour 5.9). This is the {@value ServiceStatus#HOME} condition, unless the
-     * annotation holds a bare node name, which is a user's request, or a newer revision, which an older controller
-     * wrote. A removed condition still counts (see {@link #adopt}). Without one, the annotation applies.
+     * annotation holds a bare node name, which is a user's request, or a newer revision, as stored formats
+     * before 6 leave it. A removed condition still counts (see {@link #adopt}). Without one, the annotation applies.
      */
     public Optional<HomeNode> home() {
         String text = annotations.getOrDefault(HomeNode.ANNOTATION, "");

@@ -103,7 +103,7 @@ public final class SuccessorCheck {
                         .map(daemonSet -> daemonSet.at("/spec/template/spec"));
             }
         } catch (KubernetesClientException e) {
-            // The Role of an older chart does not have this permission.
+            // A user's own Role may lack this permission.
             if (!isDenied(e)) {
                 throw e;
             }

@@ -104,7 +104,7 @@ final class GatewayTracker {
         }
     }
 
-    /** Returns the digests to gossip. Version 0.6.0 probes no next hop, so the first set must have all of them. */
+    /** Returns the digests to gossip. The format requires the first set to have all next hops, also the claimed ones. */
     GatewayDigests digests() {
         if (inPools.isEmpty() && claimedByRouter.isEmpty()) {
             return GatewayDigests.NONE;

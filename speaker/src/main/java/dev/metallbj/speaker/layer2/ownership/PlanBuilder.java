@@ -174,7 +174,7 @@ final class PlanBuilder {
                 }
             }
         });
-        // The replies stay the same during a handover. After a rollback, the new speaker may gossip no subnets.
+        // The replies stay the same during a handover. The new speaker may be MetalLB's, which gossips no subnets.
         Optional<StandIn> standIn = owner.equals(node)
                 ? Optional.empty()
                 : current.standIn()

@@ -14,7 +14,7 @@ public final class GossipKeyDerivation {
 
     /**
      * Derives the key of MetalLB 0.14 to 0.16.1, with that of 0.16.2 as the alternate. The older key is the primary one,
-     * because earlier releases of this project have no other, and proof frames derive their key from it.
+     * because MetalLB 0.14 to 0.16.1 has no other, and proof frames derive their key from it.
      *
      * @param secret the file's exact content, including any trailing newline; if empty, gossip is not encrypted
      */

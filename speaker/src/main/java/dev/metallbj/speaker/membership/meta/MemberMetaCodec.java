@@ -39,7 +39,7 @@ public final class MemberMetaCodec {
     private static final int RULES_IN_USE_OFFSET = 5;
     private static final int HEADER_LENGTH = 6;
 
-    // The tags 5, 6, 7 and 9 and the flags 16 and 32 are reserved, because older speakers send them.
+    // The tags 5, 6, 7 and 9 and the flags 16 and 32 are unused. Readers ignore them.
     private static final int TAG_FLAGS = 1;
     private static final int TAG_INTERFACE = 2;
     private static final int TAG_REACH = 3;

@@ -47,7 +47,7 @@ final class GossipKeyDerivationTest {
                 encrypt(GossipKeyDerivation.of(ABC).orElseThrow(), KeyChoice.ALTERNATE));
     }
 
-    /** Earlier releases have only that key. */
+    /** MetalLB 0.14 to 0.16.1 has only that key. */
     @Test
     void gossipAndProofFramesUseThePaddedSecretByDefault() {
         GossipKey padded = GossipKey.of(GossipKeyDerivation.bytes(ABC));
