@@ -214,6 +214,7 @@ public final class Speaker {
     private void routesChanged() {
         inbox.wake();
         bgp.routesChanged();
+        reports.reportGateways(routes.gateways().defaults());
     }
 
     private ClusterCaches newCaches(ClientMetrics clientMetrics) {

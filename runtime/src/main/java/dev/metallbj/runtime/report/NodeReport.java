@@ -1,5 +1,6 @@
 package dev.metallbj.runtime.report;
 
+import dev.metallbj.config.IpAddress;
 import dev.metallbj.crd.ConfigurationState;
 import dev.metallbj.crd.ConfigurationState.Condition;
 import dev.metallbj.crd.ConfigurationState.ConditionStatus;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,18 +27,21 @@ import org.jspecify.annotations.Nullable;
  * @param version the speaker's version; empty if not reported
  * @param links the interfaces that the speaker may announce on, whether up or down
  * @param election empty for a speaker that does not report its election inputs
+ * @param gateways the next hops of the node's default routes
  */
 public record NodeReport(
         String version,
         List<Link> links,
         List<Problem> problems,
         Optional<ElectionReport> election,
-        InterfaceSubnets subnets) {
+        InterfaceSubnets subnets,
+        Set<IpAddress> gateways) {
     /** An empty report, as from a MetalLB speaker. */
     public static final NodeReport NONE = new NodeReport("", List.of(), List.of());
 
     private static final String VERSION_TYPE = "speakerVersion";
     private static final String LINKS_TYPE = "nodeLinks";
+    private static final String GATEWAYS_TYPE = "defaultGateways";
     private static final String REPORTED = "Reported";
 
     /** No node announces on this many interfaces, but a network plugin may create one for each Pod. */
@@ -58,11 +63,12 @@ public record NodeReport(
     public NodeReport {
         links = List.copyOf(links);
         problems = List.copyOf(problems);
+        gateways = Set.copyOf(gateways);
     }
 
-    /** Creates a report without election inputs and subnets. */
+    /** Creates a report without election inputs, subnets and gateways. */
     public NodeReport(String version, List<Link> links, List<Problem> problems) {
-        this(version, links, problems, Optional.empty(), InterfaceSubnets.NONE);
+        this(version, links, problems, Optional.empty(), InterfaceSubnets.NONE, Set.of());
     }
 
     /**
@@ -131,6 +137,15 @@ public record NodeReport(
         if (!subnets.byInterface().isEmpty()) {
             all.add(reported(InterfaceSubnets.TYPE, subnets.message()));
         }
+        if (!gateways.isEmpty()) {
+            all.add(reported(
+                    GATEWAYS_TYPE,
+                    gateways.stream()
+                            .sorted()
+                            .limit(MAX_LINKS)
+                            .map(IpAddress::toString)
+                            .collect(Collectors.joining(", "))));
+        }
         election.ifPresent(report -> all.addAll(report.statements()));
         // Sort the problems, so that an unchanged report is not written again.
         Map<String, TreeMap<String, Problem>> kinds = new TreeMap<>();
@@ -189,7 +204,18 @@ public record NodeReport(
                 links,
                 problems.stream().flatMap(problem -> expand(problem, messages)).toList(),
                 ElectionReport.parse(messages),
-                InterfaceSubnets.parse(messages.getOrDefault(InterfaceSubnets.TYPE, "")));
+                InterfaceSubnets.parse(messages.getOrDefault(InterfaceSubnets.TYPE, "")),
+                gatewaysOf(status));
+    }
+
+    /** Parses only the default gateways of a speaker's status, which is null until it is first written. */
+    public static Set<IpAddress> gatewaysOf(ConfigurationState.@Nullable Status status) {
+        return Stream.ofNullable(status)
+                .flatMap(present -> present.conditions().stream())
+                .filter(condition -> condition.type().equals(GATEWAYS_TYPE))
+                .flatMap(condition -> Stream.of(condition.message().split(", ", -1)))
+                .flatMap(text -> IpAddress.tryParse(text).stream())
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Replaces the summary of the remaining subjects with one problem per subject. Their text is empty. */

@@ -90,7 +90,8 @@ class NodeReportTest {
                 Optional.of(Set.of("n2", "n4")),
                 Optional.of(Instant.parse("2026-01-01T10:00:09Z")),
                 Optional.of(Duration.ofMillis(2_500)));
-        NodeReport report = new NodeReport("1.0.0", List.of(), List.of(), Optional.of(election), InterfaceSubnets.NONE);
+        NodeReport report =
+                new NodeReport("1.0.0", List.of(), List.of(), Optional.of(election), InterfaceSubnets.NONE, Set.of());
         assertEquals(report, NodeReport.of(written(report)));
     }
 
@@ -188,7 +189,7 @@ class NodeReportTest {
         NodeReport seven = new NodeReport("1.0.0", List.of(UP), List.of());
         InterfaceSubnets subnets =
                 new InterfaceSubnets(Map.of("eth0", Set.of(Cidr.containing(IpAddress.parse("192.0.2.1"), 24))));
-        NodeReport eight = new NodeReport("1.0.0", List.of(UP), List.of(), Optional.empty(), subnets);
+        NodeReport eight = new NodeReport("1.0.0", List.of(UP), List.of(), Optional.empty(), subnets, Set.of());
 
         List<DesiredCondition> expected = new ArrayList<>(seven.statements());
         expected.add(new DesiredCondition(
@@ -196,5 +197,20 @@ class NodeReportTest {
         assertEquals(expected, eight.statements());
         assertEquals(eight, NodeReport.of(written(eight)));
         assertEquals(InterfaceSubnets.NONE, NodeReport.of(written(seven)).subnets());
+    }
+
+    @Test
+    void storedFormatElevenOnlyAddsACondition() {
+        NodeReport ten = new NodeReport("1.0.0", List.of(UP), List.of());
+        Set<IpAddress> gateways = Set.of(IpAddress.parse("192.0.2.1"), IpAddress.parse("2001:db8::1"));
+        NodeReport eleven =
+                new NodeReport("1.0.0", List.of(UP), List.of(), Optional.empty(), InterfaceSubnets.NONE, gateways);
+
+        List<DesiredCondition> expected = new ArrayList<>(ten.statements());
+        expected.add(new DesiredCondition(
+                "defaultGateways", ConfigurationState.ConditionStatus.TRUE, "Reported", "192.0.2.1, 2001:db8::1"));
+        assertEquals(expected, eleven.statements());
+        assertEquals(eleven, NodeReport.of(written(eleven)));
+        assertEquals(ten, NodeReport.of(written(ten)));
     }
 }

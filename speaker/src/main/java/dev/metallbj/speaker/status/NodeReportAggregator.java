@@ -1,6 +1,7 @@
 package dev.metallbj.speaker.status;
 
 import dev.metallbj.config.Cidr;
+import dev.metallbj.config.IpAddress;
 import dev.metallbj.runtime.report.BatchedWrites;
 import dev.metallbj.runtime.report.ElectionReport;
 import dev.metallbj.runtime.report.InterfaceSubnets;
@@ -30,6 +31,7 @@ final class NodeReportAggregator {
     private final Map<ProblemSource, List<Problem>> problems = new EnumMap<>(ProblemSource.class);
     private List<Link> links = List.of();
     private InterfaceSubnets subnets = InterfaceSubnets.NONE;
+    private Set<IpAddress> gateways = Set.of();
     private Optional<ElectionReport> election = Optional.empty();
     private NodeReport published = NodeReport.NONE;
     private boolean scheduled;
@@ -47,6 +49,16 @@ final class NodeReportAggregator {
         links = present;
         subnets = subnets.update(present, name -> subnetsByName.getOrDefault(name, Set.of()));
         changed();
+    }
+
+    /** A node without a default route keeps its last report, because the router still has its address. */
+    void gateways(Set<IpAddress> present) {
+        if (!present.isEmpty() && !present.equals(gateways)) {
+            gateways = present;
+            if (!links.isEmpty()) { // At startup, the first report also waits for the links.
+                changed();
+            }
+        }
     }
 
     void problems(ProblemSource source, List<Problem> present) {
@@ -78,7 +90,7 @@ final class NodeReportAggregator {
     void publish() {
         List<Problem> all = new ArrayList<>();
         problems.values().forEach(all::addAll);
-        NodeReport now = new NodeReport(version, links, all, election, subnets);
+        NodeReport now = new NodeReport(version, links, all, election, subnets, gateways);
         if (!now.equals(published)) {
             published = now;
             notBefore = machine.nanos().getAsLong() + MIN_INTERVAL.toNanos();

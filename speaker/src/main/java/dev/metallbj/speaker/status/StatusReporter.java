@@ -2,6 +2,7 @@ package dev.metallbj.speaker.status;
 
 import dev.metallbj.config.Cidr;
 import dev.metallbj.config.ConfigProblem;
+import dev.metallbj.config.IpAddress;
 import dev.metallbj.crd.ParsedConfig;
 import dev.metallbj.election.Interfaces;
 import dev.metallbj.runtime.kubernetes.BoundedRequests;
@@ -207,6 +208,11 @@ public final class StatusReporter implements AnnouncedServices {
         Map<String, Set<Cidr>> subnets = new HashMap<>();
         links.forEach(link -> subnets.put(link.name(), link.networks()));
         machine.owner().execute(() -> nodeReports.links(shown, subnets));
+    }
+
+    /** Reports the next hops of the node's default routes, which the controller does not assign. Any thread. */
+    public void reportGateways(Set<IpAddress> gateways) {
+        machine.owner().execute(() -> nodeReports.gateways(gateways));
     }
 
     @Override

@@ -62,7 +62,8 @@ class OutdatedReportFilterTest {
         var election = new ElectionReport(
                 1, false, 7946, false, true, List.of(), dead, Optional.of(Set.of()), heartbeat, Optional.empty());
         var link = new NodeReport.Link("eth0", "02:00:00:00:00:01", isUp);
-        return new NodeReport("1.0.0", List.of(link), List.of(), Optional.of(election), InterfaceSubnets.NONE);
+        return new NodeReport(
+                "1.0.0", List.of(link), List.of(), Optional.of(election), InterfaceSubnets.NONE, Set.of());
     }
 
     @Test
