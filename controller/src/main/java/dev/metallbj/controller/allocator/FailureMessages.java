@@ -85,19 +85,28 @@ public final class FailureMessages {
 
     /** Describes what prevents two Services from sharing an IP. */
     static String describeSharingConflict(AllocationError.AddressInUse conflict) {
-        return describeKeys(conflict.address(), conflict.theirs(), conflict.own())
+        // Any user who knows a key can use the IP, and this Service's users may not be allowed to read other
+        // namespaces.
+        boolean mayShowKey = conflict.theirs().hasSameKey(conflict.own())
+                || conflict.users().stream()
+                        .allMatch(user ->
+                                user.namespace().equals(conflict.service().namespace()));
+        return describeKeys(conflict.address(), conflict.theirs(), conflict.own(), mayShowKey)
                 + conflict.commonPort()
                         .map(port -> "; port " + port + " is also in use")
                         .orElse("");
     }
 
-    private static String describeKeys(IpAddress address, SharingKey theirs, SharingKey own) {
+    private static String describeKeys(IpAddress address, SharingKey theirs, SharingKey own, boolean mayShowKey) {
         if (theirs.key().isEmpty()) {
             return address
                     + " is not shared: the service that uses it has no metallb.io/allow-shared-ip annotation"
                     + (own.key().isEmpty() ? ", and neither does this service" : "");
         }
-        String shared = address + " is shared with the sharing key " + Truncation.quote(theirs.key());
+        String shared = address + " is shared with "
+                + (mayShowKey
+                        ? "the sharing key " + Truncation.quote(theirs.key())
+                        : "a sharing key of another namespace");
         if (own.key().isEmpty()) {
             return shared + ", but this service has no metallb.io/allow-shared-ip annotation";
         }
