@@ -138,6 +138,7 @@ public final class Controller implements AutoCloseable {
                 thread,
                 configuration,
                 speakers,
+                () -> NodeAddresses.isForbidden(permissions),
                 new LegacyConfigMap(client, namespace, thread, scheduler),
                 events,
                 metrics,
@@ -345,7 +346,7 @@ public final class Controller implements AutoCloseable {
             webhookOnlyServices.get().start(cachesSynced::holds);
             return;
         }
-        speakers.start(permissions, reconciler::speakerChanged);
+        speakers.start(permissions, reconciler::speakerChanged, reconciler::gateways);
         Health.Loop loop = health.loop("reconciler");
         thread.every(HEARTBEAT_INTERVAL, loop::heartbeat);
         operator.start(() -> reconciler.begin(() -> {

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.metallbj.config.Config;
 import dev.metallbj.config.ConfigProblem;
 import dev.metallbj.config.IneffectiveRestrictions;
+import dev.metallbj.config.InvalidPool;
 import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.Pool;
 import dev.metallbj.config.PoolSelection;
@@ -83,7 +84,7 @@ public final class ConfigParser {
         return new Config(readPools, usable, !parser.problems.isEmpty());
     }
 
-    /** Returns the pools that may assign IPs: those that are valid and overlap no other, whether that is valid or not. */
+    /** Returns the pools that are valid and overlap no other, whether that is valid or not. */
     public static Config parseAssignable(Collection<IPAddressPool> pools) {
         Map<String, Pool> valid = new HashMap<>();
         List<AddressOverlaps.Entry> entries = new ArrayList<>();
@@ -96,6 +97,35 @@ public final class ConfigParser {
         }
         valid.keySet().removeAll(AddressOverlaps.findPools(entries));
         return new Config(List.copyOf(valid.values()), List.of());
+    }
+
+    /**
+     * Returns the pools that {@link #parseAssignable} omits, by name. A malformed pool that is new and reserved for no
+     * Service is left out, because no Service can depend on it yet.
+     */
+    public static List<InvalidPool> parseInvalid(Collection<IPAddressPool> pools) {
+        record Read(IPAddressPool resource, PoolReader reader, Pool pool, int problems) {}
+        List<Read> all = new ArrayList<>();
+        List<AddressOverlaps.Entry> entries = new ArrayList<>();
+        for (IPAddressPool resource : sortByName(pools)) {
+            List<ConfigProblem> found = new ArrayList<>();
+            PoolReader reader = new PoolReader(resource, new ProblemList(resource.describe(), found));
+            all.add(new Read(resource, reader, reader.read(entries), found.size()));
+        }
+        Set<String> overlapping = AddressOverlaps.findPools(entries);
+        List<InvalidPool> invalid = new ArrayList<>();
+        for (Read read : all) {
+            boolean overlaps = overlapping.contains(read.resource().describe());
+            boolean wasEdited = requireNonNullElse(read.resource().getMetadata().getGeneration(), 1L) > 1;
+            boolean isNeeded = wasEdited || read.pool().serviceAllocation().isPresent();
+            if (read.problems() > 0 ? isNeeded : overlaps) {
+                boolean assigns = !overlaps
+                        && !read.pool().ranges().isEmpty()
+                        && read.problems() == read.reader().malformedEntries().size();
+                invalid.add(new InvalidPool(read.pool(), read.reader().malformedFamilies(), assigns));
+            }
+        }
+        return invalid;
     }
 
     /** Returns the problems of an advertisement, which do not depend on other objects. */

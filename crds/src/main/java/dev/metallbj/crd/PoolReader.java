@@ -7,6 +7,7 @@ import static dev.metallbj.config.ConfigProblem.Rule.OTHER;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.metallbj.config.InvalidTextException;
+import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.IpRange;
 import dev.metallbj.config.Pool;
 import dev.metallbj.config.ServiceAllocation;
@@ -14,6 +15,7 @@ import dev.metallbj.config.address.AddressEntry;
 import dev.metallbj.config.address.AddressOverlaps;
 import dev.metallbj.text.Whitespace;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +29,7 @@ final class PoolReader {
 
     private final IPAddressPool resource;
     private final ProblemList problems;
+    private final List<String> malformedEntries = new ArrayList<>();
 
     PoolReader(IPAddressPool resource, ProblemList problems) {
         this.resource = resource;
@@ -53,6 +56,25 @@ final class PoolReader {
                 Optional.ofNullable(spec.serviceAllocation()).map(this::readAllocation));
     }
 
+    /** Returns the entries that {@link #read} has omitted, each of which is one problem. */
+    List<String> malformedEntries() {
+        return malformedEntries;
+    }
+
+    /** Returns the IP families that the omitted entries, or the missing ones of an empty pool, may be meant to have. */
+    Set<IpFamily> malformedFamilies() {
+        Set<IpFamily> families = EnumSet.noneOf(IpFamily.class);
+        for (String entry : resource.getSpec().addresses().isEmpty() ? List.of("") : malformedEntries) {
+            if (entry.contains(".") || !entry.contains(":")) {
+                families.add(IpFamily.IPV4);
+            }
+            if (entry.contains(":") || !entry.contains(".")) {
+                families.add(IpFamily.IPV6);
+            }
+        }
+        return families;
+    }
+
     private List<IpRange> readAddresses(List<String> texts, List<AddressOverlaps.Entry> entries) {
         if (texts.isEmpty()) {
             problems.add(
@@ -70,6 +92,7 @@ final class PoolReader {
                 entries.add(new AddressOverlaps.Entry(problems.object(), field, texts.get(i), range));
             } catch (InvalidTextException e) {
                 problems.add(e, field, texts.get(i));
+                malformedEntries.add(texts.get(i));
             }
         }
         return ranges;

@@ -14,6 +14,7 @@ public enum EventReason {
     ANNOUNCED_OUTSIDE_SUBNET("AnnouncedOutsideSubnet"),
     ANNOUNCE_FAILED("announceFailed"),
     ANOTHER_CONTROLLER("AnotherController"),
+    ASSIGNMENT_DELAYED("AssignmentDelayed"),
     BFD_DOWN("BfdDown"),
     CLEAR_ASSIGNMENT("ClearAssignment"),
     CONFIGURATION_WARNING("ConfigurationWarning"),

@@ -130,6 +130,27 @@ public sealed interface AllocationError extends Allocation {
         }
     }
 
+    /** An invalid pool comes before every pool that has an IP for the Service. */
+    record InvalidPoolFirst(String pool) implements AllocationError {
+        @Override
+        public String message() {
+            return "the service waits for the invalid pool \"" + pool
+                    + "\", because it would keep an IP from a later pool";
+        }
+    }
+
+    /**
+     * The IP is free, but is assigned only on request.
+     *
+     * @param reason what else uses the IP
+     */
+    record Skipped(IpAddress address, String reason) implements AllocationError {
+        @Override
+        public String message() {
+            return address + " is skipped, because " + reason;
+        }
+    }
+
     /** The Service already has IPs, but now needs other families. */
     record WrongFamily(Families assigned, Families wanted) implements AllocationError {
         @Override
@@ -167,7 +188,7 @@ public sealed interface AllocationError extends Allocation {
      * The reason why one pool has no IP for a Service.
      *
      * @param lacking the missing family, unless it is obvious
-     * @param conflict what prevents the Service from sharing an IP of the pool under its key
+     * @param conflict what prevents the Service from sharing an IP of the pool under its key, or from getting a free one
      */
     record PoolReason(
             String pool, PoolObstacle obstacle, Optional<IpFamily> lacking, Optional<AllocationError> conflict) {

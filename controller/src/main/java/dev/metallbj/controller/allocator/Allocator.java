@@ -1,10 +1,9 @@
 package dev.metallbj.controller.allocator;
 
+import dev.metallbj.config.InvalidPool;
 import dev.metallbj.config.IpAddress;
-import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.AllocationError.PoolObstacle;
-import dev.metallbj.controller.allocator.AllocationError.PoolReason;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -41,20 +40,27 @@ public final class Allocator {
     private final Map<ServiceKey, Assignment> assignments = new HashMap<>();
     private final Map<ServiceKey, StoredAddresses> stored = new HashMap<>();
     private final Map<IpAddress, AddressUse> uses = new HashMap<>();
-    private final UnmanagedAddresses unmanaged = new UnmanagedAddresses();
-    private PoolTable pools = new PoolTable(List.of(), Map.of());
-    private Map<IpAddress, String> nodeByIp = Map.of();
-    private Set<IpAddress> apiServerIps = Set.of();
+    private final SkippedAddresses skipped = new SkippedAddresses();
+    private final PoolChooser chooser = new PoolChooser(skipped, uses::containsKey);
+    private PoolTable pools = new PoolTable(List.of(), List.of(), Map.of());
+    private int skippedChanges;
+
+    /** Replaces all pools while none is invalid. */
+    public PoolChange setPools(Collection<Pool> newPools, Map<String, Map<String, String>> namespaces) {
+        return setPools(newPools, List.of(), namespaces);
+    }
 
     /**
      * Replaces all pools. An assignment that still lies in one pool is kept, even if the pool's
      * {@code serviceAllocation} no longer matches; that is checked when the Service is planned again.
      *
-     * @param newPools valid pools, whose ranges do not overlap
+     * @param newPools the pools that may assign IPs, whose ranges do not overlap
+     * @param invalid the invalid pools, which keep their places in the order of pools
      * @param namespaces every namespace with its labels, for {@code namespaceSelectors}
      */
-    public PoolChange setPools(Collection<Pool> newPools, Map<String, Map<String, String>> namespaces) {
-        PoolTable next = new PoolTable(newPools, namespaces);
+    public PoolChange setPools(
+            Collection<Pool> newPools, List<InvalidPool> invalid, Map<String, Map<String, String>> namespaces) {
+        PoolTable next = new PoolTable(newPools, invalid, namespaces);
         if (next.isEquivalentTo(pools)) {
             return new PoolChange(false, List.of());
         }
@@ -73,25 +79,18 @@ public final class Allocator {
         return new PoolChange(true, List.copyOf(lost));
     }
 
-    /**
-     * Sets the node IPs. Such an IP is assigned only if a Service requests it or the pool has no other. Existing
-     * assignments are kept.
-     *
-     * @param newNodes the node name for each IP
-     */
-    public void setNodes(Map<IpAddress, String> newNodes) {
-        Map<IpAddress, String> before = nodeByIp;
-        nodeByIp = Map.copyOf(newNodes);
-        before.keySet().forEach(this::updateLastResort);
-        nodeByIp.keySet().forEach(this::updateLastResort);
+    /** Sets the IPs of the nodes, gateways and API servers, which are skipped. Existing assignments are kept. */
+    public void setOwned(OwnedAddresses addresses) {
+        Set<IpAddress> changed = skipped.set(addresses);
+        if (!changed.isEmpty()) {
+            changed.forEach(this::skippedChanged);
+            checkCertificate();
+        }
     }
 
-    /** Sets the IPs in the API server's certificate, such as a floating IP. They are assigned like node IPs. */
-    public void setApiServerIps(Set<IpAddress> addresses) {
-        Set<IpAddress> before = apiServerIps;
-        apiServerIps = Set.copyOf(addresses);
-        before.forEach(this::updateLastResort);
-        apiServerIps.forEach(this::updateLastResort);
+    /** Compares the API server's certificate with the Services' IPs. Call this once all Services are recorded. */
+    public void checkCertificate() {
+        skipped.checkCertificate(uses.keySet());
     }
 
     /**
@@ -101,48 +100,40 @@ public final class Allocator {
      * @return the IPs that the Service has released
      */
     public List<IpAddress> setUnmanaged(ServiceKey service, List<IpAddress> addresses) {
-        List<IpAddress> released = unmanaged.set(service, addresses);
-        released.forEach(this::updateLastResort);
-        addresses.forEach(this::updateLastResort);
+        List<IpAddress> before = skipped.unmanaged().of(service);
+        if (before.equals(addresses)) {
+            return List.of();
+        }
+        List<IpAddress> released = skipped.unmanaged().set(service, addresses);
+        released.forEach(this::skippedChanged);
+        addresses.forEach(this::skippedChanged);
         return released;
     }
 
     /** Returns the unmanaged Services that have IPs. */
     public Set<ServiceKey> unmanagedServices() {
-        return unmanaged.services();
+        return skipped.unmanaged().services();
     }
 
-    /** Returns the node that has this IP, if there is one. */
-    public Optional<String> nodeOf(IpAddress address) {
-        return Optional.ofNullable(nodeByIp.get(address));
+    /** Returns a live view of the skipped IPs. */
+    public SkippedAddresses skipped() {
+        return skipped;
     }
 
-    /** Returns an unmanaged Service that has this IP, if there is one. */
-    public Optional<ServiceKey> unmanagedServiceOf(IpAddress address) {
-        return unmanaged.serviceOf(address);
+    /** Returns a counter that changes whenever an IP of a pool begins or ceases to be skipped. */
+    public int skippedChanges() {
+        return skippedChanges;
     }
 
-    /** Returns whether the API server's certificate lists this IP. */
-    public boolean isApiServerIp(IpAddress address) {
-        return apiServerIps.contains(address);
-    }
-
-    /**
-     * Returns whether a node or an unmanaged Service has this IP, so that it does not return from a Service's history.
-     * An IP of the API server does return, because the Service that had it may be the one that exposes the API.
-     */
-    public boolean hasOtherOwner(IpAddress address) {
-        return nodeByIp.containsKey(address) || unmanaged.addresses().contains(address);
-    }
-
-    private boolean isLastResort(IpAddress address) {
-        return hasOtherOwner(address) || isApiServerIp(address);
+    private void skippedChanged(IpAddress address) {
+        skippedChanges += pools.rangeOf(address) == null ? 0 : 1;
+        updateLastResort(address);
     }
 
     private void updateLastResort(IpAddress address) {
         PoolRange range = pools.rangeOf(address);
         if (range != null && !useOf(address).occupied()) {
-            range.setLastResort(address, isLastResort(address));
+            range.setLastResort(address, skipped.contains(address));
         }
     }
 
@@ -201,7 +192,7 @@ public final class Allocator {
     /** Returns the pool of these IPs if its {@code serviceAllocation} allows the Service to have them. */
     public Optional<String> allowedPoolOf(AllocationRequest request, List<IpAddress> addresses) {
         return Optional.ofNullable(pools.poolOf(addresses))
-                .filter(pool -> pool.obstacleToRequest(request) == null)
+                .filter(pool -> obstacleTo(pool, request, addresses) == null)
                 .map(AllocatorPool::name);
     }
 
@@ -250,15 +241,7 @@ public final class Allocator {
         if (pool == null) {
             return new AllocationError.UnknownPool(poolName, pools.names());
         }
-        List<IpAddress> chosen = chooseFirst(pool, request, families.attempts());
-        if (!chosen.isEmpty()) {
-            return assign(request, chosen);
-        }
-        // More addresses would not help a Service that may not use the pool.
-        PoolObstacle obstacle = pool.obstacleToRequest(request);
-        PoolReason why =
-                obstacle == null ? explainFailure(pool, request, families) : new PoolReason(poolName, obstacle);
-        return new AllocationError.Exhausted(request.service(), List.of(why), true);
+        return assign(request, chooser.fromPool(pool, request, families));
     }
 
     /** Chooses a pool and assigns IPs from it. A Service that has IPs keeps them. */
@@ -267,15 +250,14 @@ public final class Allocator {
         if (present != null) {
             return assign(request, present.addresses());
         }
-        // The order of precedence is: a matching serviceAllocation, both families free, and then the pool order.
-        List<IpAddress> chosen = chooseAmong(pools.pinned(), request, families.roundsOverPinned());
-        if (chosen.isEmpty()) {
-            chosen = chooseAmong(pools.plain(), request, families.roundsOverPlain());
-        }
-        if (!chosen.isEmpty()) {
-            return assign(request, chosen);
-        }
-        return new AllocationError.Exhausted(request.service(), explainFailure(request, families));
+        return assign(request, chooser.fromAnyPool(pools, request, families));
+    }
+
+    private Allocation assign(AllocationRequest request, PoolChooser.Choice choice) {
+        return switch (choice) {
+            case PoolChooser.Found(List<IpAddress> addresses) -> assign(request, addresses);
+            case PoolChooser.NotFound(AllocationError failure) -> failure;
+        };
     }
 
     /** Keeps {@code existing} and adds an address of the other family, from the same pool. */
@@ -284,15 +266,7 @@ public final class Allocator {
         if (pool == null) {
             return new AllocationError.UnknownPool(poolName, pools.names());
         }
-        IpFamily missing = existing.family() == IpFamily.IPV4 ? IpFamily.IPV6 : IpFamily.IPV4;
-        IpAddress chosen = pool.of(missing).choose(request);
-        if (chosen == null) {
-            PoolReason why = pool.of(missing).isEmpty()
-                    ? new PoolReason(poolName, PoolObstacle.NO_SUCH_FAMILY, Optional.of(missing), Optional.empty())
-                    : explainFull(pool, request, Optional.of(missing), missing);
-            return new AllocationError.Exhausted(request.service(), List.of(why), true);
-        }
-        return assign(request, List.of(existing, chosen));
+        return assign(request, chooser.secondFamily(pool, request, existing));
     }
 
     /** Ends and returns the Service's assignment. The IPs in its status stay occupied. */
@@ -335,7 +309,7 @@ public final class Allocator {
     public List<String> describePoolOrder(AllocationRequest request) {
         return Stream.concat(pools.pinned().stream(), pools.plain().stream())
                 .map(pool -> {
-                    if (pool.obstacleToAutoAssign(request) != null) {
+                    if (pool.obstacleToAssign(request) != null) {
                         return pool.name() + " (skipped: serviceAllocation does not match)";
                     }
                     return pool.pool().autoAssign() ? pool.name() : pool.name() + " (skipped: autoAssign is false)";
@@ -346,6 +320,11 @@ public final class Allocator {
     /** Returns an unordered view of all assignments, which is valid until the next change. */
     public Collection<Assignment> assignments() {
         return Collections.unmodifiableCollection(assignments.values());
+    }
+
+    /** Returns whether a pool of this name is stored, but invalid. */
+    public boolean isInvalidPool(String name) {
+        return pools.isInvalid(name);
     }
 
     public boolean hasPools() {
@@ -377,9 +356,17 @@ public final class Allocator {
         return pools;
     }
 
+    private @Nullable PoolObstacle obstacleTo(
+            AllocatorPool pool, AllocationRequest request, List<IpAddress> addresses) {
+        StoredAddresses status = stored.get(request.service());
+        return status != null && status.listed().containsAll(addresses)
+                ? pool.obstacleToKeep(request)
+                : pool.obstacleToAssign(request);
+    }
+
     private @Nullable AllocationError checkAssignment(
             AllocationRequest request, List<IpAddress> addresses, AllocatorPool pool) {
-        PoolObstacle obstacle = pool.obstacleToRequest(request);
+        PoolObstacle obstacle = obstacleTo(pool, request, addresses);
         if (obstacle != null) {
             return new AllocationError.PoolNotForThisService(pool.name(), obstacle, request.service());
         }
@@ -397,105 +384,6 @@ public final class Allocator {
             }
         }
         return null;
-    }
-
-    /** Returns the IPs of the first pool that has any. Each round tries all pools again. */
-    private static List<IpAddress> chooseAmong(
-            List<AllocatorPool> pools, AllocationRequest request, List<List<Families>> rounds) {
-        for (List<Families> attempts : rounds) {
-            for (AllocatorPool pool : pools) {
-                List<IpAddress> chosen =
-                        pool.assignsAutomatically(request) ? chooseFirst(pool, request, attempts) : List.of();
-                if (!chosen.isEmpty()) {
-                    return chosen;
-                }
-            }
-        }
-        return List.of();
-    }
-
-    /** Returns the IPs of the first attempt that succeeds. */
-    private static List<IpAddress> chooseFirst(AllocatorPool pool, AllocationRequest request, List<Families> attempts) {
-        for (Families attempt : attempts) {
-            List<IpAddress> chosen = choose(pool, request, attempt);
-            if (!chosen.isEmpty()) {
-                return chosen;
-            }
-        }
-        return List.of();
-    }
-
-    /** Returns IPs of exactly these families, IPv4 first; empty if the pool cannot provide all of them. */
-    private static List<IpAddress> choose(AllocatorPool pool, AllocationRequest request, Families families) {
-        IpAddress v4 = families.needsV4() ? pool.of(IpFamily.IPV4).choose(request) : null;
-        if (families.needsV4() && v4 == null) {
-            return List.of();
-        }
-        IpAddress v6 = families.needsV6() ? pool.of(IpFamily.IPV6).choose(request) : null;
-        if (families.needsV6() && v6 == null) {
-            return List.of();
-        }
-        if (v4 != null) {
-            return v6 != null ? List.of(v4, v6) : List.of(v4);
-        }
-        return v6 != null ? List.of(v6) : List.of();
-    }
-
-    private List<PoolReason> explainFailure(AllocationRequest request, Families families) {
-        List<PoolReason> reasons = new ArrayList<>();
-        for (AllocatorPool pool : pools.pinned()) {
-            reasons.add(explainAutomaticFailure(pool, request, families));
-        }
-        for (AllocatorPool pool : pools.plain()) {
-            reasons.add(explainAutomaticFailure(pool, request, families));
-        }
-        // A message has room for only a few pools, and the suggested fix refers to those that are full or were tried.
-        reasons.sort(Comparator.comparing((PoolReason reason) -> reason.obstacle() != PoolObstacle.FULL)
-                .thenComparing(reason -> !reason.obstacle().tried()));
-        return List.copyOf(reasons);
-    }
-
-    private static PoolReason explainAutomaticFailure(
-            AllocatorPool pool, AllocationRequest request, Families families) {
-        PoolObstacle obstacle = pool.obstacleToAutoAssign(request);
-        if (obstacle != null) {
-            return new PoolReason(pool.name(), obstacle);
-        }
-        if (pool.pool().autoAssign()) {
-            return explainFailure(pool, request, families);
-        }
-        boolean isFull = chooseFirst(pool, request, families.attempts()).isEmpty();
-        return new PoolReason(
-                pool.name(), isFull ? PoolObstacle.ONLY_ON_REQUEST_AND_FULL : PoolObstacle.ONLY_ON_REQUEST);
-    }
-
-    private static PoolReason explainFailure(AllocatorPool pool, AllocationRequest request, Families families) {
-        if (families.attempts().isEmpty()) {
-            return new PoolReason(pool.name(), PoolObstacle.CONTRADICTION);
-        }
-        boolean v4 = !families.needsV4() || !pool.of(IpFamily.IPV4).isEmpty();
-        boolean v6 = !families.needsV6() || !pool.of(IpFamily.IPV6).isEmpty();
-        if (families.preferDual() ? v4 || v6 : v4 && v6) {
-            return explainFull(pool, request, families);
-        }
-        IpFamily lacking = v4 ? IpFamily.IPV6 : IpFamily.IPV4;
-        return new PoolReason(pool.name(), PoolObstacle.NO_SUCH_FAMILY, Optional.of(lacking), Optional.empty());
-    }
-
-    private static PoolReason explainFull(AllocatorPool pool, AllocationRequest request, Families families) {
-        boolean v4 = families.needsV4() && pool.of(IpFamily.IPV4).choose(request) == null;
-        boolean v6 = families.needsV6() && pool.of(IpFamily.IPV6).choose(request) == null;
-        IpFamily lacking = v4 ? IpFamily.IPV4 : IpFamily.IPV6;
-        boolean hasBoth =
-                !pool.of(IpFamily.IPV4).isEmpty() && !pool.of(IpFamily.IPV6).isEmpty();
-        boolean oneOfTwo = hasBoth && v4 != v6;
-        return explainFull(pool, request, oneOfTwo ? Optional.of(lacking) : Optional.empty(), lacking);
-    }
-
-    private static PoolReason explainFull(
-            AllocatorPool pool, AllocationRequest request, Optional<IpFamily> oneOfTwo, IpFamily lacking) {
-        AllocationError conflict = pool.of(lacking).conflict(request);
-        return new PoolReason(pool.name(), PoolObstacle.FULL, oneOfTwo, Optional.ofNullable(conflict));
     }
 
     private boolean occupies(Assignment assignment) {
@@ -561,7 +449,7 @@ public final class Allocator {
             uses.put(address, use);
             enterInPool(use);
         }
-        if (wasOccupied && isLastResort(address)) {
+        if (wasOccupied && skipped.contains(address)) {
             updateLastResort(address);
         }
     }
@@ -595,9 +483,7 @@ public final class Allocator {
     private void switchTo(PoolTable next) {
         pools = next;
         uses.values().forEach(this::enterInPool);
-        nodeByIp.keySet().forEach(this::updateLastResort);
-        apiServerIps.forEach(this::updateLastResort);
-        unmanaged.addresses().forEach(this::updateLastResort);
+        skipped.all().forEach(addresses -> addresses.forEach(this::updateLastResort));
         for (Assignment assignment : assignments.values()) {
             poolOf(assignment).serviceAdded();
         }

@@ -1,5 +1,7 @@
 package dev.metallbj.controller.allocator;
 
+import dev.metallbj.config.InvalidPool;
+import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.LabelSelector;
 import dev.metallbj.config.Pool;
@@ -15,12 +17,14 @@ import org.jspecify.annotations.Nullable;
 final class AllocatorPool {
     private final Pool pool;
     private final Set<String> namespaces;
+    private final @Nullable InvalidPool invalid;
     private final FamilyRanges v4;
     private final FamilyRanges v6;
     private int services;
 
-    AllocatorPool(Pool pool, Set<String> namespaces) {
+    AllocatorPool(Pool pool, Set<String> namespaces, @Nullable InvalidPool invalid) {
         this.pool = pool;
+        this.invalid = invalid;
         this.namespaces = namespaces;
         this.v4 = new FamilyRanges(this, IpFamily.IPV4);
         this.v6 = new FamilyRanges(this, IpFamily.IPV6);
@@ -55,6 +59,22 @@ final class AllocatorPool {
         return namespaces;
     }
 
+    /** Returns what is known about the pool's faults; null if it is valid. */
+    @Nullable
+    InvalidPool invalid() {
+        return invalid;
+    }
+
+    /** Returns false for an invalid pool that only keeps its place in the order of pools. */
+    boolean mayAssign() {
+        return invalid == null || invalid.assigns();
+    }
+
+    /** Returns whether {@code avoidBuggyIPs} excludes this IP. */
+    boolean avoids(IpAddress address) {
+        return pool.avoidBuggyIps() && address.confusesBuggyDevices();
+    }
+
     FamilyRanges of(IpFamily family) {
         return family == IpFamily.IPV4 ? v4 : v6;
     }
@@ -68,25 +88,23 @@ final class AllocatorPool {
     }
 
     /**
-     * Returns why the Service may not request an IP of this pool, or null. Selectors that match no namespace at all
-     * leave the pool open to requests.
+     * Returns why the Service may not keep an IP of this pool, or null. As in MetalLB, selectors that match no namespace
+     * at all take no IP away.
      */
     @Nullable
-    PoolObstacle obstacleToRequest(AllocationRequest request) {
+    PoolObstacle obstacleToKeep(AllocationRequest request) {
         return checkServiceAllocation(request, !namespaces.isEmpty());
     }
 
-    /**
-     * Returns why the Service does not get an IP of this pool automatically, apart from {@code autoAssign}, or null.
-     */
+    /** Returns why the Service may not get a new IP of this pool, even on request, or null. */
     @Nullable
-    PoolObstacle obstacleToAutoAssign(AllocationRequest request) {
+    PoolObstacle obstacleToAssign(AllocationRequest request) {
         return checkServiceAllocation(request, boundToNamespaces());
     }
 
     /** Returns whether the Service can get an IP of this pool without requesting it. */
     boolean assignsAutomatically(AllocationRequest request) {
-        return pool.autoAssign() && obstacleToAutoAssign(request) == null;
+        return pool.autoAssign() && obstacleToAssign(request) == null;
     }
 
     private @Nullable PoolObstacle checkServiceAllocation(AllocationRequest request, boolean onlyNamespaces) {

@@ -9,6 +9,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The ranges of one IP family in a pool. */
@@ -48,10 +49,7 @@ final class FamilyRanges {
         return ranges.isEmpty();
     }
 
-    /**
-     * Returns the first IP, in range order, that is free or that the Service may share. Falls back to a last-resort IP,
-     * and returns null if there is none.
-     */
+    /** Returns the first IP, in range order, that is free and not skipped or that the Service may share, or null. */
     @Nullable
     IpAddress choose(AllocationRequest request) {
         PoolRange range = firstWithFree();
@@ -63,17 +61,36 @@ final class FamilyRanges {
                 return shared.address();
             }
         }
-        return free != null ? free : lastResort();
+        return free;
     }
 
-    private @Nullable IpAddress lastResort() {
+    /** Returns the first free IP that is skipped and passes the test, or null. */
+    @Nullable
+    IpAddress lastResort(Predicate<IpAddress> isAllowed) {
         for (int i = withLastResort.nextSetBit(0); i >= 0; i = withLastResort.nextSetBit(i + 1)) {
-            if (!ranges.get(i).lastResort().isEmpty()) {
-                return ranges.get(i).lastResort().first();
+            withLastResort.set(i, !ranges.get(i).lastResort().isEmpty());
+            for (IpAddress address : ranges.get(i).lastResort()) {
+                if (isAllowed.test(address)) {
+                    return address;
+                }
             }
-            withLastResort.clear(i);
         }
         return null;
+    }
+
+    /** Returns whether all usable IPs pass the test. It stops at the first one that fails, so ranges may be huge. */
+    boolean holdsOnly(Predicate<IpAddress> test) {
+        for (PoolRange range : ranges) {
+            for (IpAddress address = range.range().first(); ; address = address.next()) {
+                if (!test.test(address) && !pool.avoids(address)) {
+                    return false;
+                }
+                if (address.equals(range.range().last())) {
+                    break;
+                }
+            }
+        }
+        return true;
     }
 
     /**

@@ -44,7 +44,7 @@ final class PoolRange {
         return free;
     }
 
-    /** Returns the free IPs that are assigned only if there are no others, such as those of nodes. */
+    /** Returns the free IPs that are skipped, such as those of nodes. */
     NavigableSet<IpAddress> lastResort() {
         return lastResort;
     }

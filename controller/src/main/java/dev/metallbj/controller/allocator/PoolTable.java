@@ -1,17 +1,20 @@
 package dev.metallbj.controller.allocator;
 
+import dev.metallbj.config.InvalidPool;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
 import dev.metallbj.config.Pool;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Indexes the pools of one configuration by name, by IP, and in the order in which they are tried. */
@@ -43,13 +46,17 @@ final class PoolTable {
     private final TreeMap<IpAddress, PoolRange> v6 = new TreeMap<>();
     private final List<AllocatorPool> pinned = new ArrayList<>();
     private final List<AllocatorPool> plain = new ArrayList<>();
+    private final Map<String, AllocatorPool> invalid = new HashMap<>();
 
-    PoolTable(Collection<Pool> pools, Map<String, Map<String, String>> namespaces) {
+    /** @param invalidPools those that assign IPs are in {@code pools} too */
+    PoolTable(Collection<Pool> pools, List<InvalidPool> invalidPools, Map<String, Map<String, String>> namespaces) {
+        for (InvalidPool each : invalidPools) {
+            invalid.put(each.pool().name(), addToOrder(each.pool(), each, namespaces));
+        }
         for (Pool pool : pools) {
-            Set<String> reservedFor = AllocatorPool.namespacesOf(pool, namespaces);
-            AllocatorPool entry = new AllocatorPool(pool, reservedFor);
+            AllocatorPool entry =
+                    Objects.requireNonNullElseGet(invalid.get(pool.name()), () -> addToOrder(pool, null, namespaces));
             byName.put(pool.name(), entry);
-            (pool.serviceAllocation().isPresent() ? pinned : plain).add(entry);
             for (IpFamily family : IpFamily.values()) {
                 for (PoolRange range : entry.of(family).ranges()) {
                     of(family).put(range.range().first(), range);
@@ -58,6 +65,17 @@ final class PoolTable {
         }
         pinned.sort(BY_PRIORITY);
         plain.sort(BY_NAME);
+    }
+
+    private AllocatorPool addToOrder(
+            Pool pool, @Nullable InvalidPool faults, Map<String, Map<String, String>> namespaces) {
+        AllocatorPool entry = new AllocatorPool(pool, AllocatorPool.namespacesOf(pool, namespaces), faults);
+        (pool.serviceAllocation().isPresent() ? pinned : plain).add(entry);
+        return entry;
+    }
+
+    boolean isInvalid(String name) {
+        return invalid.containsKey(name);
     }
 
     @Nullable
@@ -92,9 +110,7 @@ final class PoolTable {
             return null;
         }
         PoolRange range = below.getValue();
-        boolean avoided =
-                address.confusesBuggyDevices() && range.owner().pool().pool().avoidBuggyIps();
-        return avoided ? null : range;
+        return range.owner().pool().avoids(address) ? null : range;
     }
 
     /** Returns the pool that contains the IP, for error messages. */
@@ -123,18 +139,18 @@ final class PoolTable {
 
     /** Returns whether the other table has the same pools, reserved for the same namespaces. */
     boolean isEquivalentTo(PoolTable other) {
-        if (byName.size() != other.byName.size()) {
-            return false;
-        }
-        for (AllocatorPool pool : byName.values()) {
-            AllocatorPool counterpart = other.byName(pool.name());
-            if (counterpart == null
-                    || !counterpart.pool().equals(pool.pool())
-                    || !counterpart.namespaces().equals(pool.namespaces())) {
-                return false;
-            }
-        }
-        return true;
+        return areEquivalent(pinned, other.pinned) && areEquivalent(plain, other.plain);
+    }
+
+    private static boolean areEquivalent(List<AllocatorPool> pools, List<AllocatorPool> others) {
+        return pools.size() == others.size()
+                && IntStream.range(0, pools.size())
+                        .allMatch(i -> pools.get(i).pool().equals(others.get(i).pool())
+                                && pools.get(i)
+                                        .namespaces()
+                                        .equals(others.get(i).namespaces())
+                                && Objects.equals(
+                                        pools.get(i).invalid(), others.get(i).invalid()));
     }
 
     private NavigableMap<IpAddress, PoolRange> of(IpFamily family) {

@@ -21,6 +21,10 @@ public enum SuggestedFix {
     ALLOW_SERVICE("Allow this service in the pool's serviceAllocation, or use another pool."),
     REQUEST_OTHER_POOL(
             "Request another pool, or allow this service in the pool's serviceAllocation and add addresses for it."),
+    USE_SINGLE_STACK(
+            "To use only the requested IP, set ipFamilyPolicy to SingleStack. Otherwise, also request an IP of the other"
+                    + " family from the same pool."),
+    RESTORE_RANGE("To keep the IP, add it to a pool that this service may use."),
     ADD_POOL("Add a pool that this service may use."),
     CREATE_POOL("Create one in the controller's namespace.");
 

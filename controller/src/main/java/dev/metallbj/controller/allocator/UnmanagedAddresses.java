@@ -17,7 +17,7 @@ final class UnmanagedAddresses {
 
     /** Replaces the IPs of a Service, and returns those that it no longer has. */
     List<IpAddress> set(ServiceKey service, List<IpAddress> addresses) {
-        List<IpAddress> released = new ArrayList<>(byService.getOrDefault(service, List.of()));
+        List<IpAddress> released = new ArrayList<>(of(service));
         for (IpAddress address : released) {
             byAddress.computeIfPresent(address, (_, users) -> users.remove(service) && users.isEmpty() ? null : users);
         }
@@ -27,6 +27,10 @@ final class UnmanagedAddresses {
         byService.compute(service, (_, _) -> addresses.isEmpty() ? null : addresses);
         released.removeAll(addresses);
         return released;
+    }
+
+    List<IpAddress> of(ServiceKey service) {
+        return byService.getOrDefault(service, List.of());
     }
 
     Set<ServiceKey> services() {

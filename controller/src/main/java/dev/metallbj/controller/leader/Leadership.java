@@ -90,6 +90,7 @@ public final class Leadership {
     private Optional<Term> latest = Optional.empty();
     private int termNumber;
     private Optional<String> observedLeader = Optional.empty();
+    private boolean wasHeld;
     private boolean closing;
     private boolean releasing;
 
@@ -195,6 +196,10 @@ public final class Leadership {
                     };
                 });
             case Step.Write write -> {
+                // A Lease that was deleted was not released by its holder.
+                wasHeld = write.before()
+                        .map(lease -> !lease.record().holder().isEmpty())
+                        .orElse(machine.hasSeenHolder());
                 LeaseRecord record = LeaseRecord.taken(
                         write.before().map(ObservedLease::record), names.identity(), settings, clock.next());
                 Optional<String> lastWrite = latest.flatMap(Term::lastWrite);
@@ -289,6 +294,9 @@ public final class Leadership {
     private void acquire() {
         termNumber = machine.term();
         Term begun = new Term(client, settings.renewDeadline(), System::nanoTime, machine.renewed());
+        if (wasHeld) {
+            begun.tookUnreleasedLease();
+        }
         term = Optional.of(begun);
         latest = term;
         LOG.atInfo()

@@ -28,6 +28,7 @@ public final class Term implements WritePermission {
     private final long writeWindow;
     private final LongSupplier nanos;
     private final AtomicLong lastWrite = new AtomicLong();
+    private volatile boolean followsUnreleasedLease;
     private volatile long renewed;
     private volatile boolean ended;
 
@@ -71,6 +72,16 @@ public final class Term implements WritePermission {
     /** Returns whether the Lease was renewed recently enough for a write to start now. */
     public boolean allowsWrites() {
         return !ended && nanos.getAsLong() - renewed < writeWindow;
+    }
+
+    /** Returns whether the previous term ended without releasing the Lease, so that its writes may still be stored. */
+    public boolean followsUnreleasedLease() {
+        return followsUnreleasedLease;
+    }
+
+    /** Records that the Lease was not released before this term. */
+    void tookUnreleasedLease() {
+        followsUnreleasedLease = true;
     }
 
     /** Returns whether the term has ended permanently. */

@@ -1,5 +1,6 @@
 package dev.metallbj.controller.placement;
 
+import dev.metallbj.config.IpAddress;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.crd.ConfigurationState;
 import dev.metallbj.runtime.kubernetes.informer.Change;
@@ -7,17 +8,20 @@ import dev.metallbj.runtime.kubernetes.informer.Informers;
 import dev.metallbj.runtime.kubernetes.informer.ObjectCache;
 import dev.metallbj.runtime.kubernetes.informer.Selection;
 import dev.metallbj.runtime.kubernetes.informer.WatchPermissions;
+import dev.metallbj.runtime.report.NodeReport;
 import dev.metallbj.runtime.report.ServicesAwayFromHome;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
- * Watches the speakers' ConfigurationStates for the Services that they announce without being the home node
- * (behaviour 1.4).
+ * Watches the speakers' ConfigurationStates for the Services that they announce without being the home node, and
+ * for their default gateways (behaviour 1.4).
  */
 final class SpeakerStateWatch implements AutoCloseable {
     private static final String SPEAKER_SELECTOR = "metallb.io/component-type=speaker";
@@ -28,6 +32,10 @@ final class SpeakerStateWatch implements AutoCloseable {
     private final Consumer<String> listener;
     /** The list of Services in each object that has one, by object name. */
     private final Map<String, String> messages = new ConcurrentHashMap<>();
+    /** The default gateways in each object, by object name. Used only on the client's thread. */
+    private final Map<String, Set<IpAddress>> gateways = new HashMap<>();
+
+    private volatile Consumer<Set<IpAddress>> gatewayListener = _ -> {};
 
     /**
      * Creates the watch without starting it.
@@ -44,9 +52,12 @@ final class SpeakerStateWatch implements AutoCloseable {
     }
 
     /** Starts the watch and returns at once. */
-    void start(WatchPermissions permissions) {
+    void start(WatchPermissions permissions, Consumer<Set<IpAddress>> onGateways) {
+        gatewayListener = onGateways;
         permissions.whenGranted(
-                states, "home nodes are not updated when other nodes take over their IPs", watch::start);
+                states,
+                "home nodes are not updated when other nodes take over their IPs, and gateways are not skipped",
+                watch::start);
     }
 
     ObjectCache<ConfigurationState> cache() {
@@ -76,6 +87,14 @@ final class SpeakerStateWatch implements AutoCloseable {
         String before = now.isEmpty() ? messages.remove(object) : messages.put(object, now);
         if (!now.equals(before == null ? "" : before)) {
             listener.accept(object);
+        }
+        Set<IpAddress> reported = change.kind() == Change.Kind.DELETED
+                ? Set.of()
+                : NodeReport.gatewaysOf(change.object().getStatus());
+        if (!reported.equals(gateways.getOrDefault(object, Set.of()))) {
+            gateways.compute(object, (_, _) -> reported.isEmpty() ? null : reported);
+            gatewayListener.accept(
+                    gateways.values().stream().flatMap(Set::stream).collect(Collectors.toSet()));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.metallbj.controller.placement;
 
+import dev.metallbj.config.IpAddress;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.placement.choice.Announcers;
 import dev.metallbj.crd.ConfigurationState;
@@ -46,11 +47,12 @@ public final class SpeakerWatch implements AutoCloseable {
      *
      * @param onChange receives each node whose speaker's readiness or report changed; runs on the client's thread and
      *     must not block
+     * @param onGateways receives the default gateways of all nodes whenever they change, on the same thread
      */
-    public void start(WatchPermissions permissions, Consumer<String> onChange) {
+    public void start(WatchPermissions permissions, Consumer<String> onChange, Consumer<Set<IpAddress>> onGateways) {
         listener = onChange;
         announcers.start(permissions);
-        reports.start(permissions);
+        reports.start(permissions, onGateways);
     }
 
     /** Must be called for every change of a Node, which saves a second watch. Runs on the client's thread. */

@@ -1,15 +1,17 @@
 package dev.metallbj.controller.service;
 
 import dev.metallbj.config.HomeNode;
-import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.Allocator;
 import dev.metallbj.controller.allocator.Allocator.PoolChange;
 import dev.metallbj.controller.allocator.OccupancyChange;
+import dev.metallbj.controller.allocator.OwnedAddresses;
 import dev.metallbj.controller.allocator.PoolCounters;
 import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.leader.Term;
 import dev.metallbj.controller.service.plan.Plan;
 import dev.metallbj.controller.service.plan.ServicePlanner;
+import dev.metallbj.controller.service.plan.SwapFinder;
 import dev.metallbj.controller.service.plan.Waiting;
 import dev.metallbj.controller.service.plan.WaitingServices;
 import dev.metallbj.controller.service.pool.PoolConfiguration;
@@ -27,6 +29,7 @@ import dev.metallbj.controller.service.thread.Scheduler;
 import dev.metallbj.controller.service.watch.LatestServiceCache;
 import dev.metallbj.controller.service.watch.LegacyConfigLookup;
 import dev.metallbj.controller.service.write.ConditionRefreshQueue;
+import dev.metallbj.controller.service.write.LateWriteFence;
 import dev.metallbj.controller.service.write.StatusChange;
 import dev.metallbj.controller.service.write.StatusWriteQueue;
 import dev.metallbj.controller.service.write.StatusWriter;
@@ -59,6 +62,8 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     private final Allocator allocator;
     private final ServicePlanner planner;
     private final WaitingServices waiting = new WaitingServices();
+    private final SwapFinder swaps;
+    private final LateWriteFence fence;
     private final LatestServiceCache services;
     private final Scheduler thread;
     private final StatusWriteQueue writes;
@@ -75,6 +80,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     private final Map<ServiceKey, Integer> uids = new HashMap<>();
     // The times for which a timer is already scheduled.
     private final Set<Long> gracePeriodEnds = new HashSet<>();
+    private int skippedChanges;
     private boolean refillScheduled;
     private boolean suspended;
     private Phase phase = Phase.WITHOUT_CONFIGURATION;
@@ -95,6 +101,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
      *
      * @param gracePeriod how long a Service keeps an IP that it could not be assigned now
      * @param annotationCopies whether to copy the home node and the address history into annotations
+     * @param mayHaveLateWrites whether a write of the previous term may still be stored
      * @param inputs the inputs for choosing home nodes
      * @param legacyConfigMap is read for a hint while there is no pool
      * @param requests runs the blocking API requests
@@ -105,6 +112,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
             String lbClass,
             Duration gracePeriod,
             boolean annotationCopies,
+            boolean mayHaveLateWrites,
             LatestServiceCache.Cache cache,
             HomePlanner.ClusterInputs inputs,
             LegacyConfigLookup.Source legacyConfigMap,
@@ -125,6 +133,9 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         this.legacyConfig = new LegacyConfigLookup(legacyConfigMap, thread, this::legacyConfigChecked);
         this.reporter = reporter;
         this.onChange = onChange;
+        this.swaps =
+                new SwapFinder(allocator, waiting, key -> services.latest(key).map(ServiceViews::of));
+        this.fence = new LateWriteFence(mayHaveLateWrites);
     }
 
     /**
@@ -135,8 +146,8 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         if (phase == Phase.ENDED) {
             return;
         }
-        List<Pool> pools = configuration.config().pools();
-        PoolChange change = allocator.setPools(pools, configuration.namespaces());
+        List<Pool> pools = configuration.assignable();
+        PoolChange change = allocator.setPools(pools, configuration.invalid(), configuration.namespaces());
         homes.configure(pools, change.lost());
         boolean problemChanged =
                 planner.poolsChanged(pools, configuration.expected(), configuration.problem(), thread.nanoTime());
@@ -148,18 +159,35 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         }
         if (phase == Phase.WITHOUT_CONFIGURATION) {
             phase = Phase.FIRST_PASS;
+            scheduleFenceExpiry();
         }
         reconcileAll();
     }
 
-    /** Sets the node name for each node IP. No Service loses an IP as a result. */
-    void setNodes(Map<IpAddress, String> nodes) {
-        allocator.setNodes(nodes);
+    private void scheduleFenceExpiry() {
+        if (!fence.isOpen()) {
+            thread.after(Term.WRITE_TIMEOUT, () -> {
+                fence.expire();
+                drainIfRunning();
+            });
+        }
     }
 
-    /** Sets the IPs in the API server's certificate. No Service loses an IP as a result. */
-    void setApiServerIps(Set<IpAddress> addresses) {
-        allocator.setApiServerIps(addresses);
+    /** Sets the IPs of the nodes, gateways and API servers. No Service loses an IP as a result. */
+    void setOwnedAddresses(OwnedAddresses addresses) {
+        allocator.setOwned(addresses);
+        drainIfRunning();
+    }
+
+    private void drainIfRunning() {
+        if (phase == Phase.RUNNING) {
+            drainWorkQueue();
+        }
+    }
+
+    /** Returns whether a write of this term or an earlier one may still add an IP, apart from those in flight. */
+    boolean mayHaveLateWrites() {
+        return !fence.isOpen() || writes.hasUnconfirmed();
     }
 
     /** Reconciles the Services that waited for the check, and all pending ones if their hint changes. */
@@ -190,6 +218,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
         homes.adopt(managed);
         managed.sort(ServicePlanner.ASSIGNED_FIRST);
         workQueue.clear();
+        skippedChanges = allocator.skippedChanges();
         managed.forEach(service -> workQueue.add(service.key()));
         drainWorkQueue();
         phase = Phase.RUNNING;
@@ -307,12 +336,25 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
                 process(workQueue.removeFirst(), false);
             }
             rewordings.take().forEach(service -> process(service, true));
+            if (workQueue.isEmpty() && phase != Phase.ENDED) {
+                queueAffectedServices();
+            }
         } while (!workQueue.isEmpty());
         scheduleRefill();
         if (phase != Phase.ENDED && !allocator.hasPools() && !waiting.isEmpty()) {
             legacyConfig.checkLater();
         }
         onChange.run();
+    }
+
+    /** Queues the Services whose plans depend on the plans of all others, or on the skipped IPs. */
+    private void queueAffectedServices() {
+        if (skippedChanges != allocator.skippedChanges()) {
+            skippedChanges = allocator.skippedChanges();
+            workQueue.addAll(waiting.all());
+        }
+        workQueue.addAll(swaps.update());
+        workQueue.addAll(fence.takeDue());
     }
 
     private void scheduleRefill() {
@@ -353,6 +395,7 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     /** A Service with a queued write cannot wait, because that write may assign an IP of a pool that is gone. */
     private boolean waitsForLegacyConfig(ServiceView service) {
         return !allocator.hasPools()
+                && fence.isOpen()
                 && service.isLoadBalancer()
                 && !writes.isQueued(service.key())
                 && legacyConfig.postponed(service.key());
@@ -385,10 +428,11 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
             release(key);
         }
         uids.put(key, uid);
+        fence.record(service);
         OccupancyChange change = planner.record(service, writes.sentIps(service));
         homes.forgetUnassigned(change.released().keySet());
         workQueue.addAll(change.conflicting());
-        workQueue.addAll(waiting.afterChange(change));
+        wake(waiting.afterChange(change));
     }
 
     /**
@@ -401,6 +445,14 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
 
         // 1. Allocate the IPs.
         Plan plan = plan(request);
+        boolean isHeldBack = fence.holdsBack(request, plan);
+        boolean needsNewRevision = fence.needsNewRevision(request.key());
+        if (isHeldBack) {
+            if (fence.isConfirming()) {
+                submitter.holdBack(service, request, needsNewRevision);
+            }
+            return;
+        }
         PoolChoiceLog.log(request, plan, allocator);
 
         // 2. Choose the home node, and decide what to store on the Service.
@@ -415,19 +467,26 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
 
         // 4. Write the status, or queue a rewording for later.
         rewordings.remove(request.key());
-        if (!submitter.submit(service, request, plan, stored.state(), urgent, firstPass)) {
+        if (!submitter.submit(service, request, plan, stored.state(), urgent, firstPass, needsNewRevision)) {
             rewordings.add(request);
         }
     }
 
     private Plan plan(ServiceView view) {
-        Plan plan = planner.plan(view, thread.nanoTime());
+        Plan plan = planner.plan(view, thread.nanoTime(), swaps.startsSwap(view));
         plan.before().ifPresent(before -> homes.forgetUnassigned(before.addresses()));
-        workQueue.addAll(waiting.after(view, plan));
+        wake(waiting.after(view, plan));
+        swaps.after(view, plan);
         if (plan.waiting().isPresent() && plan.waiting().get() instanceof Waiting.ForGracePeriod grace) {
             reconcileAgainAt(grace.until());
         }
         return plan;
+    }
+
+    /** Services that wait for a particular IP go ahead of those already queued, which could otherwise take it. */
+    private void wake(List<ServiceKey> woken) {
+        workQueue.addAll(woken);
+        woken.reversed().stream().filter(waiting::waitsForAddress).forEach(workQueue::addFirst);
     }
 
     /** Schedules a pass for the end of a grace period. All Services of one pool share one timer. */
@@ -446,9 +505,11 @@ final class AssignmentLoop implements StatusWriteQueue.Owner {
     private void release(ServiceKey key) {
         uids.remove(key);
         OccupancyChange change = planner.forget(key);
-        workQueue.addAll(waiting.afterDeletion(change));
+        wake(waiting.afterDeletion(change));
         homes.forgetUnassigned(change.released().keySet());
         homes.forget(key);
+        swaps.forget(key);
+        fence.forget(key);
         writes.forget(key);
         submitter.forget(key);
         rewordings.remove(key);

@@ -1,6 +1,7 @@
 package dev.metallbj.controller.service;
 
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.controller.allocator.OwnedAddresses;
 import dev.metallbj.controller.allocator.PoolCounters;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.leader.Leadership;
@@ -70,7 +71,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
     /** The delay before the pools are counted, so that one count covers many changes. */
     private static final Duration POOL_COUNT_DELAY = Duration.ofMillis(100);
 
-    /** How long a new leader waits for the Node and speaker caches. Without them, it only chooses no home nodes. */
+    /** How long a new leader waits for the speaker caches. Without them, it only chooses no home nodes. */
     private static final Duration PLACEMENT_TIMEOUT = Duration.ofSeconds(1);
 
     /** The buckets range from one Service in a small cluster to a first pass over 10,000 Services. */
@@ -90,6 +91,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
     private final ReconcilerThread thread;
     private final ConfigSource<Service> configuration;
     private final SpeakerWatch speakers;
+    private final BooleanSupplier areNodesForbidden;
     private final LegacyConfigMap legacyConfigMap;
     private final ClientMetrics clientMetrics;
     private final ThreadPoolExecutor requests;
@@ -100,11 +102,12 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
     private final Histogram reconcileDuration;
     private final TermListener listener;
     private volatile boolean leading;
+    private volatile boolean mayHaveLateWrites;
     private volatile Map<ServiceKey, String> rejectedWrites = Map.of();
     // The remaining fields are used only on the reconciler thread.
     private Optional<PoolConfiguration> pools = Optional.empty();
-    private Optional<Map<IpAddress, String>> nodes = Optional.empty();
-    private Set<IpAddress> apiServerIps = Set.of();
+    private OwnedAddresses owned = OwnedAddresses.NONE;
+    private boolean hasNodes;
     private Optional<AssignmentLoop> loop = Optional.empty();
     private Optional<HomeMoveScheduler> homeMoves = Optional.empty();
     private AssignmentReporter reporter;
@@ -118,6 +121,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
      * @param homeCorrectionDelay how long a new leader waits before it moves home nodes
      * @param annotationCopies the value of {@code --annotation-copies}
      * @param speakers the inputs for choosing home nodes
+     * @param areNodesForbidden whether RBAC denies the watch of Nodes
      * @param legacyConfigMap detects a legacy ConfigMap while there is no pool
      * @param listener is notified of leadership terms
      */
@@ -129,6 +133,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
             ReconcilerThread thread,
             ConfigSource<Service> configuration,
             SpeakerWatch speakers,
+            BooleanSupplier areNodesForbidden,
             LegacyConfigMap legacyConfigMap,
             EventRecorder events,
             Metrics metrics,
@@ -142,6 +147,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         this.thread = thread;
         this.configuration = configuration;
         this.speakers = speakers;
+        this.areNodesForbidden = areNodesForbidden;
         this.legacyConfigMap = legacyConfigMap;
         this.reporter = new AssignmentReporter(events::record);
         this.clientMetrics = clientMetrics;
@@ -216,9 +222,10 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
     @Override
     public void onTermStarted(Term term, Optional<String> lastWrite) {
         long started = System.nanoTime();
-        BooleanSupplier canPlace =
-                () -> nodes.isPresent() && speakers.announcers().isPresent()
-                        || System.nanoTime() - started > PLACEMENT_TIMEOUT.toNanos();
+        mayHaveLateWrites = term.followsUnreleasedLease();
+        // Without the Nodes, a Service could get a node's address.
+        BooleanSupplier canPlace = () -> (hasNodes || areNodesForbidden.getAsBoolean())
+                && (speakers.announcers().isPresent() || System.nanoTime() - started > PLACEMENT_TIMEOUT.toNanos());
         CacheCatchUp catchUp = new CacheCatchUp(thread, requests, () -> term.isOver() || requests.isShutdown(), () -> {
             BooleanSupplier hasPools = configuration.listStored(term);
             BooleanSupplier hasServices = serviceSource.listStored(term, lastWrite);
@@ -235,9 +242,10 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
                 lbClass,
                 gracePeriod,
                 annotationCopies,
+                term.followsUnreleasedLease(),
                 serviceSource,
                 new HomePlanner.ClusterInputs(
-                        () -> nodes.isPresent() ? speakers.announcers() : Optional.empty(), serviceSource::revision),
+                        () -> hasNodes ? speakers.announcers() : Optional.empty(), serviceSource::revision),
                 legacyConfigMap,
                 thread,
                 requests,
@@ -246,8 +254,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
                 () -> ThreadLocalRandom.current().nextDouble(),
                 this::scheduleCount);
         loop = Optional.of(begun);
-        nodes.ifPresent(begun::setNodes);
-        begun.setApiServerIps(apiServerIps);
+        begun.setOwnedAddresses(owned);
         if (relist.isRelisting()) {
             begun.suspend();
         }
@@ -269,6 +276,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
             leading = false;
             rejectedWrites = Map.of();
             ending.end();
+            mayHaveLateWrites = ending.mayHaveLateWrites();
             loop = Optional.empty();
             homeMoves.ifPresent(HomeMoveScheduler::end);
             homeMoves = Optional.empty();
@@ -281,17 +289,24 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
     /** Sets the node name for each node IP. Any thread; returns at once. */
     public void nodes(Map<IpAddress, String> addresses) {
         thread.execute(() -> {
-            nodes = Optional.of(addresses);
-            loop.ifPresent(current -> current.setNodes(addresses));
+            hasNodes = true;
+            setOwned(owned.withNodes(addresses));
         });
     }
 
     /** Sets the IPs in the API server's certificate. Any thread; returns at once. */
     public void apiServerIps(Set<IpAddress> addresses) {
-        thread.execute(() -> {
-            apiServerIps = addresses;
-            loop.ifPresent(current -> current.setApiServerIps(addresses));
-        });
+        thread.execute(() -> setOwned(owned.withApiServer(addresses)));
+    }
+
+    /** Sets the default gateways of the nodes. Any thread; returns at once. */
+    public void gateways(Set<IpAddress> addresses) {
+        thread.execute(() -> setOwned(owned.withGateways(addresses)));
+    }
+
+    private void setOwned(OwnedAddresses next) {
+        owned = next;
+        loop.ifPresent(current -> current.setOwnedAddresses(next));
     }
 
     /** Handles a change in the readiness or report of this node's speaker. Any thread; returns at once. */
@@ -330,7 +345,7 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
     /**
      * Stops new writes, and waits up to {@code limit} until those in flight have finished and been reported.
      *
-     * @return false if a write is still in flight
+     * @return false if a write may still be stored
      */
     public boolean finish(Duration limit) throws InterruptedException {
         long end = System.nanoTime() + limit.toNanos();
@@ -341,12 +356,16 @@ public final class ServiceReconciler implements Reconciler<Service>, Leadership.
         });
         boolean done = requests.awaitTermination(limit.toNanos(), TimeUnit.NANOSECONDS);
         CountDownLatch drained = new CountDownLatch(1);
-        thread.execute(drained::countDown); // Runs after the result handlers of the finished writes.
+        thread.execute(
+                () -> { // Runs after the result handlers of the finished writes.
+                    loop.ifPresent(current -> mayHaveLateWrites = current.mayHaveLateWrites());
+                    drained.countDown();
+                });
         done &= drained.await(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
         if (!done) {
             LOG.atWarn().addKeyValue("waitedMs", limit.toMillis()).log("a write did not finish in time");
         }
-        return done;
+        return done && !mayHaveLateWrites;
     }
 
     private void deleted(Service removed) {

@@ -191,6 +191,7 @@ class AllocationVectorsTest {
 
     private static String classOf(AllocationError refusal) {
         return switch (refusal) {
+            case AllocationError.InvalidPoolFirst _, AllocationError.Skipped _ -> throw new AssertionError(refusal);
             case AllocationError.NotInAnyPool _ -> "notInAnyPool";
             case AllocationError.PoolNotForThisService _ -> "poolNotForThisService";
             case AllocationError.MoreThanTwo _ -> "moreThanTwoAddresses";

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -98,7 +99,7 @@ class AllocatorHistoryTest {
                 next.put(address(random.nextBoolean(), 500 + random.nextInt(1500)), "node");
             }
             nodes = next;
-            allocator.setNodes(next);
+            allocator.setOwned(OwnedAddresses.NONE.withNodes(next));
         }
 
         private static IpAddress address(boolean v4, int number) {
@@ -173,10 +174,14 @@ class AllocatorHistoryTest {
             return chosen;
         }
 
-        /** Returns the expected IP. A node IP is used only if there is no other, or if it is already shared. */
+        /** Returns the expected IP. A node IP is used only if the pool holds nothing else, or if it is already shared. */
         private Optional<IpAddress> lowest(Pool pool, AllocationRequest applicant, IpFamily family) {
             Optional<IpAddress> better = lowest(pool, applicant, family, false);
-            return better.isPresent() ? better : lowest(pool, applicant, family, true);
+            boolean holdsOthers = pool.ranges().stream()
+                    .filter(range -> range.family() == family)
+                    .flatMap(range -> Stream.iterate(range.first(), range::contains, IpAddress::next))
+                    .anyMatch(address -> pool.contains(address) && !nodes.containsKey(address));
+            return better.isPresent() || holdsOthers ? better : lowest(pool, applicant, family, true);
         }
 
         private Optional<IpAddress> lowest(Pool pool, AllocationRequest applicant, IpFamily family, boolean ofNodes) {

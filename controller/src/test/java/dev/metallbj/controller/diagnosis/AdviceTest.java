@@ -273,54 +273,35 @@ class AdviceTest {
 
     @ParameterizedTest
     @CsvSource({
-        "loadBalancerIP, loadBalancerIPs, 198.18.0.2, 198.18.0.3, no other Service has them",
-        "loadBalancerIP, loadBalancerIPs, 203.0.113.9, 198.18.0.3, the Service may use the requested IPs",
-        "adress-pool, address-pool, full, home, has its IP or a free one"
+        "loadBalancerIP, loadBalancerIPs, 198.18.0.2",
+        "loadBalancerIP, loadBalancerIPs, 203.0.113.9",
+        "loadBalancerIP, loadBalancerIPs, 2001:db8::3",
+        "adress-pool, address-pool, full"
     })
-    void aCorrectedAnnotationNeedsTheConditionInTheFix(
-            String typo, String name, String unsafe, String safe, String condition) {
+    void aCorrectedAnnotationThatCannotBeMetLeavesNoServicePending(String typo, String name, String value) {
         cluster.pools = List.of(pool("home", "198.18.0.0/28"), pool("full", "198.18.1.1/32"));
         cluster.service("web").on("a").unknownAnnotations = List.of("metallb.io/" + typo);
-        cluster.run(WHY).assertHas(0, "Fix: remove the annotation, which leaves the Service as it is.", condition);
+        cluster.run(WHY)
+                .assertHas(0, "Fix: remove the annotation, which leaves the Service as it is.", "as soon as it can");
 
         var holder = svc("shop", "holder").has("198.18.0.2");
         var filler = svc("shop", "filler").has("198.18.1.1");
-        allocate(holder, filler, svc("shop", "web").has(IP).annotated(Map.of("metallb.io/" + name, unsafe)));
-        assertEquals(1, cluster.problems().size(), "the condition is needed");
-        allocate(holder, filler, svc("shop", "web").has(IP).annotated(Map.of("metallb.io/" + name, safe)));
+        allocate(holder, filler, svc("shop", "web").has(IP).annotated(Map.of("metallb.io/" + name, value)));
         assertNoProblem();
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            loadBalancerIP | loadBalancerIPs | 198.18.0.3 | 198.18.0.3,2001:db8::3
-            adress-pool    | address-pool    | four       | home
-            """)
-    void aCorrectedAnnotationOfADualStackServiceNeedsBothFamilies(
-            String typo, String name, String oneFamily, String bothFamilies) {
-        cluster.pools = List.of(pool("home", "198.18.0.0/28", "2001:db8::/120"), pool("four", "198.18.1.0/28"));
-        cluster.service("web").on("a").unknownAnnotations = List.of("metallb.io/" + typo);
-        cluster.run(WHY).assertHas(0, "A dual-stack Service", "one IP of each family");
-
-        allocate(svc("shop", "web").requireDual().annotated(Map.of("metallb.io/" + name, oneFamily)));
-        assertEquals(1, cluster.problems().size(), "the condition is needed");
-        allocate(svc("shop", "web").requireDual().annotated(Map.of("metallb.io/" + name, bothFamilies)));
+    @Test
+    void aDualStackServiceThatRequestsOneIpIsAdvisedToUseSingleStack() {
+        allocate(svc("shop", "web").preferDual().requests(IP));
+        cluster.run(WHY).assertHas(1, "Fix: To use only the requested IP, set ipFamilyPolicy to SingleStack.");
+        allocate(svc("shop", "web").requests(IP));
         assertNoProblem();
     }
 
-    @ParameterizedTest
-    @CsvSource({"adress-pool, that IP must be in the pool", "loadBalancerIP, they must be in that pool"})
-    void aCorrectedAnnotationNeedsTheRequestedIpInTheRequestedPool(String typo, String condition) {
-        cluster.pools = List.of(pool("home", "198.18.0.0/28"), pool("other", "198.18.1.0/28"));
-        cluster.service("web").on("a").unknownAnnotations = List.of("metallb.io/" + typo);
-        cluster.run(WHY).assertHas(0, condition);
-
-        String pool = "metallb.io/address-pool";
-        String ips = "metallb.io/loadBalancerIPs";
-        allocate(svc("shop", "web").has(IP).annotated(Map.of(pool, "other", ips, IP)));
-        assertEquals(1, cluster.problems().size(), "the condition is needed");
-        allocate(svc("shop", "web").has(IP).annotated(Map.of(pool, "other", ips, "198.18.1.1")));
-        assertNoProblem();
+    @Test
+    void aServiceThatWaitsForThePreviousLeaderShowsWhy() {
+        cluster.pending("web", "LeaderChange", "the previous controller did not release its Lease");
+        cluster.run(WHY).assertHas(1, "did not release its Lease", "Fix: wait until the controller has taken over");
     }
 
     @ParameterizedTest

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.controller.service.plan.PlanFixtures.TestService;
+import dev.metallbj.controller.service.plan.ServicePlanner;
 import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.text.AddressAdvice;
 import java.util.List;
@@ -181,6 +182,7 @@ class AllocationAdviceTest {
 
         cluster.apply(changed.requests("192.0.2.9"));
         cluster.setPools(pool("lan", "192.0.2.4-192.0.2.9"));
+        cluster.pass(ServicePlanner.RANGE_GRACE_PERIOD);
         assertEquals(List.of("192.0.2.4"), cluster.ips(holder));
         assertEquals(List.of("192.0.2.9"), cluster.ips(changed));
         assertEquals(List.of(), cluster.ips(web));

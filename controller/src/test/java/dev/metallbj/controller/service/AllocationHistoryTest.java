@@ -51,16 +51,22 @@ class AllocationHistoryTest {
         int awaiting = 0;
         int lastResorts = 0;
         int certificateLastResorts = 0;
+        int lateWrites = 0;
+        int swaps = 0;
+        int besideInvalidPools = 0;
         for (long seed = FIRST_SEED; seed < FIRST_SEED + HISTORIES && failures.size() < MAX_FAILURES; seed++) {
             SimulatedCluster cluster = new SimulatedCluster(hasAnnotationCopies(seed));
-            check(seed, cluster).ifPresent(failures::add);
+            check(seed, extendedHistory(seed), cluster).ifPresent(failures::add);
             lost += cluster.invariants.lostIps;
             pending += cluster.invariants.pendingServices;
             restored += cluster.invariants.restoredFromReservedPools;
             limited += cluster.limitedConflicts;
             awaiting += cluster.invariants.awaitingExpectedPools;
-            lastResorts += cluster.invariants.lastResorts;
-            certificateLastResorts += cluster.invariants.certificateLastResorts;
+            lastResorts += cluster.invariants.choices.lastResorts;
+            lateWrites += cluster.lateWrites;
+            swaps += cluster.invariants.swaps;
+            besideInvalidPools += cluster.invariants.choices.besideInvalidPools;
+            certificateLastResorts += cluster.invariants.choices.certificateLastResorts;
         }
         assertEquals("", String.join("\n", failures));
         if (HISTORIES >= DEFAULT_HISTORIES) {
@@ -71,6 +77,9 @@ class AllocationHistoryTest {
             assertTrue(awaiting > 0, "no Service waited for a pool from the chart values");
             assertTrue(lastResorts > 0, "no Service needed an IP of another class");
             assertTrue(certificateLastResorts > 0, "no Service needed an IP in a certificate");
+            assertTrue(lateWrites > 0, "no write was stored after its term");
+            assertTrue(swaps > 0, "no Service released its IP for a swap");
+            assertTrue(besideInvalidPools > 0, "no pool was chosen while another was invalid");
         }
     }
 
@@ -109,7 +118,10 @@ class AllocationHistoryTest {
         "4100012196, an IP in a certificate returns after another client has removed the status",
     })
     void aRareHistoryBreaksNoPromise(long seed, String situation) {
-        assertEquals(Optional.empty(), check(seed, new SimulatedCluster(hasAnnotationCopies(seed))), situation);
+        assertEquals(
+                Optional.empty(),
+                check(seed, history(seed), new SimulatedCluster(hasAnnotationCopies(seed))),
+                situation);
     }
 
     private static boolean hasAnnotationCopies(long seed) {
@@ -117,8 +129,7 @@ class AllocationHistoryTest {
     }
 
     /** Runs the history of this seed, and returns its reduced steps if it fails. */
-    private static Optional<String> check(long seed, SimulatedCluster cluster) {
-        List<Step> steps = history(seed);
+    private static Optional<String> check(long seed, List<Step> steps, SimulatedCluster cluster) {
         boolean annotationCopies = hasAnnotationCopies(seed);
         return run(steps, cluster)
                 .map(_ -> "seed " + seed + ":\n" + describe(reduce(steps, annotationCopies), annotationCopies));
@@ -134,6 +145,14 @@ class AllocationHistoryTest {
             steps = RandomHistory.withCertificateIps(seed, steps);
         }
         return seed % 7 < 3 ? RandomHistory.withOtherClass(seed, steps) : steps;
+    }
+
+    /** The rare histories lack these steps, which would remove their situations. */
+    private static List<Step> extendedHistory(long seed) {
+        List<Step> steps = history(seed);
+        steps = seed % 13 < 4 ? RandomHistory.withHosts(seed, steps) : steps;
+        steps = seed % 17 < 6 ? RandomHistory.withMistakesAndSwaps(seed, steps) : steps;
+        return seed % 19 < 6 ? RandomHistory.withLateWrites(seed, steps) : steps;
     }
 
     /** Returns the first violation. */

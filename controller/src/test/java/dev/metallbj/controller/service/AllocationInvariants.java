@@ -17,6 +17,7 @@ import dev.metallbj.controller.service.request.ServiceViews;
 import dev.metallbj.controller.service.request.StoredState;
 import dev.metallbj.controller.service.write.StatusChange;
 import dev.metallbj.crd.ConfigParser;
+import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.crd.ParsedConfig;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,6 +41,7 @@ import java.util.stream.Stream;
  */
 final class AllocationInvariants {
     private static final long GRACE_PERIOD = ServicePlanner.GRACE_PERIOD.toNanos();
+    private static final long RANGE_GRACE_PERIOD = ServicePlanner.RANGE_GRACE_PERIOD.toNanos();
 
     /** A pool that was deleted at this time. */
     private record Deletion(Pool pool, long time) {}
@@ -53,16 +55,25 @@ final class AllocationInvariants {
     record Progress(long revision, int poolEdits, long unawaitedRevision) {}
 
     /** One state of the stored pools, with those that may assign IPs, the speakers' configuration and the chart's pools. */
-    private record StoredPools(List<Pool> assignable, Config announced, List<Pool> expected) {}
+    private record StoredPools(
+            List<IPAddressPool> objects, long time, List<Pool> assignable, Config announced, List<Pool> expected) {}
 
     private record HeldIp(String uid, String ip) {}
+
+    /** The IPs for one revision of a Service. A write that got no response is repeated without choosing again. */
+    private record Choice(String revision, List<String> ips) {
+        static Choice of(StatusChange change) {
+            return new Choice(change.resourceVersion(), change.write().ingress());
+        }
+    }
 
     private final SimulatedCluster cluster;
     private final SortedMap<ServiceKey, ServiceView> services = new TreeMap<>();
     private final List<Deletion> deletions = new ArrayList<>();
+    private final Map<Choice, Integer> poolEditsAtChoice = new HashMap<>();
     private final Set<String> withLostConditions = new HashSet<>();
     private final List<StoredPools> poolEdits =
-            new ArrayList<>(List.of(new StoredPools(List.of(), Config.EMPTY, List.of())));
+            new ArrayList<>(List.of(new StoredPools(List.of(), 0, List.of(), Config.EMPTY, List.of())));
     private List<Pool> validPools = List.of();
 
     // These fields cover the time since the cluster last settled.
@@ -71,6 +82,9 @@ final class AllocationInvariants {
     private final Set<String> modified = new HashSet<>();
     private final Map<String, Long> firstConflict = new HashMap<>();
     private final Map<HeldIp, Long> earliestLoss = new HashMap<>();
+    /** Like {@link #earliestLoss}, but for a loss without a replacement, which a request never causes. */
+    private final Map<HeldIp, Long> earliestRelease = new HashMap<>();
+
     private final Map<String, ServiceView> undisturbed = new HashMap<>();
     private final NavigableMap<Integer, List<Deletion>> deletionsBeforeEdit = new TreeMap<>();
     private final Set<Deletion> deletionsBeforeTerm = new HashSet<>();
@@ -78,17 +92,8 @@ final class AllocationInvariants {
     /** The IPs that a Service may get back from a pool that it could not use otherwise. */
     private final Map<ServiceKey, List<String>> restorable = new HashMap<>();
 
-    /** The IPs that Services of another class have had ever since the cluster last settled. */
-    private final Set<String> unmanagedIps = new HashSet<>();
-
-    /** The IPs that the API servers' certificates listed when the cluster last settled. */
-    private final Set<String> certificateIps = new HashSet<>();
-
-    /** The IPs that any Service has had or was sent, or a certificate has listed, since the cluster last settled. */
-    private final Set<String> usedIps = new HashSet<>();
-
-    int lastResorts;
-    int certificateLastResorts;
+    final ChoiceInvariants choices;
+    int swaps;
     int lostIps;
     int pendingServices;
     int restoredFromReservedPools;
@@ -96,6 +101,7 @@ final class AllocationInvariants {
 
     AllocationInvariants(SimulatedCluster cluster) {
         this.cluster = cluster;
+        this.choices = new ChoiceInvariants(cluster);
     }
 
     void serviceStored(ServiceKey key) {
@@ -103,9 +109,12 @@ final class AllocationInvariants {
         if (replaced != null) {
             allowForUnsentPlan(replaced);
         }
-        cluster.services.get(key).map(ServiceViews::ingress).ifPresent(usedIps::addAll);
-        if (!unmanagedIps.isEmpty()) {
-            unmanagedIps.retainAll(ipsOfOtherClass());
+        cluster.services.get(key).map(ServiceViews::ingress).ifPresent(choices::used);
+        if (cluster.services
+                .get(key)
+                .filter(stored -> stored.getSpec().loadBalancerClass().equals(cluster.lbClass))
+                .isEmpty()) {
+            choices.ownedAddressesChanged();
         }
         cluster.services
                 .get(key)
@@ -161,7 +170,7 @@ final class AllocationInvariants {
         List<Pool> assignable = cluster.pools().stream()
                 .flatMap(pool -> ConfigParser.parse(List.of(), pool) instanceof ParsedConfig.Valid valid
                         ? valid.config().pools().stream()
-                        : Stream.empty())
+                        : withoutMalformedEntries(pool).stream())
                 .filter(pool -> announced.pools().stream().noneMatch(other -> overlap(pool, other)))
                 .toList();
         // While a pool is invalid, Services can still have IPs from earlier versions of the deleted one.
@@ -173,19 +182,33 @@ final class AllocationInvariants {
         validPools = assignable;
         deletionsBeforeEdit.put(poolEdits.size(), List.copyOf(deletions));
         deletions.removeIf(deletion -> exists(deletion.pool().name(), assignable));
-        poolEdits.add(new StoredPools(assignable, announced, cluster.expectedPools()));
+        poolEdits.add(
+                new StoredPools(cluster.pools(), cluster.nanoTime(), assignable, announced, cluster.expectedPools()));
         configurations.add(poolEdits.getLast());
         services.values().forEach(this::recordCauses);
+    }
+
+    /** A pool assigns from its valid entries if it is reserved or was edited, and has no other fault. */
+    private static List<Pool> withoutMalformedEntries(IPAddressPool pool) {
+        IPAddressPool.Spec spec = pool.getSpec();
+        String name = pool.getMetadata().getName();
+        List<String> entries = spec.addresses().stream()
+                .filter(entry ->
+                        ConfigParser.parse(List.of(), TestPools.pool(name, entry)) instanceof ParsedConfig.Valid)
+                .toList();
+        IPAddressPool rest = TestPools.pool(
+                name,
+                new IPAddressPool.Spec(entries, spec.autoAssign(), spec.avoidBuggyIPs(), spec.serviceAllocation()));
+        return (pool.getMetadata().getGeneration() > 1 || spec.serviceAllocation() != null)
+                        && ConfigParser.parse(List.of(), rest) instanceof ParsedConfig.Valid valid
+                ? valid.config().pools()
+                : List.of();
     }
 
     private static boolean overlap(Pool one, Pool other) {
         return !one.name().equals(other.name())
                 && one.ranges().stream()
                         .anyMatch(range -> other.ranges().stream().anyMatch(range::overlaps));
-    }
-
-    void certificateIpAdded(String ip) {
-        usedIps.add(ip);
     }
 
     void termBegan() {
@@ -207,9 +230,10 @@ final class AllocationInvariants {
      * A dual-stack Service joins the home nodes of its IPs if it shares both, or keeps one and shares the other. The
      * decision counts even if its write is never stored.
      */
-    void sent(StatusChange change) {
+    void sent(StatusChange change, Progress known) {
+        poolEditsAtChoice.putIfAbsent(Choice.of(change), known.poolEdits());
         List<String> ips = change.write().ingress();
-        usedIps.addAll(ips);
+        choices.used(ips);
         List<ServiceView> holders = services.values().stream()
                 .filter(other -> !other.uid().equals(change.uid()) && !Collections.disjoint(other.ingress(), ips))
                 .toList();
@@ -229,12 +253,20 @@ final class AllocationInvariants {
                 long earliest = earliestLoss.getOrDefault(new HeldIp(service.uid(), ip), Long.MAX_VALUE);
                 assertTrue(
                         earliest <= cluster.nanoTime(), () -> describe(service) + " lost " + ip + " without a cause");
+                if (service.ingress().isEmpty()
+                        && earliestRelease.getOrDefault(new HeldIp(service.uid(), ip), Long.MAX_VALUE)
+                                > cluster.nanoTime()) {
+                    swaps++;
+                    assertTrue(
+                            isRequestedByHolder(service, change.before()),
+                            () -> describe(service) + " lost " + ip + " to an unmet request");
+                }
             }
         }
         for (String ip : service.ingress()) {
             if (!change.before().contains(ip)) {
                 assertAllowed(service, ip, poolEdits.get(known.poolEdits()));
-                assertAvoidsSkippedIp(service, ip);
+                assertRightChoice(service, ip, poolEdits.get(poolEditsAtChoice.getOrDefault(Choice.of(change), 0)));
                 allowForUnseenConflict(service, ip, known.revision());
                 allowForUnseenReturn(service, ip, known.poolEdits());
                 for (ServiceView other : otherHolders(service, ip)) {
@@ -249,6 +281,24 @@ final class AllocationInvariants {
         }
     }
 
+    /** In a swap, a Service that has an IP of its own requests one of these, or their pool. */
+    private boolean isRequestedByHolder(ServiceView service, List<String> ips) {
+        return versions.stream()
+                .filter(other ->
+                        !other.uid().equals(service.uid()) && !other.ingress().isEmpty())
+                .anyMatch(other -> RequestedAddresses.of(other) instanceof RequestedAddresses.Specific specific
+                        ? specific.addresses().stream().map(IpAddress::toString).anyMatch(ips::contains)
+                        : configurations.stream()
+                                .flatMap(stored -> poolOf(ips.getFirst(), stored.assignable()).stream())
+                                .anyMatch(pool ->
+                                        pool.name().equals(other.annotations().addressPool())));
+    }
+
+    private void allowLoss(ServiceView service, String ip, long time) {
+        earliestLoss.merge(new HeldIp(service.uid(), ip), time, Math::min);
+        earliestRelease.merge(new HeldIp(service.uid(), ip), time, Math::min);
+    }
+
     /** The leader can see the result of its write before it sees that a conflict on the IP has ended. */
     private void allowForUnseenConflict(ServiceView service, String ip, long knownRevision) {
         boolean mayConflict = versions.stream()
@@ -258,8 +308,7 @@ final class AllocationInvariants {
         if (mayConflict) {
             List<String> affected =
                     service.ipFamilyPolicy().equals("RequireDualStack") ? service.ingress() : List.of(ip);
-            affected.forEach(
-                    each -> earliestLoss.merge(new HeldIp(service.uid(), each), cluster.nanoTime(), Math::min));
+            affected.forEach(each -> allowLoss(service, each, cluster.nanoTime()));
         }
     }
 
@@ -268,37 +317,15 @@ final class AllocationInvariants {
         deletionsBeforeEdit.tailMap(knownPoolEdits, false).values().stream()
                 .flatMap(List::stream)
                 .filter(deletion -> containsAll(deletion.pool(), List.of(ip)))
-                .forEach(deletion ->
-                        earliestLoss.merge(new HeldIp(service.uid(), ip), deletion.time() + GRACE_PERIOD, Math::min));
+                .forEach(deletion -> allowLoss(service, ip, deletion.time() + GRACE_PERIOD));
     }
 
-    /**
-     * An IP of another class or in a certificate needs a request, a Service to share it with, or a pool without an unused
-     * IP. One that is only in a certificate also returns from the address history.
-     */
-    private void assertAvoidsSkippedIp(ServiceView service, String ip) {
-        boolean isSkipped = unmanagedIps.contains(ip) || certificateIps.contains(ip) && !wasInHistory(service, ip);
-        if (!isSkipped
-                || RequestedAddresses.of(service) instanceof RequestedAddresses.Specific
-                || !service.annotations().allowSharedIp().isEmpty()) {
-            return;
-        }
-        // The controller may have reserved the unused IPs for Services whose writes it has not sent yet.
-        boolean mayHaveReservations = configurations.size() > 1
-                || versions.stream()
-                        .filter(other -> other.isLoadBalancer() && !other.uid().equals(service.uid()))
-                        .anyMatch(other -> modified.contains(other.uid())
-                                || other.ingress().isEmpty());
-        if (!mayHaveReservations) {
-            lastResorts += unmanagedIps.contains(ip) ? 1 : 0;
-            certificateLastResorts += certificateIps.contains(ip) ? 1 : 0;
-            List<String> unused = poolOf(ip, validPools).orElseThrow().ranges().stream()
-                    .filter(range -> range.family() == IpFamily.IPV4)
-                    .flatMap(range -> Stream.iterate(range.first(), range::contains, IpAddress::next))
-                    .map(IpAddress::toString)
-                    .filter(other -> !usedIps.contains(other))
-                    .toList();
-            assertEquals(List.of(), unused, () -> describe(service) + " got the skipped IP " + ip);
+    private void assertRightChoice(ServiceView service, String ip, StoredPools stored) {
+        Pool pool = poolOf(ip, stored.assignable()).orElseThrow();
+        boolean wasInHistory = wasInHistory(service, ip);
+        choices.assertNotSkipped(service, ip, pool, wasInHistory);
+        if (!wasInHistory) {
+            choices.assertNoInvalidPoolFirst(service, pool, stored.objects());
         }
     }
 
@@ -309,13 +336,6 @@ final class AllocationInvariants {
                 .map(ServiceView::state)
                 .flatMap(state -> Stream.concat(state.history().stream(), state.historyAnnotation().stream()))
                 .anyMatch(history -> List.of(history.split(",")).contains(ip));
-    }
-
-    private List<String> ipsOfOtherClass() {
-        return cluster.services.all().stream()
-                .filter(service -> !service.getSpec().loadBalancerClass().equals(cluster.lbClass))
-                .flatMap(service -> ServiceViews.ingress(service).stream())
-                .toList();
     }
 
     /** An edit that has not reached the controller yet can make the sharing invalid. */
@@ -380,9 +400,12 @@ final class AllocationInvariants {
                 }
             }
             for (StoredPools pools : configurations) {
-                earliest = Math.min(earliest, lossByRequestOrPools(service, ip, pools));
+                earliest = Math.min(earliest, lossByPools(service, ip, pools));
+                if (mayBeReplaced(service, ip, pools)) {
+                    earliestLoss.merge(new HeldIp(service.uid(), ip), cluster.nanoTime(), Math::min);
+                }
             }
-            earliestLoss.merge(new HeldIp(service.uid(), ip), earliest, Math::min);
+            allowLoss(service, ip, earliest);
         }
     }
 
@@ -405,38 +428,33 @@ final class AllocationInvariants {
         return earliest;
     }
 
-    private long lossByRequestOrPools(ServiceView service, String ip, StoredPools stored) {
+    /** Returns whether the Service requests another IP or another existing pool, or needs a pair instead of one IP. */
+    private static boolean mayBeReplaced(ServiceView service, String ip, StoredPools stored) {
+        String requestedPool = service.annotations().addressPool();
+        return RequestedAddresses.of(service) instanceof RequestedAddresses.Specific specific
+                        && !specific.addresses().contains(IpAddress.parse(ip))
+                || exists(requestedPool, stored.assignable())
+                        && poolOf(ip, stored.assignable())
+                                .filter(own -> own.name().equals(requestedPool) && containsAll(own, service.ingress()))
+                                .isEmpty()
+                || service.ingress().size() == 1 && service.ipFamilyPolicy().equals("RequireDualStack");
+    }
+
+    private long lossByPools(ServiceView service, String ip, StoredPools stored) {
         List<Pool> pools = stored.assignable();
         long now = cluster.nanoTime();
-        boolean isSingleStack = service.clusterIps().size() == 1;
+
         if (!service.isLoadBalancer()
                 || families(service.ingress()).size() != service.ingress().size()
                 || !families(service.clusterIps()).contains(IpAddress.parse(ip).family())) {
             return now;
         }
-        if (RequestedAddresses.of(service) instanceof RequestedAddresses.Specific specific
-                && !specific.addresses().contains(IpAddress.parse(ip))) {
-            return now;
+        if (stored.announced().hasInvalidPools()) {
+            return Long.MAX_VALUE;
         }
         Optional<Pool> pool = poolOf(ip, pools);
-        String requestedPool = service.annotations().addressPool();
-        if (stored.announced().hasInvalidPools()) {
-            boolean requestsAnother = exists(requestedPool, pools)
-                    && pool.filter(own -> own.name().equals(requestedPool) && containsAll(own, service.ingress()))
-                            .isEmpty();
-            boolean needsPair =
-                    service.ingress().size() == 1 && service.ipFamilyPolicy().equals("RequireDualStack");
-            return requestsAnother || needsPair ? now : Long.MAX_VALUE;
-        }
-        long earliest = Long.MAX_VALUE;
-        if (!requestedPool.isEmpty() && !pool.map(Pool::name).equals(Optional.of(requestedPool))) {
-            // A Service whose IPs no longer match its families or its requested IP is reassigned at once.
-            boolean isOtherwiseSatisfied = service.ingress().size() == (isSingleStack ? 1 : 2)
-                    || service.ipFamilyPolicy().equals("PreferDualStack");
-            earliest = exists(requestedPool, pools) || !isOtherwiseSatisfied ? now : now + GRACE_PERIOD;
-        }
         if (pool.isEmpty()) {
-            return Math.min(earliest, lossOutsidePools(service, ip, stored));
+            return lossOutsidePools(service, ip, stored);
         }
         Map<String, String> labels =
                 cluster.namespaces.getOrDefault(service.key().namespace(), Map.of());
@@ -447,9 +465,7 @@ final class AllocationInvariants {
             return now;
         }
         // Both IPs must come from one pool, and a Service moves to another pool to get or keep both families.
-        if (service.ingress().size() == 1 && service.ipFamilyPolicy().equals("RequireDualStack")) {
-            return now;
-        }
+        long earliest = Long.MAX_VALUE;
         for (String other : service.ingress()) {
             if (!containsAll(pool.get(), List.of(other))) {
                 earliest = Math.min(
@@ -459,7 +475,7 @@ final class AllocationInvariants {
         return earliest;
     }
 
-    /** The deletion of a pool starts a grace period, but the removal of a range or a foreign IP does not. */
+    /** The deletion of a pool starts a grace period, the removal of a range a shorter one, and a foreign IP none. */
     private long lossOutsidePools(ServiceView service, String ip, StoredPools stored) {
         List<Pool> pools = stored.assignable();
         if (ipsOutside(service, pools).allMatch(each -> awaitsExpectedPool(service, each, stored))) {
@@ -476,13 +492,25 @@ final class AllocationInvariants {
         // A limitation in the manual: a leader that has not seen the deletion knows the pool only from the annotation.
         boolean seemsRemoved = exists(service.annotations().allocatedFrom().orElse(""), pools)
                 && deletionsBeforeTerm.stream().anyMatch(deletion -> containsAll(deletion.pool(), List.of(ip)));
-        return previous.isEmpty() || wasRemoved || seemsRemoved
+        return previous.isEmpty()
                 ? cluster.nanoTime()
-                : deletions.stream()
-                        .filter(deletion -> containsAll(deletion.pool(), List.of(ip)))
-                        .mapToLong(deletion -> deletion.time() + GRACE_PERIOD)
-                        .min()
-                        .orElse(Long.MAX_VALUE);
+                : wasRemoved || seemsRemoved
+                        ? removalTime(ip) + RANGE_GRACE_PERIOD
+                        : deletions.stream()
+                                .filter(deletion -> containsAll(deletion.pool(), List.of(ip)))
+                                .mapToLong(deletion -> deletion.time() + GRACE_PERIOD)
+                                .min()
+                                .orElse(Long.MAX_VALUE);
+    }
+
+    /** Returns when the IP first left the pools since the cluster last settled. */
+    private long removalTime(String ip) {
+        return configurations.stream()
+                .dropWhile(stored -> poolOf(ip, stored.assignable()).isEmpty())
+                .filter(stored -> poolOf(ip, stored.assignable()).isEmpty())
+                .mapToLong(StoredPools::time)
+                .findFirst()
+                .orElse(0);
     }
 
     private static Stream<String> ipsOutside(ServiceView service, List<Pool> pools) {
@@ -561,12 +589,8 @@ final class AllocationInvariants {
         deletionsBeforeEdit.clear();
         versions.clear();
         versions.addAll(services.values());
-        unmanagedIps.clear();
-        unmanagedIps.addAll(ipsOfOtherClass());
-        usedIps.clear();
-        cluster.keys().forEach(key -> usedIps.addAll(cluster.services.ips(key)));
-        cluster.certificateIps().forEach(ip -> certificateIps.add(ip.toString()));
-        usedIps.addAll(certificateIps);
+        choices.forgetPast();
+        earliestRelease.clear();
         modified.clear();
         deletionsBeforeTerm.clear();
         firstConflict.clear();

@@ -258,7 +258,7 @@ class AllocationScenariosTest {
     @Test
     void aRejectedEntryInTheValuesDoesNotKeepAnIpThatAUserRemovesFromAnotherPool() {
         run(expectPools(PlanFixtures.pool("leftover", "192.0.2.1-192.0.2.2")), TWO_IPS, createService("a"));
-        run(applyPool("p", "192.0.2.2/32"));
+        run(applyPool("p", "192.0.2.2/32"), pass(15));
         assertIps("a=2");
     }
 
@@ -286,17 +286,22 @@ class AllocationScenariosTest {
         assertIps("a=1,2001:db8::");
     }
 
-    /** A pool that returns without the IP ends that IP's period after 5 s. */
+    /** A pool that returns without the IP ends that IP's period after 15 s. */
     @ParameterizedTest
     @ValueSource(strings = {"192.0.2.1/32", "2001:db8::/128"})
     void aServiceWaitsUntilTheEndOfTheLongerGracePeriod(String rangeWithShorterPeriod) {
         run(DUAL_STACK, sharingDualStack("a", 80));
         long end = cluster.nanoTime() + ServicePlanner.GRACE_PERIOD.toNanos();
-        run(deletePool("p"), applyPool("q", rangeWithShorterPeriod), deletePool("q"), applyPool("q", "192.0.2.9/32"));
+        run(
+                deletePool("p"),
+                applyPool("q", rangeWithShorterPeriod),
+                deletePool("q"),
+                applyPool("q", "192.0.2.9/32"),
+                pass(2));
         assertEquals(
                 Optional.of(new Waiting.ForGracePeriod(List.of(), end)),
                 cluster.loop().waiting().waiting(key("a")));
-        run(pass(29));
+        run(pass(27));
         assertIps("a=1,2001:db8::");
         run(pass(1));
         assertIps("a=9");
@@ -312,11 +317,11 @@ class AllocationScenariosTest {
     }
 
     @Test
-    void anOverwrittenPoolAnnotationEndsTheGracePeriodOnlyForANewLeader() {
+    void anOverwrittenPoolAnnotationShortensTheGracePeriodOnlyForANewLeader() {
         run(ONE_IP, createService("a"), applyPool("spare", "192.0.2.9/32"), deletePool("p"));
         run(annotate("a", ServiceAnnotations.ALLOCATED_FROM, "spare"), pass(20));
         assertIps("a=1");
-        run(RESTART);
+        run(RESTART, pass(15));
         assertIps("a=9");
     }
 
@@ -351,7 +356,7 @@ class AllocationScenariosTest {
         run(annotate("b", REQUESTED_POOL, "q"), setPorts("b", List.of(80)), pass(20));
         assertIps("a=1 b=2001:db8::");
         run(SETTLE);
-        assertIps("a=1 b=");
+        assertIps("a=1 b=2001:db8::");
     }
 
     @Test
@@ -370,7 +375,8 @@ class AllocationScenariosTest {
 
     @Test
     void aLostWriteThatIsNotRepeatedBlocksNoIp() {
-        run(ONE_IP, createService("a"), loseResponse(false), applyPool("p", "192.0.2.2/32"), ONE_IP, pass(60));
+        run(ONE_IP, createService("a"), applyPool("p", "192.0.2.2/32"), pass(14), hold(Delay.REQUESTS), pass(1));
+        run(loseResponse(false), release(Delay.REQUESTS), ONE_IP, pass(60));
         run(TWO_IPS, createService("b"));
         assertIps("a=1 b=2");
         assertTrue(cluster.services.condition(key("a")).isComplete());
@@ -378,7 +384,8 @@ class AllocationScenariosTest {
 
     @Test
     void aLostWriteThatIsNotRepeatedBlocksItsIpUntilItCanNoLongerBeStored() {
-        run(ONE_IP, createService("a"), loseResponse(false), applyPool("p", "192.0.2.2/32"), rejectWrites("a"), ONE_IP);
+        run(ONE_IP, createService("a"), applyPool("p", "192.0.2.2/32"), pass(14), hold(Delay.REQUESTS), pass(1));
+        run(loseResponse(false), release(Delay.REQUESTS), rejectWrites("a"), ONE_IP);
         run(TWO_IPS, createService("b"), pass(60));
         assertIps("a=1 b=");
         run(SETTLE);
@@ -395,8 +402,10 @@ class AllocationScenariosTest {
     }
 
     @Test
-    void anIpInACertificateIsAssignedLastAndReturnsFromTheHistory() {
+    void anIpInACertificateIsAssignedOnRequestAndReturnsFromTheHistory() {
         run(TWO_IPS, Step.addCertificateIp("192.0.2.1"), RESTART, createService("a"), createService("b"));
+        assertIps("a=2 b=");
+        run(annotate("b", REQUESTED_IPS, "192.0.2.1"), annotate("b", REQUESTED_IPS, ""));
         assertIps("a=2 b=1");
         run(delete("a"), StoredStateSteps.overwrite("b", Overwrite.REMOVE_IPS), SETTLE);
         assertIps("b=1");
@@ -421,7 +430,11 @@ class AllocationScenariosTest {
     @Test
     void aRenumberedPoolDoesNotBringBackAReservedIp() {
         run(ONE_IP, RESERVED_POOL, createService("a", Map.of(REQUESTED_POOL, "public"), Spec.DEFAULT));
-        run(annotate("a", REQUESTED_POOL, "p"), annotate("a", REQUESTED_POOL, ""), applyPool("p", "192.0.2.2/32"));
+        run(
+                annotate("a", REQUESTED_POOL, "p"),
+                annotate("a", REQUESTED_POOL, ""),
+                applyPool("p", "192.0.2.2/32"),
+                pass(15));
         assertIps("a=2");
     }
 

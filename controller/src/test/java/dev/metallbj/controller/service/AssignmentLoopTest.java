@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.service.plan.DesiredStatus;
+import dev.metallbj.controller.service.plan.ServicePlanner;
 import dev.metallbj.controller.service.report.PendingServiceReporter;
 import dev.metallbj.controller.service.request.AssignedCondition;
 import dev.metallbj.controller.service.write.StatusChange;
@@ -198,7 +199,7 @@ class AssignmentLoopTest {
     }
 
     @Test
-    void aPoolThatIsReplacedCostsNoWriteAndAMoveCostsOne() {
+    void aPoolThatIsReplacedCostsNoWriteAndAMoveCostsOneAfterItsReport() {
         List<ServiceKey> keys = new ArrayList<>();
         for (int i = 0; i < SOME; i++) {
             keys.add(services.create("w" + i, i, Map.of()));
@@ -216,6 +217,9 @@ class AssignmentLoopTest {
         assertEquals(List.of("192.0.2.1"), services.ips(keys.get(1)));
 
         cluster.setPools(pool("green", "198.51.100.0/24"));
+        cluster.pass(ServicePlanner.RANGE_GRACE_PERIOD.minusMillis(1));
+        assertTrue(cluster.takeWrites() < 120, "the reports of the wait are rate-limited");
+        cluster.pass(Duration.ofMillis(1));
         Map<ServiceKey, Integer> moved = services.takeWrites();
         assertEquals(SOME - 1, moved.size());
         assertTrue(moved.values().stream().allMatch(times -> times == 1), moved::toString);

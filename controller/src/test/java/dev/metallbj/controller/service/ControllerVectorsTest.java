@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.metallbj.config.HomeNode;
+import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.IpFamily;
+import dev.metallbj.config.LabelSelector;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.SkippedRules;
 import dev.metallbj.controller.VectorFile;
@@ -59,6 +61,8 @@ class ControllerVectorsTest {
             "a Service keeps or gets back an address that it had, which MetalLB takes away though it is free and allowed: rest of the step";
     private static final String OTHER_CLASS =
             "a Service avoids the IP of a Service of another class, which MetalLB assigns: rest of the step";
+    private static final String UNMATCHED =
+            "MetalLB assigns on request from a pool whose selectors match no namespace: rest of the case";
     private static final String HEADLESS =
             "a Service without a cluster IP keeps the IP in its status: MetalLB does not count that IP as assigned";
     private static final String PORT_FREED = "a freed port wakes no Service in MetalLB: compared after the next step";
@@ -123,6 +127,11 @@ class ControllerVectorsTest {
                 if (isAhead) {
                     SKIPPED.count(PORT_FREED);
                     continue;
+                }
+                if (assignsFromUnmatchedPool(expect.get("writes"))) {
+                    assertEquals(List.of(), store.ips(key(subject(step))), where);
+                    SKIPPED.count(UNMATCHED);
+                    return;
                 }
                 boolean avoids = avoidsOtherClass(key(subject(step)), expect.get("services"));
                 if (avoids || keepsMoreThan(expect.get("services"))) {
@@ -201,6 +210,21 @@ class ControllerVectorsTest {
                 keeps |= kept;
             }
             return keeps;
+        }
+
+        private boolean assignsFromUnmatchedPool(JsonNode writes) {
+            return pools.stream()
+                    .filter(pool -> pool.serviceAllocation()
+                            .filter(only -> only.namespaces().isEmpty()
+                                    && !only.namespaceSelectors().isEmpty())
+                            .filter(only -> cluster.namespaces.values().stream()
+                                    .noneMatch(labels ->
+                                            LabelSelector.matchesAnyOrEmpty(only.namespaceSelectors(), labels)))
+                            .isPresent())
+                    .anyMatch(pool -> writes.findValues("ingress").stream()
+                            .flatMap(ips -> VectorFile.texts(ips).stream())
+                            .map(IpAddress::parse)
+                            .anyMatch(pool::contains));
         }
 
         /** Returns whether MetalLB gave the Service an IP of another class, while this controller gave it another. */
@@ -325,7 +349,9 @@ class ControllerVectorsTest {
             }
             List<String[]> actual = new ArrayList<>();
             cluster.events.stream()
-                    .filter(each -> !each.reason().equals("UnknownAnnotation") && !isInterim(each))
+                    .filter(each ->
+                            !List.of("UnknownAnnotation", "AssignmentDelayed").contains(each.reason())
+                                    && !isInterim(each))
                     .forEach(each -> actual.add(
                             new String[] {each.service().toString(), each.type() + " " + each.reason(), each.message()
                             }));

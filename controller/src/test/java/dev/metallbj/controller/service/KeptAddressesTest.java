@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.metallbj.controller.allocator.ServicePort;
 import dev.metallbj.controller.service.plan.PlanFixtures.TestService;
+import dev.metallbj.controller.service.plan.ServicePlanner;
 import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import java.time.Duration;
@@ -57,8 +58,9 @@ class KeptAddressesTest {
         for (TestService service : List.of(web.requireDual(), svc("prefers").preferDual())) {
             serve(service, "192.0.2.11", "2001:db8::a1");
             cluster.setPools(pool("home", "192.0.2.10-192.0.2.20", "2001:db8:1::a0/124"));
+            cluster.pass(ServicePlanner.RANGE_GRACE_PERIOD);
             assertEquals(List.of("192.0.2.11", "2001:db8:1::a0"), cluster.ips(service));
-            assertEquals(1, cluster.takeWrites());
+            assertEquals(2, cluster.takeWrites(), "the report of the wait, and the move");
             assertTrue(
                     cluster.takeEvents()
                             .contains(
@@ -109,6 +111,7 @@ class KeptAddressesTest {
         web.requireDual().annotated(Map.of("metallb.io/loadBalancerIPs", "192.0.2.17,2001:db8::a7"));
         serve(web, "192.0.2.17", "2001:db8::a7");
         cluster.setPools(pool("home", "192.0.2.10-192.0.2.20", "2001:db8:1::a0/124"));
+        cluster.pass(ServicePlanner.RANGE_GRACE_PERIOD);
         assertEquals(List.of("192.0.2.17"), ips());
         assertTrue(cluster.takeEvents().getLast().startsWith("web Warning AllocationFailed"));
         assertEquals("NotAllowed", cluster.services.condition(web.key()).reason());
@@ -123,15 +126,17 @@ class KeptAddressesTest {
             cluster.setPools(spare);
             cluster.pass(WITHIN_GRACE_PERIOD);
             assertEquals(List.of("192.0.2.11"), ips());
+            assertEquals(1, cluster.takeWrites(), "the report of the wait");
             cluster.restart();
             cluster.pass(WITHIN_GRACE_PERIOD);
             assertEquals(0, cluster.takeWrites(), "a restart starts a new grace period");
             cluster.setPools(spare, again);
             cluster.pass(WITHIN_GRACE_PERIOD.multipliedBy(2));
             assertEquals(List.of("192.0.2.11"), ips());
+            assertEquals(1, cluster.takeWrites(), "the end of the wait, with the pool's name");
         }
         assertEquals("renamed", cluster.services.annotations(web.key()).get(Service.ALLOCATED_FROM));
-        assertEquals(1, cluster.takeWrites(), "the new name");
+
         cluster.setPools(spare);
         cluster.pass(WITHIN_GRACE_PERIOD.multipliedBy(2));
         assertEquals(List.of("198.51.100.0"), ips());
@@ -163,15 +168,13 @@ class KeptAddressesTest {
     }
 
     @Test
-    void aServiceThatStillRequestsTheOldPoolIsWarnedAndThenLosesItsIp() {
+    void aServiceThatStillRequestsTheOldPoolIsWarnedAndKeepsItsIp() {
         serve(web.annotated(Map.of(POOL, "home")), "192.0.2.11");
         cluster.setPools(pool("lan", "192.0.2.11/32"));
         assertEquals("UnknownPool", cluster.services.condition(web.key()).reason());
         assertEquals(
                 List.of(
-                        "web Warning AllocationFailed: Assigned IP [\"192.0.2.11\"] from the pool \"lan\", but the service requests"
-                                + " the unknown pool \"home\". It loses the IP within 30 s, unless you create that pool or"
-                                + " correct the annotation metallb.io/address-pool"),
+                        "web Warning AllocationFailed: Failed to allocate IP for \"d/web\": unknown pool \"home\": the only pool is \"lan\""),
                 cluster.takeEvents());
         TestService pending = svc("pending").created(0);
         cluster.apply(pending);
@@ -180,9 +183,9 @@ class KeptAddressesTest {
         assertEquals(List.of("192.0.2.11"), ips());
         assertEquals(List.of(), cluster.ips(pending));
 
-        cluster.pass(WITHIN_GRACE_PERIOD);
-        assertEquals(List.of(), ips());
-        assertEquals(List.of("192.0.2.11"), cluster.ips(pending));
+        cluster.settle();
+        assertEquals(List.of("192.0.2.11"), ips());
+        assertEquals(List.of(), cluster.ips(pending));
     }
 
     @Test
@@ -213,7 +216,7 @@ class KeptAddressesTest {
         serve(web, "192.0.2.11");
         cluster.setPools();
         cluster.setPools(pool("home", "198.51.100.0/28"));
-        cluster.pass(Duration.ofSeconds(5));
+        cluster.pass(ServicePlanner.RANGE_GRACE_PERIOD);
         assertEquals(List.of("198.51.100.0"), ips());
     }
 
@@ -261,6 +264,7 @@ class KeptAddressesTest {
         IPAddressPool both = pool("both", "198.51.100.0/28", "2001:db8:1::/124");
         cluster.setPools(HOME, both);
         cluster.setPools(pool("home", "2001:db8::a0/124"), both);
+        cluster.pass(ServicePlanner.RANGE_GRACE_PERIOD);
         assertEquals(2, ips().size());
         assertEquals("both", cluster.services.annotations(web.key()).get(Service.ALLOCATED_FROM));
     }
@@ -278,6 +282,7 @@ class KeptAddressesTest {
     void aServiceThatRequestsItsPoolKeepsTheRemainingFamily() {
         serve(web.preferDual().annotated(Map.of("metallb.io/address-pool", "home")), "192.0.2.11", "2001:db8::a1");
         cluster.setPools(pool("home", "2001:db8::a0/124"), pool("both", "198.51.100.0/28", "2001:db8:1::/124"));
+        cluster.pass(ServicePlanner.RANGE_GRACE_PERIOD);
         assertEquals(List.of("2001:db8::a1"), ips());
     }
 
@@ -288,6 +293,7 @@ class KeptAddressesTest {
         cluster.setPools(pool("six", "2001:db8::a0/124"));
         assertEquals(List.of("192.0.2.11", "2001:db8::a1"), ips(), "the other half may follow");
         cluster.setPools(pool("six", "2001:db8::a0/124"), pool("four", "192.0.2.10-192.0.2.20"));
+        cluster.pass(ServicePlanner.GRACE_PERIOD);
         assertEquals(List.of("192.0.2.11"), ips());
         String event = cluster.takeEvents().getLast();
         assertTrue(

@@ -34,13 +34,17 @@ class OtherClassTest {
     }
 
     @Test
-    void theIpIsAssignedLastAndWithAWarning() {
+    void theIpIsAssignedOnlyOnRequestAndWithAWarning() {
         setIps(old, FIRST);
         assertEquals(List.of(SECOND), cluster.apply(svc("a")));
         assertEquals(List.of(THIRD), cluster.apply(svc("b")));
         assertTrue(cluster.takeEvents().stream().noneMatch(event -> event.contains("Warning")));
 
-        assertEquals(List.of(FIRST), cluster.apply(web));
+        assertEquals(List.of(), cluster.apply(web));
+        assertTrue(cluster.takeEvents()
+                .getLast()
+                .contains("192.0.2.1 is skipped, because the Service d/old of another class has it"));
+        assertEquals(List.of(FIRST), cluster.apply(web.requests(FIRST)));
         String warning = "web Warning AddressConflict: 192.0.2.1 is also in the status of the Service d/old,";
         assertTrue(cluster.takeEvents().stream().anyMatch(event -> event.startsWith(warning)));
     }

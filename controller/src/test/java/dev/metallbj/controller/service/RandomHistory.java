@@ -128,6 +128,48 @@ final class RandomHistory {
         return steps;
     }
 
+    /** Gives IPs of the pools to nodes and gateways, and takes them away again, in a history of this seed. */
+    static List<Step> withHosts(long seed, List<Step> plain) {
+        RandomHistory history = new RandomHistory(seed);
+        Supplier<List<String>> ips = () ->
+                Stream.generate(history::ip).limit(history.random.nextInt(3)).toList();
+        List<Step> steps = new ArrayList<>(plain);
+        for (int i = 0; i < plain.size() / 10; i++) {
+            history.insertBeforeAllocation(Step.setHosts(ips.get(), ips.get()), steps);
+        }
+        return steps;
+    }
+
+    /** Cuts off leaders whose writes are on their way, in a history of this seed. */
+    static List<Step> withLateWrites(long seed, List<Step> plain) {
+        RandomHistory history = new RandomHistory(seed);
+        List<Step> steps = new ArrayList<>(plain);
+        for (int i = 0; i < plain.size() / 20; i++) {
+            int at = history.random.nextInt(steps.size() - 3);
+            Step cut = Step.cutOffLeader(history.oneOf(List.of(1, 7, 29)));
+            steps.add(at + 1 + history.random.nextInt(3), cut.shuffled(history.random.nextLong()));
+            steps.add(at, Step.hold(Delay.REQUESTS));
+        }
+        return steps;
+    }
+
+    /** Adds pools with one malformed entry, and Services that request each other's IPs, to a history of this seed. */
+    static List<Step> withMistakesAndSwaps(long seed, List<Step> plain) {
+        RandomHistory history = new RandomHistory(seed);
+        List<Step> steps = new ArrayList<>(plain);
+        for (int i = 0; i < plain.size() / 20; i++) {
+            int pool = history.random.nextInt(history.pools);
+            List<String> entries = new ArrayList<>(history.ranges(pool));
+            entries.add("192.0.2.200");
+            history.insertBeforeAllocation(Step.applyPool(POOLS.get(pool), true, entries), steps);
+            steps.add(history.random.nextInt(steps.size()), history.applyPool(pool));
+            steps.add(
+                    history.random.nextInt(steps.size()),
+                    Step.requestEachOthersIps(history.service(), history.service()));
+        }
+        return steps;
+    }
+
     /** The choice of an IP can only be judged after the cluster has settled, so that follows half of the steps. */
     private void insertBeforeAllocation(Step step, List<Step> steps) {
         List<Step> added = random.nextBoolean()

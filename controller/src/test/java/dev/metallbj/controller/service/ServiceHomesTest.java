@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.placement.choice.Announcers;
+import dev.metallbj.controller.service.plan.ServicePlanner;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.controller.service.request.StoredState;
 import dev.metallbj.crd.IPAddressPool;
@@ -67,9 +68,7 @@ class ServiceHomesTest {
         configure();
         assertTrue(HomeNode.parse(home(web), 0).isPresent());
         cluster.setPools();
-        cluster.stop();
-        annotate(web, Map.of("metallb.io/loadBalancerIPs", "203.0.113.1"));
-        configure();
+        cluster.pass(ServicePlanner.GRACE_PERIOD);
         assertEquals(List.of(), services.ips(web));
         assertEquals("", home(web));
     }

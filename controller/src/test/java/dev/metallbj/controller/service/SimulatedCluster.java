@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.Layer2Advertisement;
 import dev.metallbj.config.Pool;
+import dev.metallbj.controller.allocator.OwnedAddresses;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.placement.choice.Announcers;
 import dev.metallbj.controller.placement.choice.NodeFacts;
@@ -66,13 +67,17 @@ final class SimulatedCluster {
     Optional<Announcers> announcers = nodes("a", "b");
     Optional<String> legacyConfigMap = Optional.empty();
     int legacyConfigChecks;
+    /** Whether the last leader knew that no write of its own or an earlier term could still be stored. */
+    boolean isLeaseReleased = true;
+    /** How many writes were stored after their term. */
+    int lateWrites;
     /** How long admission webhooks delay each write. */
     Duration admissionTime = Duration.ZERO;
 
     private final ManualScheduler clock = new ManualScheduler();
     private final Map<String, IPAddressPool> pools = new TreeMap<>();
     private final Set<Delay> delays = EnumSet.noneOf(Delay.class);
-    private final Set<IpAddress> certificateIps = new HashSet<>();
+    private OwnedAddresses owned = OwnedAddresses.NONE;
     private final Set<ServiceKey> rejected = new HashSet<>();
     // For each of the next writes that get no response, whether it is stored.
     private final Deque<Boolean> unansweredWrites = new ArrayDeque<>();
@@ -141,8 +146,8 @@ final class SimulatedCluster {
 
     /** Replaces all pools at once, starts the controller if it is stopped, and lets it react. */
     void setPools(IPAddressPool... next) {
-        pools.clear();
-        List.of(next).forEach(pool -> pools.put(pool.getMetadata().getName(), pool));
+        List.of(next).forEach(this::storePool);
+        pools.values().retainAll(List.of(next));
         poolsStored();
         if (!isLeading()) {
             restart();
@@ -151,8 +156,14 @@ final class SimulatedCluster {
     }
 
     void applyPool(IPAddressPool pool) {
-        pools.put(pool.getMetadata().getName(), pool);
+        storePool(pool);
         poolsStored();
+    }
+
+    private void storePool(IPAddressPool pool) {
+        IPAddressPool old = pools.put(pool.getMetadata().getName(), pool);
+        long edits = old == null || old.getSpec().equals(pool.getSpec()) ? 0 : 1;
+        pool.getMetadata().setGeneration(old == null ? 1 : old.getMetadata().getGeneration() + edits);
     }
 
     void deletePool(String name) {
@@ -168,13 +179,19 @@ final class SimulatedCluster {
 
     /** Adds an IP to the certificates of the API servers. Every replica has seen it when its term begins. */
     void addCertificateIp(String ip) {
-        certificateIps.add(IpAddress.parse(ip));
-        invariants.certificateIpAdded(ip);
-        leader.certificateAccepted();
+        Set<IpAddress> all = new HashSet<>(owned.apiServer());
+        all.add(IpAddress.parse(ip));
+        setOwnedAddresses(owned.withApiServer(all));
     }
 
-    Set<IpAddress> certificateIps() {
-        return Set.copyOf(certificateIps);
+    void setOwnedAddresses(OwnedAddresses addresses) {
+        owned = addresses;
+        invariants.choices.ownedAddressesChanged();
+        leader.ownedAddressesChanged();
+    }
+
+    OwnedAddresses ownedAddresses() {
+        return owned;
     }
 
     List<Pool> expectedPools() {
@@ -286,8 +303,23 @@ final class SimulatedCluster {
         delays.clear();
     }
 
-    /** Requests in flight are stored or lost before the next term begins (ADR 10). */
+    /** Cuts the leader off. Its requests in flight are stored during the next term, after this delay. */
+    void cutOffLeader(Duration delay) {
+        List<Runnable> inFlight = new ArrayList<>(leader.requests);
+        inFlight.addAll(leader.inAdmission);
+        leader.endTerm();
+        after(delay, () -> {
+            int before = writes.size();
+            inFlight.forEach(Runnable::run);
+            lateWrites += writes.size() - before;
+        });
+        isLeaseReleased = false;
+        changeLeader(Delay.POOL_WATCH, Duration.ZERO);
+    }
+
+    /** Requests in flight are stored or lost before the next term begins. */
     private void endTerm() {
+        leader.loop.ifPresent(loop -> isLeaseReleased = !loop.mayHaveLateWrites());
         List<Runnable> inFlight = new ArrayList<>(leader.requests);
         inFlight.addAll(leader.inAdmission);
         inFlight.stream().filter(_ -> order.nextBoolean()).forEach(Runnable::run);
@@ -377,7 +409,7 @@ final class SimulatedCluster {
     }
 
     Outcome write(StatusChange change) {
-        invariants.sent(change);
+        invariants.sent(change, known);
         Boolean isStored = unansweredWrites.poll();
         if (isStored != null) {
             if (isStored) {

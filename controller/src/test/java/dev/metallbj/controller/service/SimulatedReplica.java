@@ -84,6 +84,7 @@ final class SimulatedReplica implements LatestServiceCache.Cache, Scheduler {
                 cluster.lbClass,
                 ServicePlanner.GRACE_PERIOD,
                 cluster.annotationCopies,
+                !cluster.isLeaseReleased,
                 this,
                 new HomePlanner.ClusterInputs(() -> cluster.announcers, () -> cachedRevision),
                 then -> {
@@ -97,7 +98,7 @@ final class SimulatedReplica implements LatestServiceCache.Cache, Scheduler {
                 () -> 0.5,
                 () -> {}));
         cluster.invariants.termBegan();
-        inLoop(current -> current.setApiServerIps(cluster.certificateIps()));
+        inLoop(current -> current.setOwnedAddresses(cluster.ownedAddresses()));
         if (relisting) {
             inLoop(AssignmentLoop::suspend);
         }
@@ -162,9 +163,9 @@ final class SimulatedReplica implements LatestServiceCache.Cache, Scheduler {
         });
     }
 
-    /** Queues the IPs of the API servers' certificates. */
-    void certificateAccepted() {
-        execute(() -> inLoop(current -> current.setApiServerIps(cluster.certificateIps())));
+    /** Queues the IPs of the nodes, the gateways and the API servers' certificates. */
+    void ownedAddressesChanged() {
+        execute(() -> inLoop(current -> current.setOwnedAddresses(cluster.ownedAddresses())));
     }
 
     /** Checks that no write with an unknown result keeps an IP from other Services. */

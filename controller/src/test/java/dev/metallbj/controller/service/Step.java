@@ -1,5 +1,6 @@
 package dev.metallbj.controller.service;
 
+import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.service.FakeServiceStore.Spec;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -83,6 +85,20 @@ record Step(String text, Consumer<SimulatedCluster> action) {
         return new Step("an API server's certificate lists " + ip, cluster -> cluster.addCertificateIp(ip));
     }
 
+    static Step setHosts(List<String> nodes, List<String> gateways) {
+        return new Step(
+                "the nodes are " + nodes + " and the gateways " + gateways,
+                cluster -> cluster.setOwnedAddresses(cluster.ownedAddresses()
+                        .withNodes(nodes.stream().distinct().collect(Collectors.toMap(IpAddress::parse, _ -> "node-a")))
+                        .withGateways(gateways.stream().map(IpAddress::parse).collect(Collectors.toSet()))));
+    }
+
+    static Step cutOffLeader(int seconds) {
+        return new Step(
+                "the leader is cut off, and its writes arrive after " + seconds + " s",
+                cluster -> cluster.cutOffLeader(Duration.ofSeconds(seconds)));
+    }
+
     static Step delete(String name) {
         return onService("delete " + name, name, (cluster, key) -> cluster.services.delete(key));
     }
@@ -102,6 +118,18 @@ record Step(String text, Consumer<SimulatedCluster> action) {
             Map<String, String> annotations = cluster.services.annotations(key);
             annotations.compute(annotation, (_, _) -> value.isEmpty() ? null : value);
             cluster.services.annotate(key, annotations);
+        });
+    }
+
+    static Step requestEachOthersIps(String one, String other) {
+        return onService(one + " and " + other + " request each other's IPs", one, (cluster, key) -> {
+            if (cluster.services.get(key(other)).isPresent()) {
+                String own = String.join(",", cluster.services.ips(key));
+                annotate(one, REQUESTED_IPS, String.join(",", cluster.services.ips(key(other))))
+                        .action()
+                        .accept(cluster);
+                annotate(other, REQUESTED_IPS, own).action().accept(cluster);
+            }
         });
     }
 

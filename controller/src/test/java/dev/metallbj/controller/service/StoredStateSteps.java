@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.config.Config;
 import dev.metallbj.config.HomeNode;
 import dev.metallbj.config.IpAddress;
+import dev.metallbj.controller.allocator.OwnedAddresses;
 import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.service.FakeServiceStore.Spec;
 import dev.metallbj.controller.service.request.AssignedCondition;
@@ -206,7 +207,20 @@ final class StoredStateSteps {
     }
 
     private static boolean isRestorable(SimulatedCluster cluster, Export export) {
-        return cluster.annotationCopies && export.isComplete() && !export.isEdited() && !waitsForPool(cluster, export);
+        return cluster.annotationCopies
+                && export.isComplete()
+                && !export.isEdited()
+                && !waitsForPool(cluster, export)
+                && !hasAddressOfHost(cluster, export);
+    }
+
+    /** The address of a node or a gateway never returns from a history. */
+    private static boolean hasAddressOfHost(SimulatedCluster cluster, Export export) {
+        OwnedAddresses owned = cluster.ownedAddresses();
+        return export.ips().stream()
+                .map(IpAddress::parse)
+                .anyMatch(
+                        ip -> owned.nodes().containsKey(ip) || owned.gateways().contains(ip));
     }
 
     private static void runInRandomOrder(SimulatedCluster cluster, List<Runnable> actions, Random random) {

@@ -144,7 +144,7 @@ class PoolReplacementIT {
         String rejection =
                 String.valueOf(assertThrows(IllegalStateException.class, () -> run(DRY_RUN + " --force-conflicts"))
                         .getMessage());
-        assertTrue(rejection.contains("To rename or split a pool and keep its Services' IPs"), rejection);
+        assertTrue(rejection.contains("To move a range to another pool and keep its Services' IPs"), rejection);
 
         run(gitOps.getFirst());
         run(DRY_RUN);

@@ -125,7 +125,7 @@ class RangeMoveIT {
     void aDualStackServiceKeepsItsIpv6AddressOnItsNode() {
         createDualStackCopy("RequireDualStack");
         runner.run(requestIps(NEW_IP + ",2001:db8::10"));
-        cluster.awaitIps(NAMESPACE, "web", "2001:db8::10");
+        cluster.awaitIps(NAMESPACE, "web", OLD_IP, "2001:db8::10");
         deleteCopy("web");
         cluster.awaitIps(NAMESPACE, "web", NEW_IP, "2001:db8::10");
         assertEquals("c", home("web"));
@@ -202,15 +202,14 @@ class RangeMoveIT {
         assertEquals(List.of(NEW_IP), cluster.ips(NAMESPACE, "web"));
     }
 
-    /** The requests are well-formed, so the original loses its old IPs, as {@code invalid-request} describes. */
     @Test
-    void theCopyStaysIfTheOriginalCannotGetItsIps() {
+    void bothServicesKeepTheirIpsIfTheOriginalCannotGetItsIps() {
         createDualStackCopy("RequireDualStack");
         assertFails(steps.deleteCopy(), "exited with 1");
 
         runner.run(requestIps(NEW_IP));
         awaitMessage("web", "does not match the ipFamily");
-        assertEquals(List.of(), cluster.ips(NAMESPACE, "web"));
+        assertEquals(List.of(OLD_IP, "2001:db8::10"), cluster.ips(NAMESPACE, "web"));
         assertFails(steps.deleteCopy(), "exited with 1");
 
         runner.run("kubectl annotate service web metallb.universe.tf/address-pool=other");

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -153,6 +154,33 @@ class SlowAdmissionIT {
                 assertInstanceOf(Outcome.Outdated.class, writer.write(delayed));
             }
             assertEquals(List.of("192.0.2.0"), cluster.ips("shop", "web"));
+        }
+    }
+
+    /** The previous leader's write for shop/web has the IP that the new leader would give to the next Service. */
+    @Test
+    void aLateWriteOfThePreviousLeaderGivesNoIpToTwoServices() {
+        createWebhook("Ignore", 5);
+        cluster.create(cluster.createNamespace("store"), "web");
+        cluster.server().manifests().applyText("""
+                {apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: metallb-controller},
+                spec: {holderIdentity: cut-off, leaseDurationSeconds: 1}}
+                """, "metallb-system", Map.of());
+        try (var client = Clients.connect(cluster.client().getConfiguration(), "test")) {
+            Service web = client.resources(Service.class)
+                    .inNamespace("shop")
+                    .withName("web")
+                    .require();
+            var writer =
+                    new ApiStatusWriter(new Term(client, Duration.ofMinutes(1), System::nanoTime, System.nanoTime()));
+            var late = CompletableFuture.supplyAsync(() -> writer.write(assign(web, "192.0.2.1")));
+            cluster.runController();
+            cluster.awaitEvent("store", "web", "Normal AssignmentDelayed", "did not release its Lease");
+
+            assertInstanceOf(Outcome.Written.class, late.join());
+            cluster.awaitIps("store", "web", "192.0.2.0");
+            assertEquals(List.of("192.0.2.1"), cluster.ips("shop", "web"));
+            assertTrue(cluster.events("store", "web").stream().noneMatch(event -> event.contains("192.0.2.1")));
         }
     }
 

@@ -138,6 +138,24 @@ class GatewayInPoolIT {
         request("web", WEB);
         product.awaitAnnouncer(WEB, List.of(lab.node("node-b")));
         awaitOutput("/doctor", "192.0.2.1 in pool \"lan\" is the gateway of node-a, node-b and node-c");
+
+        // The pool begins with 192.0.2.0. Only the default gateway is skipped, because another next hop may be a
+        // Service.
+        for (String ip : List.of("192.0.2.0", "192.0.2.2")) {
+            lab.apiServer()
+                    .manifests()
+                    .applyText(
+                            SERVICE.replace("annotations: {metallb.io/loadBalancerIPs: \"ADDRESS\"}", ""),
+                            "default",
+                            Map.of("NAME", "any-" + ip.charAt(8), "FAMILY", "IPv4"));
+            assertEquals(ip, product.awaitAddress("default", "any-" + ip.charAt(8)));
+        }
+        List.of("any-0", "any-2")
+                .forEach(name -> lab.kubernetes()
+                        .services()
+                        .inNamespace("default")
+                        .withName(name)
+                        .delete());
     }
 
     @Test

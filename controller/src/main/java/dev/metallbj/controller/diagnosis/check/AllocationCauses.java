@@ -58,6 +58,7 @@ final class AllocationCauses {
             case "NotAllowed" -> ProblemCode.REQUEST_NOT_ALLOWED;
             case AllocationFailure.WRITE_REJECTED -> ProblemCode.WRITE_REJECTED;
             case "InvalidConfiguration" -> ProblemCode.CONFIGURATION;
+            case "LeaderChange" -> ProblemCode.NOT_ASSIGNED;
             case "NoPools" -> ProblemCode.NO_POOLS;
             default -> ProblemCode.INVALID_REQUEST;
         };
@@ -89,13 +90,14 @@ final class AllocationCauses {
                         + " that the other Service already has.";
             case REQUESTED_POOL_MISSING ->
                 "create the pool in the controller's namespace, or set the annotation metallb.io/address-pool to a pool"
-                        + " that this Service may use. A Service whose IP is not in that pool loses that IP";
+                        + " that this Service may use. A Service whose IP is not in that pool gets a new IP from it";
             case REQUEST_NOT_ALLOWED ->
                 "request another IP from "
                         + (pool.isEmpty() ? "a pool that this Service may use" : "the pool in metallb.io/address-pool");
             case WRITE_REJECTED ->
                 "check that the admission webhooks respond, and that admission policies and RBAC let the controller patch services/status";
             case CONFIGURATION -> context.invalidPoolFix;
+            case NOT_ASSIGNED -> "wait until the controller has taken over";
             case NO_POOLS -> "create an IPAddressPool";
             case INVALID_REQUEST -> "correct the Service's annotation or field that the message names";
             default -> SuggestedFix.ADD_ADDRESSES.sentence();
@@ -175,24 +177,13 @@ final class AllocationCauses {
     /** The controller has never checked the annotation's value, which takes effect once the key is correct. */
     private static String correction(String key) {
         return switch (UnknownAnnotation.suggestion(key)) {
-            case ServiceAnnotations.ADDRESSES ->
-                "Correct it only if the Service may use the requested IPs, and no other Service has them. If it"
-                        + " requests a pool, they must be in that pool. A"
-                        + " dual-stack Service must request one IP of each family. The Service"
-                        + " gives up its current IP even if it then stays pending. To list the assigned IPs, run "
-                        + SuggestedCommand.PLUGIN_SERVICES.format();
-            case ServiceAnnotations.POOL ->
-                "Correct it only if the requested pool exists, allows the Service, and has its IP or a free one. If"
-                        + " the Service requests an IP, that IP must be in the pool. A"
-                        + " dual-stack Service needs one IP of each family from that pool. The"
-                        + " Service gives up an IP of another pool even if it then stays pending. To list the pools, run "
-                        + SuggestedCommand.PLUGIN_POOLS.format();
+            case ServiceAnnotations.ADDRESSES, ServiceAnnotations.POOL ->
+                "If you correct it instead, the Service moves to the requested IP or pool as soon as it can, which breaks its connections";
             case ServiceAnnotations.SHARING ->
                 "Correct it only if no advertisement selects the Service with serviceSelectors, because a sharing key"
                         + " ends that announcement";
             default ->
-                "If you correct it instead, check its value first: it can move the Service to another node or IP, or"
-                        + " leave it pending";
+                "If you correct it instead, check its value first: it can move the Service to another node or IP";
         };
     }
 }

@@ -60,7 +60,7 @@ final class ConfigurationChecks {
 
     private static void checkValidity(CheckContext context, String poolError) {
         if (!poolError.isEmpty()) {
-            String text = "Invalid or overlapping pools assign no IPs: " + poolError;
+            String text = "Invalid or overlapping pools can delay new Services: " + poolError;
             context.add(Cause.error(ProblemCode.CONFIGURATION, text).fix(context.invalidPoolFix));
         }
         context.nodes.groupRunningBy(SpeakerReport::configError, poolError).forEach((error, nodes) -> {

@@ -100,6 +100,11 @@ public final class LeaseMachine {
         return lease.isPresent();
     }
 
+    /** Returns whether this or another replica has held the Lease since this state machine was created. */
+    public boolean hasSeenHolder() {
+        return term > 0 || foreignRecord.isPresent();
+    }
+
     /** Returns the last observed holder, if that is another replica. */
     public Optional<String> otherHolder() {
         return lease.map(seen -> seen.record().holder())

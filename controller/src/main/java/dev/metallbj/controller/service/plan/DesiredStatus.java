@@ -1,5 +1,6 @@
 package dev.metallbj.controller.service.plan;
 
+import dev.metallbj.controller.allocator.SuggestedFix;
 import dev.metallbj.controller.service.request.AssignedCondition;
 import dev.metallbj.controller.service.request.PendingReason;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
@@ -24,7 +25,7 @@ public record DesiredStatus(List<String> ingress, Optional<String> pool, Optiona
 
     /**
      * Returns whether the write can be deferred, because it only rewords the condition or reports that there are no
-     * usable pools. A pool change can cause thousands of these.
+     * usable pools, or that a Service keeps an IP after its pool has changed. A pool change can cause thousands of these.
      */
     public boolean canWait(ServiceView service) {
         if (condition.isEmpty() || !leavesAddresses(service)) {
@@ -34,6 +35,7 @@ public record DesiredStatus(List<String> ingress, Optional<String> pool, Optiona
                 service.condition().isPresent() && service.condition().get().agreesWith(condition.get());
         String reason = condition.get().reason();
         return onlyReworded
+                || SuggestedFix.in(condition.get().message()).equals(Optional.of(SuggestedFix.RESTORE_RANGE))
                 || reason.equals(PendingReason.NO_POOLS.condition())
                 || reason.equals(PendingReason.INVALID_CONFIGURATION.condition());
     }

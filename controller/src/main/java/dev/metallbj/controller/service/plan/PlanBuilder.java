@@ -7,6 +7,7 @@ import dev.metallbj.controller.allocator.AllocationRequest;
 import dev.metallbj.controller.allocator.Allocator;
 import dev.metallbj.controller.allocator.Assignment;
 import dev.metallbj.controller.allocator.ServiceKey;
+import dev.metallbj.controller.allocator.SkippedAddresses;
 import dev.metallbj.controller.service.request.AssignedCondition;
 import dev.metallbj.controller.service.request.PendingReason;
 import dev.metallbj.controller.service.request.ServiceEvent;
@@ -54,11 +55,17 @@ final class PlanBuilder {
         // A request can also be inconsistent only because its pool is invalid, which must not cost an IP.
         boolean mayDependOnPools = waiting instanceof Waiting.ForCorrection
                 ? !service.ingress().isEmpty()
-                : !(waiting instanceof Waiting.ForAddresses);
+                : !(waiting instanceof Waiting.ForAddresses)
+                        || !service.ingress().isEmpty();
         if (poolProblem.isPresent() && mayDependOnPools) {
             return waitForValidPools(
                     waiting, PlanMessages.invalidPools(poolProblem.get(), allocator.hasPools() ? problem : ""));
         }
+        return failed(waiting, problem);
+    }
+
+    /** Returns a plan that leaves the Service without an IP, whether or not the pools are valid. */
+    Plan failed(Waiting waiting, String problem) {
         String message = withOverriddenAnnotations(problem);
         events.add(allocationFailed(message));
         return pending(waiting, message);
@@ -75,6 +82,8 @@ final class PlanBuilder {
         AssignedCondition condition =
                 new AssignedCondition(keeps, PendingReason.INVALID_CONFIGURATION.condition(), message);
         Waiting awaited = waiting instanceof Waiting.ForPools
+                        || waiting instanceof Waiting.ForAddresses
+                        || waiting instanceof Waiting.ForInvalidPool
                 ? waiting
                 : new Waiting.ForConfiguration(PendingReason.INVALID_CONFIGURATION);
         return keeps ? onlyCondition(condition, Optional.of(awaited)) : pending(awaited, condition);
@@ -87,20 +96,28 @@ final class PlanBuilder {
                 && allocator.allowedPoolOf(request, service.addresses()).isPresent();
     }
 
-    private ServiceEvent allocationFailed(String message) {
+    ServiceEvent allocationFailed(String message) {
         return warning(EventReason.ALLOCATION_FAILED, "Failed to allocate IP for \"" + key + "\": " + message);
     }
 
     /** Returns the plan for a Service whose IPs cannot be checked while a pool is invalid. */
     Plan kept() {
         boolean waited = service.condition()
-                .filter(stored -> stored.reason().equals(PendingReason.INVALID_CONFIGURATION.condition()))
+                .filter(stored -> !stored.isComplete()
+                        && !stored.reason().equals(PendingReason.SECOND_FAMILY_MISSING.condition()))
                 .isPresent();
         return waited
                 ? onlyCondition(
                         AssignedCondition.complete("Assigned IP " + Truncation.quoteAll(service.ingress())),
                         Optional.empty())
                 : plan(Optional.empty(), Optional.empty());
+    }
+
+    /** Returns a plan that only reports that the Service keeps its IPs until a grace period ends. */
+    Plan delayed(Waiting waiting, String message) {
+        events.clear();
+        events.add(ServiceEvent.normal(EventReason.ASSIGNMENT_DELAYED, message));
+        return onlyCondition(AssignedCondition.partial(PendingReason.NOT_ALLOWED, message), Optional.of(waiting));
     }
 
     String withOverriddenAnnotations(String text) {
@@ -192,7 +209,9 @@ final class PlanBuilder {
                 && service.state().history().isEmpty()
                 && service.state().historyAnnotation().isEmpty();
         return condition.isStoredIn(service)
-                || neverHadOne && !condition.reason().equals(PendingReason.INVALID.condition());
+                || neverHadOne
+                        && (condition.isComplete()
+                                || condition.reason().equals(PendingReason.SECOND_FAMILY_MISSING.condition()));
     }
 
     // Compares parsed IPs, because another spelling of the same IPv6 address needs no write.
@@ -209,19 +228,18 @@ final class PlanBuilder {
         return true;
     }
 
-    /** Warns about an IP of a node, the API server or an unmanaged Service, which is assigned only on request or as a last resort. */
+    /** Warns about an IP of a node, the API server or an unmanaged Service, which the Service requests or its pool is meant for. */
     private void warnAboutLastResorts(Assignment assignment) {
+        SkippedAddresses skipped = allocator.skipped();
         for (IpAddress address : assignment.addresses()) {
             if (!service.ingress().contains(address.toString())) {
-                allocator
-                        .nodeOf(address)
+                skipped.nodeOf(address)
                         .map(node -> PlanMessages.nodeAddress(address, node))
                         .or(() -> Optional.of(address)
-                                .filter(allocator::isApiServerIp)
+                                .filter(skipped::isApiServerIp)
                                 .map(PlanMessages::apiServerAddress))
                         .ifPresent(message -> events.add(warning(EventReason.NODE_ADDRESS, message)));
-                allocator
-                        .unmanagedServiceOf(address)
+                skipped.unmanagedServiceOf(address)
                         .ifPresent(other -> events.add(
                                 warning(EventReason.ADDRESS_CONFLICT, PlanMessages.unmanagedAddress(address, other))));
             }

@@ -9,7 +9,6 @@ import dev.metallbj.controller.allocator.ServiceKey;
 import dev.metallbj.controller.allocator.SuggestedFix;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
 import dev.metallbj.text.Truncation;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -64,13 +63,13 @@ public final class PlanMessages {
     }
 
     static String keptPart(Assignment assignment, String problem) {
-        return assigned(assignment) + "; the service keeps it although its request cannot be met: " + problem;
+        return assigned(assignment) + "; the service keeps it until its request can be met: " + problem;
     }
 
-    static String keptUnknownPool(Assignment assignment, String pool, Duration gracePeriod) {
-        return assigned(assignment) + ", but the service requests the unknown pool " + Truncation.quote(pool)
-                + ". It loses the IP within " + gracePeriod.toSeconds() + " s, unless you create that pool or correct"
-                + " the annotation metallb.io/address-pool";
+    static String leftPool(List<IpAddress> addresses) {
+        return SuggestedFix.RESTORE_RANGE.appendTo(
+                Truncation.quoteAll(addresses)
+                        + " is no longer in the service's pool. The service keeps it for a short time, in case another pool takes it over");
     }
 
     static String nodeAddress(IpAddress address, String node) {
@@ -104,13 +103,19 @@ public final class PlanMessages {
                 : problem + (problem.endsWith(".") ? "" : ".") + " It previously had " + Truncation.quoteAll(lost);
     }
 
-    /** Describes which IPs a Service needs. */
-    static String neededFamilies(Families families) {
+    /** Describes which IPs a Service needs instead of the requested ones. */
+    static String neededFamilies(Families families, List<IpAddress> requested, List<IpFamily> ipFamilies) {
         return switch (families) {
             case IPV4 -> "its cluster IP is IPv4, so it needs one IPv4 address";
             case IPV6 -> "its cluster IP is IPv6, so it needs one IPv6 address";
-            case DUAL, DUAL_BUT_SINGLE_STACK, PREFER_DUAL_IPV4_FIRST, PREFER_DUAL_IPV6_FIRST ->
-                "it has cluster IPs of both families, so it needs one address of each";
+            case DUAL, DUAL_BUT_SINGLE_STACK, PREFER_DUAL_IPV4_FIRST, PREFER_DUAL_IPV6_FIRST -> {
+                String both = "it has cluster IPs of both families, so it needs one address of each";
+                // SingleStack keeps only the first family, which cannot be changed.
+                yield ipFamilies.indexOf(requested.getFirst().family()) == 0
+                        ? SuggestedFix.USE_SINGLE_STACK.appendTo(both)
+                        : both
+                                + ", unless you recreate it with ipFamilyPolicy SingleStack and only the requested family in ipFamilies";
+            }
         };
     }
 

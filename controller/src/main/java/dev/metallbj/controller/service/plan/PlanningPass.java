@@ -50,8 +50,9 @@ final class PlanningPass {
      * The inputs for grace periods.
      *
      * @param now monotonic nanoseconds
+     * @param startsSwap whether the Service releases its IPs although its request cannot be met yet
      */
-    record GraceContext(ReassignmentGracePeriod gracePeriod, long now) {}
+    record GraceContext(ReassignmentGracePeriod gracePeriod, long now, boolean startsSwap) {}
 
     /**
      * Prepares the pass.
@@ -88,14 +89,15 @@ final class PlanningPass {
             cancelUnwrittenAssignment();
             return builder.kept();
         }
-        Optional<Waiting> poolGrace = gracePeriodForMissingPool();
-        if (poolGrace.isPresent()) {
-            cancelUnwrittenAssignment();
-            return builder.plan(Optional.empty(), poolGrace);
+        Optional<Plan> delayed =
+                requestsNothingElse(service.addresses(), ownPool()) ? waitForPool(List.of()) : Optional.empty();
+        if (delayed.isPresent()) {
+            return delayed.get();
         }
         if (!allocator.hasPools()) {
-            return builder.rejected(
-                    new Waiting.ForConfiguration(PendingReason.NO_POOLS), PlanMessages.noPools(oldConfigMap));
+            return waitForPool(List.of())
+                    .orElseGet(() -> builder.rejected(
+                            new Waiting.ForConfiguration(PendingReason.NO_POOLS), PlanMessages.noPools(oldConfigMap)));
         }
         if (poolProblem.isPresent()
                 && present.isEmpty()
@@ -173,54 +175,15 @@ final class PlanningPass {
                             + failure.cause()));
         }
         Optional<Assignment> kept = keptAll.filter(Assignment.class::isInstance).map(Assignment.class::cast);
-        Optional<Plan> keptForNow = keepDespiteUnknownPool(kept, current, families, requested);
-        if (keptForNow.isPresent()) {
-            return keptForNow.get();
-        }
         return switch (requested) {
-            case Invalid(String problem) -> keepAfterInvalidRequest(kept.or(() -> keepOne(current, families)), problem);
+            case Invalid(String problem) ->
+                waitForPool(List.of()).orElseGet(() -> keepAfterInvalidRequest(keep(current, families), problem));
             case Specific _, None _
             when kept.isPresent() && satisfiesRequest(kept.get(), requested, families) ->
                 addSecondFamily(sortForStatus(kept.get(), requested), families, current);
             case Specific(List<IpAddress> addresses) -> assign(addresses, families, current);
             case None _ -> choose(families, current);
         };
-    }
-
-    /**
-     * Starts a grace period if the requested pool is unknown, because a pool may be in the middle of a rename.
-     *
-     * @param keptAll empty if the Service cannot keep all of its IPs
-     */
-    private Optional<Plan> keepDespiteUnknownPool(
-            Optional<Assignment> keptAll, List<IpAddress> current, Families families, RequestedAddresses requested) {
-        if (grace.isEmpty() || !requestsUnknownPool() || requested instanceof Invalid) {
-            return Optional.empty();
-        }
-        if (poolProblem.isPresent() && !builder.hasConflictInValidPools()) {
-            return Optional.empty(); // It keeps all of its IPs until the pools are valid.
-        }
-        Optional<Assignment> kept = keptAll.or(
-                        () -> new PreviousAddressAssigner(allocator, request, "", current).takeOne(families))
-                .filter(assignment -> requestsNothingElse(assignment.addresses(), assignment.pool()));
-        if (poolProblem.isPresent()) {
-            PendingReason reason = PendingReason.INVALID_CONFIGURATION;
-            AssignedCondition condition =
-                    AssignedCondition.partial(reason, PlanMessages.invalidPools(poolProblem.get(), ""));
-            return kept.map(one -> builder.assigned(one, Optional.of(new Waiting.ForConfiguration(reason)), condition));
-        }
-        ReassignmentGracePeriod period = grace.get().gracePeriod();
-        long now = grace.get().now();
-        return kept.flatMap(assignment -> waitUntil(List.of(), period.endForUnknownPool(key, now))
-                .map(waiting -> reportUnknownPool(assignment, waiting, period)));
-    }
-
-    private Plan reportUnknownPool(Assignment kept, Waiting waiting, ReassignmentGracePeriod period) {
-        String message = builder.withOverriddenAnnotations(
-                PlanMessages.keptUnknownPool(kept, service.annotations().addressPool(), period.duration()));
-        builder.addEvent(warning(EventReason.ALLOCATION_FAILED, message));
-        return builder.assigned(
-                kept, Optional.of(waiting), AssignedCondition.partial(PendingReason.UNKNOWN_POOL, message));
     }
 
     /** Handles an invalid request. The Service keeps its IPs. */
@@ -237,11 +200,16 @@ final class PlanningPass {
                         builder.withOverriddenAnnotations(PlanMessages.keptInvalid(kept.get(), problem))));
     }
 
-    /** Assigns the first of these IPs that the Service may have on its own. */
-    private Optional<Assignment> keepOne(List<IpAddress> current, Families families) {
+    /** Assigns these IPs, or else the first of them that the Service may have on its own, whatever it requests. */
+    private Optional<Assignment> keep(List<IpAddress> current, Families families) {
+        if (!current.isEmpty()
+                && current.stream().allMatch(address -> families.wants(address.family()))
+                && allocator.assign(request, current) instanceof Assignment all) {
+            return Optional.of(all);
+        }
         return families == Families.DUAL_BUT_SINGLE_STACK
                 ? Optional.empty()
-                : previousAddresses(current).takeOne(families);
+                : new PreviousAddressAssigner(allocator, request, "", current).takeOne(families);
     }
 
     private PreviousAddressAssigner previousAddresses(Collection<IpAddress> addresses) {
@@ -253,7 +221,7 @@ final class PlanningPass {
     private SequencedSet<IpAddress> history(List<IpAddress> current) {
         SequencedSet<IpAddress> history = new LinkedHashSet<>(current);
         for (IpAddress address : AddressHistory.of(service, allocator)) {
-            if (!allocator.hasOtherOwner(address)) {
+            if (!allocator.skipped().hasOtherOwner(address)) {
                 history.add(address);
             }
         }
@@ -277,25 +245,44 @@ final class PlanningPass {
     }
 
     /**
-     * Starts a grace period if the Service's pool was deleted, because the pool may only be being replaced. Two IPs can
+     * Keeps the IPs for a grace period if one has left the Service's pool, because more changes may follow. Two IPs can
      * have been in different pools last, so the longer of their periods applies.
+     *
+     * @param requested the IPs that the Service gets at once if they become free
      */
-    private Optional<Waiting> gracePeriodForMissingPool() {
+    private Optional<Plan> waitForPool(List<IpAddress> requested) {
+        if (grace.isEmpty() || poolProblem.isPresent()) {
+            return Optional.empty();
+        }
         List<IpAddress> current = service.addresses();
-        List<IpAddress> outside =
-                current.stream().filter(address -> !isInPool(address)).toList();
-        String pool = service.annotations().allocatedFrom().orElse("");
-        if (grace.isEmpty() || outside.isEmpty() || poolProblem.isPresent() || !requestsNothingElse(current, pool)) {
+        Optional<String> allowedPool = allocator.allowedPoolOf(request, current);
+        if (current.isEmpty()
+                || allowedPool
+                        .filter(pool -> requestsNothingElse(current, pool))
+                        .isPresent()) {
             return Optional.empty();
         }
         ReassignmentGracePeriod period = grace.get().gracePeriod();
         long now = grace.get().now();
-        return waitUntil(
-                List.of(),
-                outside.stream()
-                        .flatMapToLong(address ->
-                                period.endForMissingPool(address, pool, !allocator.hasPool(pool), now).stream())
-                        .reduce((one, other) -> one - other > 0 ? one : other));
+        String own = ownPool();
+        List<IpAddress> left = current.stream()
+                .filter(address -> !allocator.poolOf(List.of(address)).equals(Optional.of(own)))
+                .toList();
+        OptionalLong end = ReassignmentGracePeriod.latest(left.stream()
+                .map(address -> isInPool(address)
+                        ? period.endForMovedIp(address, own, now)
+                        : period.endForMissingPool(address, own, !allocator.hasPool(own), now)));
+        return waitUntil(requested, end).map(waiting -> {
+            cancelUnwrittenAssignment();
+            Optional<Waiting> unreported = waitUntil(requested, period.reportTime(end.getAsLong(), now));
+            return unreported.isPresent()
+                    ? builder.plan(Optional.empty(), unreported)
+                    : builder.delayed(waiting, PlanMessages.leftPool(left));
+        });
+    }
+
+    private String ownPool() {
+        return service.annotations().allocatedFrom().orElse("");
     }
 
     /** Starts a grace period for a Service without an IP if the pool of its last IP may be about to be restored. */
@@ -379,7 +366,7 @@ final class PlanningPass {
             return rejectRequest(
                     new Waiting.ForCorrection(),
                     "requested loadBalancer IP(s) " + list + " does not match the ipFamily of the service: "
-                            + PlanMessages.neededFamilies(families),
+                            + PlanMessages.neededFamilies(families, addresses, service.ipFamilies()),
                     addresses,
                     families,
                     current);
@@ -387,9 +374,13 @@ final class PlanningPass {
         String pool = service.annotations().addressPool();
         Optional<String> found = allocator.poolOf(addresses);
         if (!pool.isEmpty() && found.isPresent() && !found.get().equals(pool)) {
-            return builder.rejected(
+            return rejectRequest(
+                    new Waiting.ForCorrection(),
                     "requested loadBalancer IP(s) " + list + " is not compatible with requested address pool " + pool
-                            + ": it is from the pool \"" + found.get() + "\"");
+                            + ": it is from the pool \"" + found.get() + "\"",
+                    addresses,
+                    families,
+                    current);
         }
         return switch (allocator.assign(request, sortForStatus(addresses))) {
             case AllocationError failure ->
@@ -407,19 +398,32 @@ final class PlanningPass {
         };
     }
 
-    /** Handles a request that cannot be satisfied. The Service keeps those requested IPs that it already has. */
+    /** Handles a request that cannot be met. The Service keeps its IPs until it can be, as far as the pools allow. */
     private Plan rejectRequest(
             Waiting waiting, String problem, List<IpAddress> requested, Families families, List<IpAddress> current) {
-        List<IpAddress> had = new ArrayList<>(current);
-        had.retainAll(requested);
-        Optional<Assignment> kept = keepOne(had, families);
-        if (kept.isEmpty()) {
-            return builder.rejected(waiting, problem);
+        Optional<Plan> delayed = waitForPool(requested);
+        if (delayed.isPresent()) {
+            return delayed.get();
         }
+        boolean startsSwap = grace.filter(GraceContext::startsSwap).isPresent();
+        boolean mayDependOnPools = poolProblem.isPresent()
+                && !builder.hasConflictInValidPools()
+                && !(waiting instanceof Waiting.ForAddresses
+                        && allocator.allowedPoolOf(request, current).isPresent());
+        Optional<Assignment> kept = mayDependOnPools
+                ? Optional.empty()
+                : keep(
+                        current.stream()
+                                .filter(address -> !startsSwap || requested.contains(address))
+                                .toList(),
+                        families);
+        if (kept.isEmpty()) {
+            return startsSwap && !mayDependOnPools
+                    ? builder.failed(waiting, problem)
+                    : builder.rejected(waiting, problem);
+        }
+        builder.addEvent(builder.allocationFailed(builder.withOverriddenAnnotations(problem)));
         String message = builder.withOverriddenAnnotations(PlanMessages.keptPart(kept.get(), problem));
-        builder.addEvent(warning(
-                EventReason.ALLOCATION_FAILED,
-                "Failed to allocate IP for \"" + key + "\": " + builder.withOverriddenAnnotations(problem)));
         return builder.assigned(kept.get(), Optional.of(waiting), AssignedCondition.partial(waiting.reason(), message));
     }
 
@@ -441,11 +445,7 @@ final class PlanningPass {
         }
         allocator.unassign(key);
         return switch (choose(families)) {
-            case AllocationError failure ->
-                families == Families.DUAL
-                        ? keepOneOfTwo(failure, current)
-                        : builder.rejected(
-                                Waiting.after(failure, List.of(), families, hasSharingKey()), failure.message());
+            case AllocationError failure -> reportFailure(failure, families, current);
             case Assignment assignment -> reportAllocation(assignment, families, current);
         };
     }
@@ -490,18 +490,21 @@ final class PlanningPass {
         return history.stream().filter(address -> address.family() == family).findFirst();
     }
 
-    /** Handles a Service that requires both families when no pool has them. It keeps the one IP that it has. */
-    private Plan keepOneOfTwo(AllocationError failure, List<IpAddress> current) {
-        Waiting waiting = Waiting.after(failure, List.of(), Families.DUAL, true);
-        Optional<Assignment> kept = keepOne(current, Families.DUAL);
+    /** A Service that requires both families when no pool has them keeps the one IP that it has. */
+    private Plan reportFailure(AllocationError failure, Families families, List<IpAddress> current) {
+        Waiting waiting = Waiting.after(failure, List.of(), families, hasSharingKey());
+        Optional<Assignment> kept = families == Families.DUAL && (poolProblem.isEmpty() || current.size() == 1)
+                ? previousAddresses(current).takeOne(families)
+                : Optional.empty();
         if (kept.isEmpty()) {
-            return builder.rejected(
-                    Waiting.after(failure, List.of(), Families.DUAL, hasSharingKey()), failure.message());
+            return rejectRequest(waiting, failure.message(), List.of(), families, current);
         }
         // It can use either a second IP or a new pair, so it cannot share a queue with other pending Services.
         Waiting forBoth = waiting instanceof Waiting.ForPools found
                 ? new Waiting.ForPools(found.pools(), Families.DUAL, true, true)
-                : new Waiting.ForConfiguration(PendingReason.SECOND_FAMILY_MISSING);
+                : waiting instanceof Waiting.ForInvalidPool
+                        ? waiting
+                        : new Waiting.ForConfiguration(PendingReason.SECOND_FAMILY_MISSING);
         return reportMissingFamily(kept.get(), failure, "RequireDualStack", forBoth, current);
     }
 
@@ -511,10 +514,13 @@ final class PlanningPass {
             return allocator.allocateFromPool(request, families, annotations.addressPool());
         }
         if (annotations.legacyAllocatedFrom().isPresent()) {
-            Allocation previousAssignment = allocator.allocateFromPool(
-                    request, families, annotations.legacyAllocatedFrom().get());
+            String preferred = annotations.legacyAllocatedFrom().get();
+            Allocation previousAssignment = allocator.allocateFromPool(request, families, preferred);
             if (previousAssignment instanceof Assignment) {
                 return previousAssignment;
+            }
+            if (allocator.isInvalidPool(preferred)) {
+                return new AllocationError.InvalidPoolFirst(preferred);
             }
         }
         return allocator.allocate(request, families);

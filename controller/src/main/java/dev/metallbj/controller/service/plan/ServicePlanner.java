@@ -49,6 +49,9 @@ public final class ServicePlanner {
     /** How long the Services of a deleted pool keep their IPs. */
     public static final Duration GRACE_PERIOD = ReassignmentGracePeriod.DEFAULT_DURATION;
 
+    /** How long the Services of a range that was removed from its pool keep their IPs. */
+    public static final Duration RANGE_GRACE_PERIOD = ReassignmentGracePeriod.forRemovedRange(GRACE_PERIOD);
+
     private final Allocator allocator;
     private final String lbClass;
     private final ReassignmentGracePeriod gracePeriod;
@@ -135,6 +138,7 @@ public final class ServicePlanner {
     public void adopt(Collection<ServiceView> services, Consumer<ServiceView> record) {
         List<ServiceView> managed = services.stream().filter(this::isManaged).toList();
         managed.stream().sorted(MODIFIED_LAST).forEach(record);
+        allocator.checkCertificate();
         List<ServiceView> pending = managed.stream()
                 .filter(service -> service.isLoadBalancer() && service.ingress().isEmpty())
                 .filter(service -> allocator.assignment(service.key()).isEmpty())
@@ -170,13 +174,14 @@ public final class ServicePlanner {
     }
 
     /**
-     * Plans the Service with grace periods. During one, the plan has no write, and {@link Waiting.ForGracePeriod} gives
+     * Plans the Service with grace periods. During one, the plan changes no IP, and {@link Waiting.ForGracePeriod} gives
      * its end.
      *
      * @param now monotonic nanoseconds
+     * @param startsSwap whether the Service releases its IPs although its request cannot be met yet; see {@link SwapFinder}
      */
-    public Plan plan(ServiceView service, long now) {
-        return plan(service, Optional.of(new PlanningPass.GraceContext(gracePeriod, now)));
+    public Plan plan(ServiceView service, long now, boolean startsSwap) {
+        return plan(service, Optional.of(new PlanningPass.GraceContext(gracePeriod, now, startsSwap)));
     }
 
     private Plan plan(ServiceView service, Optional<PlanningPass.GraceContext> grace) {
@@ -217,7 +222,7 @@ public final class ServicePlanner {
         if (RequestedAddresses.of(service) instanceof RequestedAddresses.Specific(List<IpAddress> requested)) {
             wanted.retainAll(requested);
         } else {
-            wanted.removeIf(allocator::hasOtherOwner);
+            wanted.removeIf(allocator.skipped()::hasOtherOwner);
         }
         new PreviousAddressAssigner(
                         allocator,

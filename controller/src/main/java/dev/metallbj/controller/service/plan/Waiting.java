@@ -40,7 +40,7 @@ public sealed interface Waiting {
     /**
      * Waits for the end of a grace period, because a pool is missing or the Services that share its IP have changed.
      *
-     * @param shared the shared IPs; empty if a pool is missing
+     * @param shared the IPs whose release can end the wait earlier; may be empty
      * @param until when to plan it again, in monotonic nanoseconds
      */
     record ForGracePeriod(List<IpAddress> shared, long until) implements Waiting {
@@ -52,6 +52,14 @@ public sealed interface Waiting {
 
     /** Waits for a change of pools or namespaces. */
     record ForConfiguration(PendingReason reason) implements Waiting {}
+
+    /** Waits for the correction of an invalid pool, or for a free IP in any pool that comes before it. */
+    record ForInvalidPool() implements Waiting {
+        @Override
+        public PendingReason reason() {
+            return PendingReason.INVALID_CONFIGURATION;
+        }
+    }
 
     /** Waits for a user to correct the Service. */
     record ForCorrection() implements Waiting {
@@ -68,7 +76,8 @@ public sealed interface Waiting {
      */
     static Waiting after(AllocationError failure, List<IpAddress> requested, Families families, boolean shares) {
         return switch (failure) {
-            case AllocationError.NotInAnyPool _, AllocationError.PoolNotForThisService _ ->
+            case AllocationError.InvalidPoolFirst _ -> new ForInvalidPool();
+            case AllocationError.NotInAnyPool _, AllocationError.PoolNotForThisService _, AllocationError.Skipped _ ->
                 new ForConfiguration(PendingReason.NOT_ALLOWED);
             case AllocationError.UnknownPool _ -> new ForConfiguration(PendingReason.UNKNOWN_POOL);
             case AllocationError.AddressInUse _, AllocationError.PortInUse _ -> new ForAddresses(requested);

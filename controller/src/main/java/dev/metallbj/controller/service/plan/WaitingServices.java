@@ -58,6 +58,7 @@ public final class WaitingServices {
     private final Map<Waiting.ForPools, PoolQueue> queues = new HashMap<>();
     private final Map<String, Set<PoolQueue>> byPool = new HashMap<>();
     private final Map<IpAddress, NavigableSet<Waiter>> byAddress = new HashMap<>();
+    private final Set<Waiter> forInvalidPools = new HashSet<>();
 
     /**
      * Records whether the Service is pending after this plan.
@@ -89,6 +90,13 @@ public final class WaitingServices {
         return Optional.ofNullable(waiters.get(service)).map(Waiter::waiting);
     }
 
+    /** Returns whether the Service waits for particular IPs, which it requests or still has. */
+    public boolean waitsForAddress(ServiceKey service) {
+        return waiting(service)
+                .filter(awaited -> awaited instanceof Waiting.ForAddresses || awaited instanceof Waiting.ForGracePeriod)
+                .isPresent();
+    }
+
     public boolean isEmpty() {
         return waiters.isEmpty();
     }
@@ -103,6 +111,13 @@ public final class WaitingServices {
     /** Returns the Services that wait for this particular IP, oldest first. */
     public List<ServiceKey> waitingFor(IpAddress address) {
         return keys(byAddress.getOrDefault(address, Collections.emptyNavigableSet()));
+    }
+
+    /** Returns whether a Service other than this one waits for any IP of the pool. */
+    boolean isPoolAwaitedByOther(String pool, ServiceKey service) {
+        return byPool.getOrDefault(pool, Set.of()).stream()
+                .flatMap(queue -> queue.waiters.stream())
+                .anyMatch(waiter -> !waiter.service().equals(service));
     }
 
     /** Returns the Services whose grace period has ended, oldest first. */
@@ -142,6 +157,7 @@ public final class WaitingServices {
 
     private void wake(IpAddress address, String pool, Set<Waiter> woken) {
         woken.addAll(byAddress.getOrDefault(address, Collections.emptyNavigableSet()));
+        woken.addAll(forInvalidPools);
         wakeFirst(pool, EnumSet.allOf(Families.class), woken);
         for (PoolQueue queue : byPool.getOrDefault(pool, Set.of())) {
             if (queue.awaited.shares()) {
@@ -186,6 +202,9 @@ public final class WaitingServices {
         if (queue != null) {
             queue.waiters.add(waiter);
         }
+        if (waiting instanceof Waiting.ForInvalidPool) {
+            forInvalidPools.add(waiter);
+        }
         if (waiting instanceof Waiting.ForAddresses awaited) {
             awaited.addresses().forEach(address -> addToIndex(byAddress, address, waiter));
         }
@@ -223,6 +242,7 @@ public final class WaitingServices {
                     awaited.addresses().forEach(address -> removeWaiter(byAddress, address, waiter));
                 case Waiting.ForGracePeriod awaited ->
                     awaited.shared().forEach(address -> removeWaiter(byAddress, address, waiter));
+                case Waiting.ForInvalidPool _ -> forInvalidPools.remove(waiter);
                 case Waiting.ForConfiguration _, Waiting.ForCorrection _ -> {}
             }
         }

@@ -107,7 +107,7 @@ public final class ConfigSource<P extends HasMetadata> {
     public BooleanSupplier listStored(Term term) {
         BooleanSupplier hasPools = created(pools).listStored(term);
         boolean selectsNamespaces =
-                effectiveConfig().filter(PoolConfiguration::needsNamespaces).isPresent();
+                published.filter(current -> !current.namespaces().isEmpty()).isPresent();
         BooleanSupplier hasNamespaces = selectsNamespaces ? created(namespaces).listStored(term) : () -> true;
         return () -> hasPools.getAsBoolean() && hasNamespaces.getAsBoolean() && !readScheduled.get();
     }
@@ -167,12 +167,13 @@ public final class ConfigSource<P extends HasMetadata> {
             LOG.atError()
                     .addKeyValue("event", LogEvent.CONFIG_STALE)
                     .addKeyValue("problems", problem)
-                    .log("the pool configuration is invalid; Services keep their IPs, and new IPs come only from the"
-                            + " pools that are valid and overlap no other");
+                    .log(
+                            "the pool configuration is invalid; Services keep their IPs, and a Service that needs a malformed"
+                                    + " entry or an overlapping pool waits");
         }
     }
 
-    /** Returns the pools that may assign IPs, without advertisements. Any thread. */
+    /** Returns the valid pools, without advertisements. Any thread. */
     public Optional<Config> effectiveConfig() {
         return published.map(PoolConfiguration::config);
     }

@@ -1,6 +1,7 @@
 package dev.metallbj.controller.service.pool;
 
 import dev.metallbj.config.Config;
+import dev.metallbj.config.InvalidPool;
 import dev.metallbj.config.Pool;
 import dev.metallbj.crd.ConfigParser;
 import dev.metallbj.crd.IPAddressPool;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The pools from which the controller assigns IPs. Immutable and thread-safe.
@@ -17,9 +19,14 @@ import java.util.function.Supplier;
  * @param namespaces every namespace with its labels; empty if no pool selects namespaces
  * @param problem why the stored pools are invalid; empty if {@code config} has them all
  * @param expected the pools that the chart values define, which may not be stored yet
+ * @param invalid the other stored pools, as far as Services depend on them
  */
 public record PoolConfiguration(
-        Config config, Map<String, Map<String, String>> namespaces, Optional<String> problem, List<Pool> expected) {
+        Config config,
+        Map<String, Map<String, String>> namespaces,
+        Optional<String> problem,
+        List<Pool> expected,
+        List<InvalidPool> invalid) {
     /** Derives the configuration from the stored pools and the result of parsing them. */
     public static PoolConfiguration of(
             List<IPAddressPool> pools,
@@ -28,17 +35,29 @@ public record PoolConfiguration(
             List<Pool> expected) {
         Config config =
                 parsed instanceof ParsedConfig.Valid valid ? valid.config() : ConfigParser.parseAssignable(pools);
-        return new PoolConfiguration(
-                config,
-                needsNamespaces(config) ? namespaces.get() : Map.of(),
-                parsed instanceof ParsedConfig.Invalid invalid ? Optional.of(invalid.summary()) : Optional.empty(),
-                expected);
+        Optional<String> problem =
+                parsed instanceof ParsedConfig.Invalid invalid ? Optional.of(invalid.summary()) : Optional.empty();
+        List<InvalidPool> invalid = problem.isPresent() ? ConfigParser.parseInvalid(pools) : List.of();
+        boolean needsNamespaces =
+                needsNamespaces(config) || needsNamespaces(invalid.stream().map(InvalidPool::pool));
+        return new PoolConfiguration(config, needsNamespaces ? namespaces.get() : Map.of(), problem, expected, invalid);
+    }
+
+    /** Returns the valid pools, and the valid entries of the pools that have no other fault than malformed ones. */
+    public List<Pool> assignable() {
+        return Stream.concat(
+                        config.pools().stream(),
+                        invalid.stream().filter(InvalidPool::assigns).map(InvalidPool::pool))
+                .toList();
     }
 
     /** Returns whether a pool selects namespaces by label. */
     public static boolean needsNamespaces(Config config) {
-        return config.pools().stream()
-                .flatMap(pool -> pool.serviceAllocation().stream())
+        return needsNamespaces(config.pools().stream());
+    }
+
+    private static boolean needsNamespaces(Stream<Pool> pools) {
+        return pools.flatMap(pool -> pool.serviceAllocation().stream())
                 .anyMatch(allocation -> !allocation.namespaceSelectors().isEmpty());
     }
 }

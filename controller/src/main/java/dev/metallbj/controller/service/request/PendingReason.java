@@ -17,7 +17,9 @@ public enum PendingReason {
     /** There is no pool at all. */
     NO_POOLS("NoPools"),
     /** An IPAddressPool is invalid, and the valid pools cannot satisfy the request. */
-    INVALID_CONFIGURATION("InvalidConfiguration");
+    INVALID_CONFIGURATION("InvalidConfiguration"),
+    /** The previous leader may still be writing the IP that the Service would get. */
+    LEADER_CHANGE("LeaderChange");
 
     private final String condition;
 

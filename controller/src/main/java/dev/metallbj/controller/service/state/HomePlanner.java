@@ -14,6 +14,7 @@ import dev.metallbj.controller.placement.choice.HomeRule.Request;
 import dev.metallbj.controller.placement.choice.HomeRule.Verdict;
 import dev.metallbj.controller.placement.choice.HomeTable;
 import dev.metallbj.controller.service.plan.Plan;
+import dev.metallbj.controller.service.plan.Waiting;
 import dev.metallbj.controller.service.request.ServiceView;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -140,6 +141,10 @@ public final class HomePlanner {
                     : new HomePlan(stored, input, true, List.of());
         }
         boolean isEdited = input.annotation() == HomeInput.Annotation.EDITED;
+        if (isEdited
+                && plan.waiting().filter(Waiting.ForAddresses.class::isInstance).isPresent()) {
+            return new HomePlan(stored, input, true, List.of()); // The edit also applies to the requested IPs.
+        }
         Optional<String> written = input.home().map(HomeNode::name);
         Facts facts = new Facts(
                 Collections.disjoint(service.addresses(), addresses),

@@ -46,6 +46,11 @@ public final class NodeAddresses implements AutoCloseable {
         });
     }
 
+    /** Returns whether RBAC denies the watch. Any thread. */
+    public static boolean isForbidden(WatchPermissions permissions) {
+        return permissions.isAwaited("watch", NODES);
+    }
+
     /** Starts the watch and returns at once. */
     public void start(WatchPermissions permissions) {
         permissions.whenGranted(

@@ -80,7 +80,9 @@ public final class ServiceEventSource extends AbstractEventSource<Service, Servi
      * @throws io.fabric8.kubernetes.client.KubernetesClientException if a request fails
      */
     public BooleanSupplier listStored(Term term, Optional<String> lastWrite) {
-        if (newest.get() >= lastWrite.map(ResourceVersions::number).orElse(0L)) {
+        // A leader that did not release the Lease may have seen and written more than it recorded there.
+        if (!term.followsUnreleasedLease()
+                && newest.get() >= lastWrite.map(ResourceVersions::number).orElse(0L)) {
             return () -> true;
         }
         ListedObjects listed = ListedObjects.read(term, Service.class, "");

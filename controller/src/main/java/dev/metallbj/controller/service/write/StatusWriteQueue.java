@@ -204,6 +204,11 @@ public final class StatusWriteQueue {
         failures.clear();
     }
 
+    /** Returns whether a write that adds an IP has got no response, so that it may still be stored. */
+    public boolean hasUnconfirmed() {
+        return !unconfirmed.isEmpty();
+    }
+
     public boolean isClosed() {
         return closed;
     }

@@ -16,6 +16,7 @@ import dev.metallbj.crd.IPAddressPool;
 import dev.metallbj.crd.ParsedConfig;
 import dev.metallbj.runtime.kubernetes.model.Service;
 import dev.metallbj.text.Truncation;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -45,13 +46,11 @@ record PoolValidator(
     /** An entry takes about 500 bytes in the controller and in every speaker, and all must fit in 100 MiB. */
     private static final int MAX_ENTRIES = 10_000;
 
-    private static final String GRACE_PERIOD_NOTE =
-            " after " + ServicePlanner.GRACE_PERIOD.toSeconds() + " s, unless another pool contains them by then";
-
-    private static final String RENAME_NOTE = ". To rename or split a pool and keep its Services' IPs, add the new"
-            + " names to its advertisements, delete it, and create the new pools within "
-            + ServicePlanner.GRACE_PERIOD.toSeconds() + " s; shrinking it instead changes the IPs."
-            + " See \"Rename or split a pool\" in docs/guides/requesting-ips.md";
+    private static final String RENAME_NOTE =
+            ". To move a range to another pool and keep its Services' IPs, add that pool"
+                    + " to the advertisements, remove the range from its old pool or delete that, and apply this pool within "
+                    + ServicePlanner.RANGE_GRACE_PERIOD.toSeconds() + " s."
+                    + " See \"Rename or split a pool\" in docs/guides/requesting-ips.md";
 
     /** The number of Services or node addresses that a warning lists. */
     private static final int MAX_LISTED = 10;
@@ -104,7 +103,8 @@ record PoolValidator(
             Optional<Pool> before = parse(resource(namespace, request.before().get()));
             Optional<Pool> after = config.pool(pool.getMetadata().getName());
             List<Service> affected = new PoolChangeImpact(before, after).affected(services.get());
-            warnings.addAll(moving(pool.describe() + ": this change removes", "", affected, config));
+            warnings.addAll(moving(
+                    pool.describe() + ": this change removes", ServicePlanner.RANGE_GRACE_PERIOD, affected, config));
         }
         return warnings;
     }
@@ -122,7 +122,7 @@ record PoolValidator(
                 .toList();
         return Optional.of(" contains node addresses: "
                 + Truncation.list(first, inside.size(), ", ")
-                + ". They are assigned only on request or when no other IP is free; remove them from"
+                + ". They are assigned only on request, or if the pool holds nothing else; remove them from"
                 + " spec.addresses");
     }
 
@@ -138,7 +138,11 @@ record PoolValidator(
         try {
             return switch (ConfigParser.parse(without(pool, stored.pools()), List.of())) {
                 case ParsedConfig.Valid valid ->
-                    moving(pool.describe() + ": deleting it removes", GRACE_PERIOD_NOTE, affected, valid.config());
+                    moving(
+                            pool.describe() + ": deleting it removes",
+                            ServicePlanner.GRACE_PERIOD,
+                            affected,
+                            valid.config());
                 case ParsedConfig.Invalid invalid ->
                     List.of(pool.describe() + ": its Services keep their IPs, which restarted speakers do not"
                             + " announce, until this is corrected: "
@@ -153,7 +157,7 @@ record PoolValidator(
         }
     }
 
-    private List<String> moving(String change, String gracePeriodNote, List<Service> affected, Config config)
+    private List<String> moving(String change, Duration gracePeriod, List<Service> affected, Config config)
             throws UnavailableException {
         if (affected.isEmpty()) {
             return List.of();
@@ -167,7 +171,11 @@ record PoolValidator(
                 + " IPs from "
                 + moving.size()
                 + (moving.size() == 1 ? " Service" : " Services")
-                + gracePeriodNote
+                + (moving.stream()
+                                .flatMap(each -> each.addresses().stream())
+                                .allMatch(address -> config.poolOf(address).isEmpty())
+                        ? " after " + gracePeriod.toSeconds() + " s, unless another pool contains them by then"
+                        : "")
                 + "; each Service gets a new IP if one is available, unless it requests the old IP or a deleted pool");
         for (LostIps each : moving.subList(0, Math.min(MAX_LISTED, moving.size()))) {
             warnings.add("Service " + each.service() + " loses "

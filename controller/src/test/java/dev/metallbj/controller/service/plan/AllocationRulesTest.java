@@ -99,7 +99,7 @@ class AllocationRulesTest {
     }
 
     @Test
-    void selectorsThatMatchNoNamespaceCloseThePoolToAutomaticAllocationOnly() {
+    void selectorsThatMatchNoNamespaceCloseThePoolButTakeNoIp() {
         pools(
                 pinned(
                         "unmatched",
@@ -107,8 +107,11 @@ class AllocationRulesTest {
                         "192.0.2.0/30"),
                 pool("plain", "198.51.100.0/30"));
         assertEquals(List.of("198.51.100.0"), plan(svc("a")));
-        assertEquals(List.of("192.0.2.0"), plan(annotated("b", POOL, "unmatched")));
-        assertEquals(List.of("192.0.2.3"), plan(annotated("c", ADDRESSES, "192.0.2.3")));
+        assertEquals(List.of(), plan(annotated("b", POOL, "unmatched")));
+        assertEquals(List.of(), plan(annotated("c", ADDRESSES, "192.0.2.3")));
+        PlanFixtures.TestService assigned = annotated("d", POOL, "unmatched").has("192.0.2.1");
+        planner.record(assigned.view(), List.of());
+        assertEquals(List.of("192.0.2.1"), plan(assigned));
     }
 
     @Test
@@ -232,7 +235,7 @@ class AllocationRulesTest {
     }
 
     @Test
-    void anUnsatisfiableRequestReleasesTheIpButAMalformedOneDoesNot() {
+    void neitherAMalformedNorAnUnsatisfiableRequestReleasesTheIp() {
         pools(pool("p", "192.0.2.0/30"));
         plan(svc("other"));
         PlanFixtures.TestService web = svc("web");
@@ -259,13 +262,13 @@ class AllocationRulesTest {
 
         web.requests("").annotated(Map.of(ADDRESSES, "192.0.2.0", ServiceAnnotations.ALLOCATED_FROM, "p"));
         assertEquals(List.of("AllocationFailed"), reasons(planner.plan(web.view())));
-        assertEquals(List.of(), plan(web), "another Service has the IP");
-        assertEquals(List.of("192.0.2.1"), plan(svc("next")), "so the old one is free");
+        assertEquals(List.of("192.0.2.1"), plan(web), "another Service has the requested IP");
+        assertEquals("AddressInUse", web.condition().orElseThrow().reason());
 
         PlanFixtures.TestService late = annotated("late", POOL, "p");
         assertEquals(List.of("192.0.2.2"), plan(late));
         late.annotated(Map.of(POOL, "gone", ServiceAnnotations.ALLOCATED_FROM, "p"));
-        assertEquals(List.of(), plan(late), "another pool was asked for, and there is none");
+        assertEquals(List.of("192.0.2.2"), plan(late), "another pool was asked for, and there is none");
         assertEquals("UnknownPool", late.condition().orElseThrow().reason());
     }
 
@@ -327,7 +330,8 @@ class AllocationRulesTest {
         assertEquals(List.of(), plan(mixed.annotated(Map.of(ADDRESSES, "192.0.2.1"))));
         assertEquals(
                 "requested loadBalancer IP(s) [\"192.0.2.1\"] does not match the ipFamily of the service: "
-                        + "it has cluster IPs of both families, so it needs one address of each",
+                        + "it has cluster IPs of both families, so it needs one address of each. To use only the requested"
+                        + " IP, set ipFamilyPolicy to SingleStack. Otherwise, also request an IP of the other family from the same pool.",
                 mixed.condition().orElseThrow().message());
         PlanFixtures.TestService elsewhere = svc("elsewhere").annotated(Map.of(ADDRESSES, "192.0.2.1", POOL, "q"));
         assertEquals(List.of(), plan(elsewhere));

@@ -115,10 +115,11 @@ class ServiceEventsTest {
     }
 
     @Test
-    void aRequestForTheWrongFamilyCostsTheCurrentAddress() {
+    void aRequestForTheWrongFamilyLeavesTheCurrentAddress() {
         assertEvents(web, ALLOCATED);
         assertEvents(web.requests("2001:db8::13"), FAILED + "requested loadBalancer IP(s)");
-        assertPending("Invalid");
+        assertEquals(List.of("203.0.113.16"), web.view().ingress());
+        assertEquals("Invalid", web.condition().orElseThrow().reason());
     }
 
     @Test

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.metallbj.config.IpAddress;
 import dev.metallbj.config.Pool;
 import dev.metallbj.controller.allocator.Allocator;
+import dev.metallbj.controller.allocator.OwnedAddresses;
 import dev.metallbj.controller.service.request.ServiceAnnotations;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Checks the planner's guarantees (behaviour 2 to 4). */
 class ServicePlannerTest {
     private final Allocator allocator = new Allocator();
+    private OwnedAddresses owned = OwnedAddresses.NONE;
     private final ServicePlanner planner = new ServicePlanner(allocator, "");
 
     private void pools(Pool... pools) {
@@ -199,8 +201,8 @@ class ServicePlannerTest {
     }
 
     @Test
-    void theAddressOfANodeIsTheLastToBeGivenAndIsNeverTakenAway() {
-        allocator.setNodes(Map.of(IpAddress.parse("192.0.2.0"), "node-a", IpAddress.parse("192.0.2.2"), "node-b"));
+    void theAddressOfANodeIsAssignedOnlyOnRequestAndIsNeverTakenAway() {
+        setNodes(Map.of(IpAddress.parse("192.0.2.0"), "node-a", IpAddress.parse("192.0.2.2"), "node-b"));
         pools(pool("p", "192.0.2.0-192.0.2.3"));
         PlanFixtures.TestService first = svc("first");
         Plan plan = planner.plan(first.view());
@@ -216,10 +218,10 @@ class ServicePlannerTest {
 
         planner.plan(svc("other").view());
         Plan last = planner.plan(svc("last").view());
-        assertEquals(write("p", "192.0.2.0"), given(last), "there is no other");
-        assertEquals(List.of("IPAllocated", "NodeAddress"), reasons(last));
+        assertEquals(Optional.empty(), last.after(), "only a node's address is left");
+        assertEquals(List.of("AllocationFailed"), reasons(last));
 
-        allocator.setNodes(Map.of(IpAddress.parse("192.0.2.1"), "node-c"));
+        setNodes(Map.of(IpAddress.parse("192.0.2.1"), "node-c"));
         assertEquals(Optional.empty(), planner.plan(first.view()).write(), "the Service had the IP before the node");
         planner.forget(first.key());
         planner.forget(svc("last").key());
@@ -230,9 +232,9 @@ class ServicePlannerTest {
     }
 
     @Test
-    void anIpOfTheApiServerIsAssignedOnlyOnRequestOrLast() {
-        allocator.setNodes(Map.of(IpAddress.parse("192.0.2.3"), "node-a"));
-        allocator.setApiServerIps(
+    void anIpOfTheApiServerIsAssignedOnlyOnRequest() {
+        setNodes(Map.of(IpAddress.parse("192.0.2.3"), "node-a"));
+        setApiServerIps(
                 Set.of(IpAddress.parse("192.0.2.0"), IpAddress.parse("192.0.2.2"), IpAddress.parse("192.0.2.3")));
         pools(pool("p", "192.0.2.0-192.0.2.3"));
         Plan first = planner.plan(svc("first").view());
@@ -248,15 +250,16 @@ class ServicePlannerTest {
         assertEquals(List.of("IPAllocated", "NodeAddress"), reasons(onNode));
         assertTrue(onNode.events().getLast().message().startsWith("192.0.2.3 is also an address of the node"));
 
-        assertEquals(write("p", "192.0.2.0"), given(planner.plan(svc("last").view())), "there is no other");
+        assertEquals(
+                Optional.empty(), planner.plan(svc("last").view()).after(), "only the API server's address is left");
     }
 
     @Test
     void anIpThatLeavesTheCertificateIsAssignedAgain() {
         pools(pool("p", "192.0.2.0-192.0.2.3"));
-        allocator.setApiServerIps(Set.of(IpAddress.parse("192.0.2.0")));
+        setApiServerIps(Set.of(IpAddress.parse("192.0.2.0")));
         assertEquals(write("p", "192.0.2.1"), given(planner.plan(svc("first").view())));
-        allocator.setApiServerIps(Set.of());
+        setApiServerIps(Set.of());
         assertEquals(write("p", "192.0.2.0"), given(planner.plan(svc("second").view())));
     }
 
@@ -265,7 +268,7 @@ class ServicePlannerTest {
         pools(pool("p", "192.0.2.0-192.0.2.3"));
         PlanFixtures.TestService api = svc("api");
         api.carryOut(planner.plan(api.view()));
-        allocator.setApiServerIps(Set.of(IpAddress.parse("192.0.2.0")));
+        setApiServerIps(Set.of(IpAddress.parse("192.0.2.0")));
         assertEquals(Optional.empty(), planner.plan(api.view()).write());
 
         planner.forget(api.key());
@@ -282,5 +285,15 @@ class ServicePlannerTest {
         Plan plan = planner.plan(web.view());
         assertEquals(write("new", "192.0.2.0"), given(plan));
         assertEquals(List.of(), plan.events());
+    }
+
+    private void setNodes(Map<IpAddress, String> nodes) {
+        owned = owned.withNodes(nodes);
+        allocator.setOwned(owned);
+    }
+
+    private void setApiServerIps(Set<IpAddress> addresses) {
+        owned = owned.withApiServer(addresses);
+        allocator.setOwned(owned);
     }
 }

@@ -37,7 +37,8 @@ class PoolChangeImpactTest {
         webhook.service("blog", "web", 0, Map.of(), "192.0.2.254");
         assertEquals(
                 List.of(
-                        "IPAddressPool metallb-system/p: this change removes IPs from 2 Services; each Service gets"
+                        "IPAddressPool metallb-system/p: this change removes IPs from 2 Services after 15 s,"
+                                + " unless another pool contains them by then; each Service gets"
                                 + " a new IP if one is available, unless it requests the old IP or a deleted pool",
                         "Service blog/web loses 192.0.2.254",
                         "Service shop/web loses 192.0.2.200"),

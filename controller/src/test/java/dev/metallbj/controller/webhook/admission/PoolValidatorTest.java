@@ -56,8 +56,8 @@ class PoolValidatorTest {
         assertAllowed(webhook.pool("first", "{addresses: [198.51.100.16/28]}"));
         assertDenied(
                 webhook.pool("second", "{addresses: [198.51.100.24/29]}"),
-                "one pool. To rename or split a pool and keep its Services' IPs, add the new names to its"
-                        + " advertisements, delete it, and create the new pools within 30 s");
+                "one pool. To move a range to another pool and keep its Services' IPs, add that pool to the"
+                        + " advertisements, remove the range from its old pool or delete that, and apply this pool within 15 s");
         Response withinPool = webhook.pool("third", "{addresses: [192.0.2.0/28, 192.0.2.8/29]}");
         assertTrue(withinPool.message().endsWith("only one entry of one pool"), withinPool.message());
     }
@@ -71,7 +71,7 @@ class PoolValidatorTest {
         assertTrue(response.allowed());
         assertEquals(
                 List.of("IPAddressPool metallb-system/home contains node addresses: 192.0.2.11 of node-a,"
-                        + " 192.0.2.12 of node-b. They are assigned only on request or when no other IP is free;"
+                        + " 192.0.2.12 of node-b. They are assigned only on request, or if the pool holds nothing else;"
                         + " remove them from spec.addresses"),
                 response.warnings());
         assertEquals(

@@ -1,0 +1,106 @@
+package dev.metallbj.controller.allocator;
+
+import dev.metallbj.config.IpAddress;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Tracks the IPs that something other than a managed Service uses. A Service gets one only if it requests it, or if its
+ * pool holds nothing else (behaviour 4.5). Changed through the {@link Allocator}, on the reconciler thread.
+ */
+public final class SkippedAddresses {
+    private final UnmanagedAddresses unmanaged = new UnmanagedAddresses();
+    private OwnedAddresses owned = OwnedAddresses.NONE;
+    private boolean certificateListsServices;
+
+    SkippedAddresses() {}
+
+    /** Replaces the IPs of the nodes, gateways and API servers, and returns those that were added or removed. */
+    Set<IpAddress> set(OwnedAddresses next) {
+        Set<IpAddress> changed = difference(owned.nodes().keySet(), next.nodes().keySet());
+        changed.addAll(difference(owned.gateways(), next.gateways()));
+        changed.addAll(difference(owned.apiServer(), next.apiServer()));
+        owned = next;
+        return changed;
+    }
+
+    private static Set<IpAddress> difference(Set<IpAddress> one, Set<IpAddress> other) {
+        Set<IpAddress> either = new HashSet<>(one);
+        either.addAll(other);
+        either.removeIf(address -> one.contains(address) && other.contains(address));
+        return either;
+    }
+
+    UnmanagedAddresses unmanaged() {
+        return unmanaged;
+    }
+
+    /**
+     * Decides whether the certificate lists the IPs of ordinary Services, as on Talos with IPVS. The Service that exposes
+     * the API server explains only one IP of each family.
+     *
+     * @param assigned the IPs that Services have
+     */
+    void checkCertificate(Set<IpAddress> assigned) {
+        Map<?, Long> byFamily = owned.apiServer().stream()
+                .filter(address -> assigned.contains(address) && !hasOtherOwner(address))
+                .collect(Collectors.groupingBy(IpAddress::family, Collectors.counting()));
+        certificateListsServices = byFamily.values().stream().anyMatch(count -> count > 1);
+    }
+
+    /** Returns whether the IP is probably only in the certificate because a Service has had it. */
+    boolean isFormerServiceIp(IpAddress address) {
+        return certificateListsServices && !hasOtherOwner(address);
+    }
+
+    boolean contains(IpAddress address) {
+        return hasOtherOwner(address) || owned.apiServer().contains(address);
+    }
+
+    List<Collection<IpAddress>> all() {
+        return List.of(owned.nodes().keySet(), owned.gateways(), owned.apiServer(), unmanaged.addresses());
+    }
+
+    /**
+     * Returns whether a node, a gateway or an unmanaged Service has this IP, so that it does not return from a Service's
+     * history. An IP of the API server does return, because the Service that had it may be the one that exposes the API.
+     */
+    public boolean hasOtherOwner(IpAddress address) {
+        return owned.nodes().containsKey(address)
+                || owned.gateways().contains(address)
+                || unmanaged.addresses().contains(address);
+    }
+
+    /** Returns the node that has this IP, if there is one. */
+    public Optional<String> nodeOf(IpAddress address) {
+        return Optional.ofNullable(owned.nodes().get(address));
+    }
+
+    /** Returns an unmanaged Service that has this IP, if there is one. */
+    public Optional<ServiceKey> unmanagedServiceOf(IpAddress address) {
+        return unmanaged.serviceOf(address);
+    }
+
+    /** Returns whether the API server's certificate lists this IP. */
+    public boolean isApiServerIp(IpAddress address) {
+        return owned.apiServer().contains(address);
+    }
+
+    /** Explains why a Service does not get this skipped IP. */
+    AllocationError explain(IpAddress address) {
+        String reason = nodeOf(address)
+                .map(node -> "it is an address of the node \"" + node + "\"")
+                .or(() -> unmanagedServiceOf(address)
+                        .map(service -> "the Service " + service + " of another class has it"))
+                .orElse(
+                        owned.gateways().contains(address)
+                                ? "it is a node's default gateway"
+                                : "the API server's certificate lists it");
+        return new AllocationError.Skipped(address, reason);
+    }
+}
