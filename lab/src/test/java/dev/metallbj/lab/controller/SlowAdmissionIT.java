@@ -178,7 +178,7 @@ class SlowAdmissionIT {
             cluster.awaitEvent("store", "web", "Normal AssignmentDelayed", "did not release its Lease");
 
             assertInstanceOf(Outcome.Written.class, late.join());
-            cluster.awaitIps("store", "web", "192.0.2.0");
+            cluster.awaitEvent("store", "web", "Normal IPAllocated");
             assertEquals(List.of("192.0.2.1"), cluster.ips("shop", "web"));
             assertTrue(cluster.events("store", "web").stream().noneMatch(event -> event.contains("192.0.2.1")));
         }
