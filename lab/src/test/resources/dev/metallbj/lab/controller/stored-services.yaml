@@ -104,6 +104,8 @@ kind: Service
 metadata:
   name: retired
   namespace: shop
+  annotations:
+    metallb.io/address-history: 192.0.2.18
 spec: {type: ClusterIP, ports: [{port: 80}]}
 status:
   loadBalancer: {}
