@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs a controller and two speakers on loopback, against a small API responder. Needs no privileges.
+# Runs a controller and three speakers on loopback, against a small API responder. Needs no privileges.
 #
 # Usage: image/loopback.sh JDK DIST DIRECTORY
 #   DIST       has the layout of target/dist

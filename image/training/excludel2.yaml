@@ -1,2 +1,2 @@
-# The speakers of the training run use no interface. They need no NET_RAW, and send no frames on the machine's network.
+# The speakers of the training run use no real interface. They need no NET_RAW, and send no frames on the machine's network.
 announcedInterfacesToExclude: ["^docker.*", "^(cali|lxc)[0-9a-f]+$", ".*"]

@@ -13,7 +13,9 @@ webhooks:
 ---
 apiVersion: v1
 kind: Node
-metadata: {name: node-1, labels: {kubernetes.io/hostname: node-1, kubernetes.io/os: linux}}
+metadata:
+  name: node-1
+  labels: {kubernetes.io/hostname: node-1, kubernetes.io/os: linux, node.kubernetes.io/exclude-from-external-load-balancers: ""}
 spec: {}
 status:
   addresses: [{type: InternalIP, address: 127.0.0.1}]
@@ -25,6 +27,16 @@ metadata: {name: node-2, labels: {kubernetes.io/hostname: node-2, kubernetes.io/
 spec: {}
 status:
   addresses: [{type: InternalIP, address: 127.0.0.2}]
+  conditions: [{type: Ready, status: "True", lastTransitionTime: "2026-01-01T00:00:00Z"}]
+---
+apiVersion: v1
+kind: Node
+metadata:
+  name: node-3
+  labels: {kubernetes.io/hostname: node-3, kubernetes.io/os: linux, node.kubernetes.io/exclude-from-external-load-balancers: ""}
+spec: {}
+status:
+  addresses: [{type: InternalIP, address: 127.0.0.3}]
   conditions: [{type: Ready, status: "True", lastTransitionTime: "2026-01-01T00:00:00Z"}]
 ---
 apiVersion: v1
@@ -44,6 +56,15 @@ metadata:
   labels: {app: metallb, component: speaker, app.kubernetes.io/name: metallb, app.kubernetes.io/component: speaker}
 spec: {nodeName: node-2, hostNetwork: true, containers: [{name: speaker, image: metallb-java}]}
 status: {phase: Running, hostIP: 127.0.0.2, podIP: 127.0.0.2, conditions: [{type: Ready, status: "True"}]}
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: speaker-3
+  namespace: training
+  labels: {app: metallb, component: speaker, app.kubernetes.io/name: metallb, app.kubernetes.io/component: speaker}
+spec: {nodeName: node-3, hostNetwork: true, containers: [{name: speaker, image: metallb-java}]}
+status: {phase: Running, hostIP: 127.0.0.3, podIP: 127.0.0.3, conditions: [{type: Ready, status: "True"}]}
 ---
 apiVersion: metallb.io/v1beta1
 kind: IPAddressPool

@@ -251,6 +251,7 @@ public final class Speaker {
                 System::nanoTime,
                 gossip.pauseDetector(),
                 gossipDueAt));
+        Optional<TrainingInterface> training = TrainingInterface.ifRequested(gossipAddress, captures);
         return new Announcer(
                 new AnnouncerSettings(
                         node,
@@ -265,11 +266,11 @@ public final class Speaker {
                 new AnnouncerDependencies(
                         cluster,
                         gossip,
-                        links::links,
-                        carrier(gossipAddress, links),
+                        () -> training.isPresent() ? training.get().links() : links.links(),
+                        training.isPresent() ? training.get()::carrier : carrier(gossipAddress, links),
                         neighbors,
                         routes::gateways,
-                        captures,
+                        training.isPresent() ? training.get() : captures,
                         inbox,
                         cluster,
                         reports,

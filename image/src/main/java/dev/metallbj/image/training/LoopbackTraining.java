@@ -32,7 +32,7 @@ import javax.net.ssl.TrustManagerFactory;
 
 /**
  * Runs both components without privileges, against an {@link ApiResponder} on loopback. The run covers startup, an IP
- * assignment, a webhook call, gossip, a failed member, a scrape and shutdown. Components on a JVM record their classes.
+ * assignment, a webhook call, gossip, a failover, a scrape and shutdown. Components on a JVM record their classes.
  *
  * <p>Usage, from image/loopback.sh: {@code LoopbackTraining DIST DIRECTORY}. DIST has the layout of target/dist.
  * DIRECTORY contains server.p12 and ca.crt, and receives the logs and COMPONENT.classes. The exit code is 1 if a step
@@ -94,6 +94,7 @@ final class LoopbackTraining {
         Files.write(directory.resolve("secretkey"), secret("memberlist", "secretkey"));
 
         Component peer = startSpeaker(2, false);
+        Component witness = startSpeaker(3, false);
         Component controller = startController(true);
         Component speaker = startSpeaker(1, true);
         store.put("services", service.deepCopy());
@@ -103,12 +104,17 @@ final class LoopbackTraining {
                         .orElseThrow()
                         .at("/status/loadBalancer")
                         .has("ingress"));
-        awaitMembers(speaker, 2);
+        awaitMembers(speaker, 3);
+        awaitAnnouncement(peer);
+        // Until now, the peer's node was the only candidate.
+        ObjectNode node = store.get("nodes", "node-1").orElseThrow();
+        node.withObject("/metadata/labels").remove("node.kubernetes.io/exclude-from-external-load-balancers");
+        store.put("nodes", node);
         callWebhook();
         Thread.sleep(SETTLING_PERIOD);
         peer.process().destroyForcibly();
         running.remove(peer);
-        awaitMembers(speaker, 1);
+        awaitAnnouncement(speaker);
         await(
                 "the controller's metrics",
                 () -> !get(controller.metricsPort(), "/metrics").isEmpty());
@@ -117,6 +123,7 @@ final class LoopbackTraining {
         Thread.sleep(SETTLING_PERIOD);
         stop(controller);
         stop(speaker);
+        stop(witness);
     }
 
     private int startApi() throws Exception {
@@ -135,6 +142,7 @@ final class LoopbackTraining {
     private Component startController(boolean record) throws Exception {
         return start(
                 "controller",
+                record ? "controller" : "unrecorded-controller",
                 record,
                 List.of(
                         "--pod-name=controller",
@@ -148,6 +156,7 @@ final class LoopbackTraining {
     private Component startSpeaker(int node, boolean record) throws Exception {
         return start(
                 "speaker",
+                record ? "speaker" : "unrecorded-speaker-" + node,
                 record,
                 List.of(
                         "--pod-name=speaker-" + node,
@@ -160,8 +169,7 @@ final class LoopbackTraining {
     }
 
     /** Starts a component and waits until it is ready. */
-    private Component start(String kind, boolean record, List<String> flags) throws Exception {
-        String name = record ? kind : "unrecorded-" + kind;
+    private Component start(String kind, String name, boolean record, List<String> flags) throws Exception {
         int metricsPort = freePort();
         int healthPort = freePort();
         ProcessBuilder builder = new ProcessBuilder(
@@ -186,7 +194,10 @@ final class LoopbackTraining {
                         "KUBERNETES_SERVICE_PORT", Integer.toString(apiPort)));
         String recording = " -XX:AOTMode=record -XX:AOTConfiguration=" + directory.resolve(kind + ".classes");
         builder.environment()
-                .put("JAVA_OPTS", "-Dmetallb.excludeFile=image/training/excludel2.yaml" + (record ? recording : ""));
+                .put(
+                        "JAVA_OPTS",
+                        "-Dmetallb.training=true -Dmetallb.excludeFile=image/training/excludel2.yaml"
+                                + (record ? recording : ""));
         Component component = new Component(name, builder.start(), metricsPort);
         running.add(component);
         await("the readiness of the " + name, () -> !get(healthPort, "/readyz").isEmpty());
@@ -207,6 +218,12 @@ final class LoopbackTraining {
         await(
                 count + " gossip members",
                 () -> get(speaker.metricsPort(), "/metrics").contains(series));
+    }
+
+    private void awaitAnnouncement(Component speaker) throws Exception {
+        await(
+                "an announcement of the " + speaker.name(),
+                () -> get(speaker.metricsPort(), "/metrics").contains("metallb_speaker_announced{"));
     }
 
     /** Uses a plain TLS socket, because the certificate is for the name of the webhook's Service. */

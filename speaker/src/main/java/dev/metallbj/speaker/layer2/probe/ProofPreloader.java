@@ -15,8 +15,8 @@ import java.util.Set;
 
 /**
  * Loads the code for proofs (behaviour 7.2) by exchanging them in memory. Otherwise a JVM would link it while the next
- * speaker waits for its first proof, which can take so long that the other speaker takes over. The AOT training has no
- * interface, so this is also how that code gets into the cache. Thread-safe.
+ * speaker waits for its first proof, which can take so long that the other speaker takes over. The AOT training receives
+ * no frame, so this is also how that code gets into the cache. Thread-safe.
  */
 public final class ProofPreloader {
     private static final Link LINK =
